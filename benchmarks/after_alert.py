@@ -134,7 +134,7 @@ class Night:
 
     async def wait_on_screen(self, stream: Stream, word: str, sent_at: float) -> None:
         """Reload the urgent signals until one shows `word`. It is searched for, since nobody clears the first page."""
-        from boucle.during.watch.enums import Urgency
+        from boucle.during.crisis.enums import Urgency
 
         url = f"/room/{self.room}/signals/?part&urgency={Urgency.HIGH}&q={word}"
         cookie = f"sessionid={self.sessions[0]}"
@@ -203,7 +203,7 @@ def _read_cpu_seconds(pid: int) -> float:
 
 
 def _count_backlog() -> dict[str, int]:
-    from boucle.during.watch.models import Signal
+    from boucle.during.crisis.models import Signal
     from boucle.foundation.lifecycle.models import Delivery
     from boucle.foundation.messages.models import OutgoingEmail
     from boucle.foundation.sms import queries
@@ -290,11 +290,11 @@ def _simulate(options: argparse.Namespace) -> Night:
     ground.setup_database("after_alert")
     from boucle.foundation.situations.actions import load_themes
     from tests import gateways
-    from tests.factories import watch
+    from tests.factories import rooms
     from tests.journeys import servers
 
     load_themes()
-    crew = watch.crew()
+    crew = rooms.crew()
     sms.seed_subscribers(crew, options.subscribers)
     sessions = [_open_session(crew.mayor) for _ in range(options.staff)]
     with gateways.serve("brevo") as gateway:

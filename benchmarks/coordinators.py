@@ -19,7 +19,7 @@ PAGES = ("/t/{}/dashboard/", "/moderation/", "/t/{}/library/", "/t/{}/lessons/lo
 
 def main() -> None:
     ground.setup_with_fiches(int(sys.argv[1]) if sys.argv[1:] else 100_000)
-    from boucle.foundation.running.actions.statistics import refresh_statistics
+    from boucle.foundation.server.actions.statistics import refresh_statistics
     from boucle.foundation.territories.models import Territory
 
     refresh_statistics()  # as the worker does each hour

@@ -82,8 +82,8 @@ def _time(request: Callable[[], Any]) -> float:
 
 def _form_teams(crisis: Any) -> list[str]:
     """Share the streets between the teams, and return the URLs of some doors, each team's in turn."""
-    from boucle.during.watch.people import queries
-    from boucle.during.watch.people.actions import orders
+    from boucle.during.crisis.people import queries
+    from boucle.during.crisis.people.actions import orders
 
     streets, user = [each["street"] for each in queries.list_streets(crisis.situation)], crisis.situation.activated_by
     urls = []

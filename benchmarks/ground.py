@@ -47,8 +47,8 @@ def setup_database(name: str) -> None:
     import django
 
     django.setup()
-    from boucle.foundation.running import schema
-    from boucle.foundation.running.actions import static_files
+    from boucle.foundation.server import schema
+    from boucle.foundation.server.actions import static_files
 
     schema.migrate()
     static_files.collect_if_changed()  # a kept database may predate new files

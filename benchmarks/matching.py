@@ -11,7 +11,7 @@ import numpy as np
 from scipy.sparse import coo_array
 from scipy.sparse.csgraph import min_weight_full_bipartite_matching
 
-from boucle.during.exchange.engine import pairing
+from boucle.during.mutual_aid.engine import pairing
 
 MAX_SECONDS, MAX_SINGLE_SECONDS = 10.0, 0.050
 MAX_MEMORY_MIB = 1024

@@ -42,8 +42,8 @@ def main() -> None:
 
 
 def seed(room: Any) -> None:
-    from boucle.during.exchange.models import RegisteredPerson
-    from boucle.during.watch.models import AlertSubscriber, LogEntry, Party
+    from boucle.during.crisis.models import AlertSubscriber, LogEntry, Party
+    from boucle.during.mutual_aid.models import RegisteredPerson
     from boucle.foundation.core import clock
     from boucle.foundation.lifecycle.models import Contact
     from boucle.foundation.sms.models import OutgoingSms

@@ -2,7 +2,7 @@
 
 python -m benchmarks.reading FOLDER [--write]
 
-FOLDER holds the public files listed in `boucle/during/watch/data/ATTRIBUTION.md`. `--write` trains on all of them and
+FOLDER holds the public files listed in `boucle/during/crisis/data/ATTRIBUTION.md`. `--write` trains on all of them and
 replaces the weights and scores that Boucle ships.
 """
 
@@ -19,11 +19,11 @@ from sklearn.metrics import precision_recall_fscore_support
 from sklearn.multiclass import OneVsRestClassifier
 from sklearn.pipeline import Pipeline, make_pipeline
 
-from boucle.during.watch.classification.engine import linear_model, samples, training, vectorizer
-from boucle.during.watch.classification.engine.samples import Sample
+from boucle.during.crisis.classification.engine import linear_model, samples, training, vectorizer
+from boucle.during.crisis.classification.engine.samples import Sample
 
 DATA_DIR = vectorizer.LEXICON_PATH.parent
-FRENCH_TEST_SET = Path(__file__).parents[1] / "tests" / "during" / "watch" / "data" / "messages-fr.csv"
+FRENCH_TEST_SET = Path(__file__).parents[1] / "tests" / "during" / "crisis" / "data" / "messages-fr.csv"
 MIN_F1 = {"request": 0.72, "food": 0.80, "water": 0.79, "shelter": 0.70}  # on direct messages
 FOLDS = 5
 

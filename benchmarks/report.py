@@ -65,7 +65,7 @@ def _measure_publication(draft: Any, user: Any) -> None:
 def _time_worker_runs(queued: Any) -> Iterator[float]:
     """Yield the seconds of each run of the periodic task, transaction included, until the draft is processed."""
     from boucle.foundation.lifecycle import registry
-    from boucle.foundation.running.actions import scheduler
+    from boucle.foundation.server.actions import scheduler
 
     while queued.is_waiting:
         before = time.perf_counter()

@@ -40,7 +40,7 @@ def main() -> None:
     ground.setup_database(f"room-{count}")
     from django.test import Client
 
-    from boucle.during.watch.models import Room
+    from boucle.during.crisis.models import Room
 
     room = Room.objects.first() or _seed_room(create_room(), count)
     if not room.shelters.exists():
@@ -81,7 +81,7 @@ def warm_up(port: int, request: bytes) -> None:
 
 def create_room() -> Any:
     """Create a room in the Métropole de Lyon, with its coordinator seated."""
-    from boucle.during.watch import actions
+    from boucle.during.crisis import actions
     from boucle.foundation.accounts.models import Scope, User
     from boucle.foundation.core import clock
     from boucle.foundation.situations.models import Situation
@@ -107,7 +107,7 @@ def _seed_room(room: Any, count: int) -> Any:
 
     One entry in fifty is a question to tick, settled by the next.
     """
-    from boucle.during.watch.models import LogEntry, Signal, Tick
+    from boucle.during.crisis.models import LogEntry, Signal, Tick
     from boucle.foundation.core import clock
 
     rng, now = random.Random(ground.SEED), clock.now()
@@ -132,7 +132,7 @@ def _seed_room(room: Any, count: int) -> Any:
 
 
 def _seed_shelters(room: Any) -> None:
-    from boucle.during.watch.models import Household
+    from boucle.during.crisis.models import Household
     from boucle.foundation.core import clock
 
     now, people = clock.now(), HOUSEHOLDS * HOUSEHOLD_SIZE

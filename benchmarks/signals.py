@@ -21,10 +21,10 @@ def main() -> None:
     if not sys.argv[1:]:
         raise SystemExit(__doc__)
     ground.setup_database("signals")
-    from boucle.during.watch.classification import classifier
-    from boucle.during.watch.enums import Origin
-    from boucle.during.watch.signals import queue
-    from boucle.during.watch.signals.actions import ingest
+    from boucle.during.crisis.classification import classifier
+    from boucle.during.crisis.enums import Origin
+    from boucle.during.crisis.signals import queue
+    from boucle.during.crisis.signals.actions import ingest
 
     measured, others = reading.load_samples(Path(sys.argv[1]))
     rng, texts = random.Random(ground.SEED), [sample.text for sample in (*measured, *others)]

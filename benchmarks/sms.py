@@ -32,10 +32,10 @@ def main() -> None:
     from django.urls import reverse
 
     from tests import gateways
-    from tests.factories import watch
+    from tests.factories import rooms
 
-    crew = watch.crew()
-    reverse("watch:rooms")  # loads the URLs, as a web process has before anybody approves an alert
+    crew = rooms.crew()
+    reverse("crisis:rooms")  # loads the URLs, as a web process has before anybody approves an alert
     seed_subscribers(crew, count)
     with gateways.serve("brevo") as gateway:
         gateway.rate, gateway.latency = RATE, LATENCY_SECONDS
@@ -49,7 +49,7 @@ def main() -> None:
 
 
 def seed_subscribers(crew: Any, count: int) -> None:
-    from boucle.during.watch.models import AlertSubscriber
+    from boucle.during.crisis.models import AlertSubscriber
     from boucle.foundation.core import clock
 
     shared = {"territory": crew.room.situation.territory, "channel": "sms", "language": "fr"}
@@ -68,7 +68,7 @@ def _run_worker() -> Iterator["subprocess.Popen[bytes]"]:
 
 
 def publish_alert(crew: Any) -> Any:
-    from boucle.during.watch.alerts.actions import publication
+    from boucle.during.crisis.alerts.actions import publication
     from boucle.foundation.core import clock, ids
 
     text = {"language": "fr", "event": "Inondation", "headline": "Inondation", "steps": ["Montez à l’étage."]}
@@ -97,7 +97,7 @@ def _read_mib(pid: int, name: str) -> float:
 
 
 def _measure_alert(crew: Any, gateway: Any, count: int) -> Iterator[tuple[str, bool]]:
-    from boucle.during.watch.models import AlertDispatch
+    from boucle.during.crisis.models import AlertDispatch
     from boucle.foundation.sms.actions import enqueue
     from boucle.foundation.sms.enums import Priority
 
@@ -124,7 +124,7 @@ def _measure_alert(crew: Any, gateway: Any, count: int) -> Iterator[tuple[str, b
 
 
 def _measure_killed_worker(crew: Any, gateway: Any) -> tuple[str, bool]:
-    from boucle.during.watch.models import AlertSubscriber
+    from boucle.during.crisis.models import AlertSubscriber
     from boucle.foundation.sms import queries
 
     kept = list(AlertSubscriber.objects.values_list("pk", "destination")[:KILLED_ALERT_SIZE])

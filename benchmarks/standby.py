@@ -29,7 +29,7 @@ def run_town(fiches: int) -> Iterator[Any]:
         ground.setup_with_fiches(fiches) if fiches else ground.setup_database("standby")
         from django.db import connection
 
-        from boucle.foundation.running.backups import sqlite
+        from boucle.foundation.server.backups import sqlite
         from tests.journeys import servers
         from tests.standby import simulation
 

@@ -63,7 +63,7 @@ def _iter_cases(room: Any) -> Iterator[tuple[str, str, str, bytes]]:
     from tests.factories import plans
 
     place = room.situation.territory
-    base, report = f"/t/{place.slug}", reverse("watch:report_signal", args=[place.slug])
+    base, report = f"/t/{place.slug}", reverse("crisis:report_signal", args=[place.slug])
     plan = plans.plan(place, is_open=False, user=room.situation.activated_by)
     feature = {"properties": {"nom": "Salle"}, "geometry": {"type": "LineString", "coordinates": [[4.8, 45.7]] * 500}}
     yield report, "photo", "7000x7000.png", uploads.image("1", (7000, 7000), "PNG")

@@ -67,8 +67,8 @@ def load_addresses(houses: list[House]) -> None:
 
 
 def seed_people(houses: list[House], registered: int, subscribers: int) -> None:
-    from boucle.during.exchange.models import RegisteredPerson
-    from boucle.during.watch.models import AlertSubscriber
+    from boucle.during.crisis.models import AlertSubscriber
+    from boucle.during.mutual_aid.models import RegisteredPerson
     from boucle.foundation.core import clock
     from boucle.foundation.lifecycle.models import Contact
     from boucle.foundation.territories.models import Territory

@@ -4,7 +4,7 @@ import sys
 
 from config import wsgi
 
-from boucle.foundation.running.front.router import Router  # isort: skip  # after Django's own start
+from boucle.foundation.server.front.router import Router  # isort: skip  # after Django's own start
 
 
 def build_application(threads: int) -> Router:

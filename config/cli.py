@@ -47,7 +47,7 @@ class BoucleUtility(ManagementUtility):
 
 
 def _apply_stored_settings() -> None:
-    from boucle.foundation.running.queries import stored_settings  # imports models, so Django must be loaded
+    from boucle.foundation.server.queries import stored_settings  # imports models, so Django must be loaded
 
     stored_settings.refresh()
     connection.close()  # some commands fork, or replace the database file
@@ -106,12 +106,12 @@ def _is_unexpected(error: Exception) -> bool:
 
 def _format_error(error: Exception) -> str:
     if not settings.configured:  # the settings themselves failed to load
-        settings.configure(LANGUAGE_CODE=LANGUAGE, LOCALE_PATHS=[ROOT / "boucle/foundation/running/locale"])
+        settings.configure(LANGUAGE_CODE=LANGUAGE, LOCALE_PATHS=[ROOT / "boucle/foundation/server/locale"])
         django.setup()
     if isinstance(error, InvalidNumberError):
         return _("%(name)s must be a number, and is “%(value)s”.") % {"name": error.name, "value": error.value}
     if isinstance(error, OSError):
-        from boucle.foundation.running.backups.archive import format_filesystem_error
+        from boucle.foundation.server.backups.archive import format_filesystem_error
 
         return format_filesystem_error(error)
     first_line = str(error).splitlines()[0] if str(error) else type(error).__name__

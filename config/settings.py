@@ -56,7 +56,7 @@ INSTALLED_APPS = [
     "boucle.foundation.sms",
     "boucle.foundation.messages",
     "boucle.foundation.actors",
-    "boucle.foundation.running",
+    "boucle.foundation.server",
     "boucle.commons.search",
     "boucle.commons.moderation",
     "boucle.commons.imports",
@@ -64,8 +64,8 @@ INSTALLED_APPS = [
     "boucle.before.plans",
     "boucle.before.dominos",
     "boucle.during.initiatives",
-    "boucle.during.exchange",
-    "boucle.during.watch",
+    "boucle.during.mutual_aid",
+    "boucle.during.crisis",
     "boucle.after.lessons",
     "boucle.after.library",
     "boucle.together.consultations",
@@ -77,7 +77,7 @@ INSTALLED_APPS = [
 ]
 
 MIDDLEWARE = [
-    "boucle.foundation.running.middleware.measure",
+    "boucle.foundation.server.middleware.measure",
     "django.middleware.security.SecurityMiddleware",
     "boucle.site.middleware.secure_cookies",
     "whitenoise.middleware.WhiteNoiseMiddleware",

@@ -4,12 +4,12 @@ from django.urls import include, path
 
 from boucle.after.lessons.debrief import urls as debrief_urls
 from boucle.commons.moderation import urls as moderation_urls
-from boucle.during.watch import urls as watch_urls
-from boucle.during.watch.closure import urls as closure_urls
+from boucle.during.crisis import urls as crisis_urls
+from boucle.during.crisis.closure import urls as closure_urls
 from boucle.foundation.core.resolvers import IndexedResolver, Route
 
 routes: list[Route] = [
-    path("", include("boucle.foundation.running.urls")),
+    path("", include("boucle.foundation.server.urls")),
     path("account/", include("boucle.foundation.accounts.urls")),
     path("territories/", include("boucle.foundation.territories.urls")),
     path("", include("boucle.foundation.guard.urls")),
@@ -20,15 +20,15 @@ routes: list[Route] = [
     path("tasks/", include("boucle.foundation.tasks.urls")),
     path("", include("boucle.commons.search.urls")),
     path("", include("boucle.commons.maps.urls")),
-    # Closing a situation needs `watch`, which `moderation` cannot import. The route stays in the moderation namespace.
+    # Closing a situation needs `crisis`, which `moderation` cannot import. The route stays in the moderation namespace.
     path("", include(([*moderation_urls.urlpatterns, *closure_urls.urlpatterns], moderation_urls.app_name))),
     path("", include("boucle.commons.opendata.urls")),
     path("", include("boucle.before.plans.urls")),
     path("", include("boucle.before.dominos.urls")),
     path("", include("boucle.during.initiatives.urls")),
-    path("", include("boucle.during.exchange.urls")),
+    path("", include("boucle.during.mutual_aid.urls")),
     # Likewise, the debrief needs lessons, which the crisis room cannot import.
-    path("", include(([*watch_urls.urlpatterns, *debrief_urls.urlpatterns], watch_urls.app_name))),
+    path("", include(([*crisis_urls.urlpatterns, *debrief_urls.urlpatterns], crisis_urls.app_name))),
     path("", include("boucle.after.lessons.urls")),
     path("", include("boucle.after.library.urls")),
     path("", include("boucle.together.consultations.urls")),
@@ -36,7 +36,7 @@ routes: list[Route] = [
     path("", include("boucle.together.workshops.urls")),
     path("", include("boucle.standby.urls")),
     path("", include("boucle.demo.urls")),
-    path("", include("boucle.site.open_data.urls")),
+    path("", include("boucle.site.catalogue.urls")),
     path("", include("boucle.site.urls")),
 ]
 urlpatterns = [IndexedResolver(routes)]

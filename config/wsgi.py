@@ -9,7 +9,7 @@ django_application = get_wsgi_application()
 
 from boucle.foundation.core import counters, page_cache, throttling  # noqa: E402  # after Django's own start, which reads the settings
 from boucle.foundation.live.middleware import LiveMiddleware  # noqa: E402  # as above
-from boucle.foundation.running.queries.stored_settings import RefreshMiddleware  # noqa: E402  # as above
+from boucle.foundation.server.queries.stored_settings import RefreshMiddleware  # noqa: E402  # as above
 from boucle.foundation.territories.basemap import tile_server  # noqa: E402  # as above
 
 counters.start_flush_thread()

@@ -312,7 +312,7 @@ def forgotten_places() -> None:
 
     from boucle.after.lessons.queries import facts
     from boucle.commons.search.fulltext import vocabulary
-    from boucle.during.watch.log import listing
+    from boucle.during.crisis.log import listing
     from boucle.foundation.live import queries as live_queries
     from boucle.foundation.live import summaries
     from boucle.foundation.territories import queries as territories_queries
@@ -342,7 +342,7 @@ def gateway(request, monkeypatch, settings):
 def outage_checks(settings, db):
     """Staff pages check at each request that emails and SMS can leave. A worker has just been seen."""
     from boucle.foundation.core import clock
-    from boucle.foundation.running.models import Heartbeat
+    from boucle.foundation.server.models import Heartbeat
 
     settings.OUTAGE_CHECK_SECONDS = 0
     Heartbeat.objects.update_or_create(name="worker", defaults={"at": clock.now()})
@@ -350,7 +350,7 @@ def outage_checks(settings, db):
 
 @pytest.fixture(autouse=True)
 def discarded_stored_settings() -> Iterator[None]:
-    from boucle.foundation.running.queries import stored_settings
+    from boucle.foundation.server.queries import stored_settings
 
     with override_settings():
         yield

@@ -25,7 +25,7 @@ from django.utils import timezone, translation
 ROOT = Path(__file__).resolve().parents[1]
 KEPT = ROOT / "var" / "tests"
 BRANCHES = 6  # each may have its own migrations
-MIGRATIONS = ("boucle/**/migrations/*.py", "boucle/foundation/running/schema.py", "boucle/**/tables.sql")
+MIGRATIONS = ("boucle/**/migrations/*.py", "boucle/foundation/server/schema.py", "boucle/**/tables.sql")
 # Files that determine the demo data.
 TELLING = (
     "boucle/**/*.py",
@@ -196,7 +196,7 @@ def seed_demo_database(name: str) -> None:
 
 
 def migrate(name: str) -> None:
-    from boucle.foundation.running import schema
+    from boucle.foundation.server import schema
 
     original = connection.settings_dict["NAME"]
     switch_database(name)

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Browser, Page
 from pytest_django.live_server_helper import LiveServer
 
-from boucle.foundation.running.front import refusal
+from boucle.foundation.server.front import refusal
 
 
 class Proxy:

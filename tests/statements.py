@@ -13,13 +13,13 @@ MORE: dict[str, int] = {
     "tests/journeys/test_import.py::test_with_javascript": 3100,
     "tests/journeys/test_import.py::test_without_javascript": 3100,
     # on PostgreSQL, several statements per table: these two grow with the schema
-    "tests/foundation/running/test_backups.py::test_a_restore_returns_the_backed_up_data_and_drops_later_data": 1900,
-    "tests/foundation/running/test_backups.py::test_the_commands_report_what_they_did": 1900,
+    "tests/foundation/server/test_backups.py::test_a_restore_returns_the_backed_up_data_and_drops_later_data": 1900,
+    "tests/foundation/server/test_backups.py::test_the_commands_report_what_they_did": 1900,
     # full demo seeds and reports, and crawls of every page
     "tests/after/library/test_whole_report.py::test_a_full_report_becomes_linked_articles_and_is_imported_once": 18500,
     "tests/journeys/test_links.py::test_no_link_and_no_button_is_dead": 8800,
     "tests/site/test_demo.py::test_the_plan_demo_is_seeded_atomically": 4200,
-    "tests/during/watch/test_nothing_is_lost.py::test_every_request_stays_visible_and_every_emergency_notifies": 16000,
+    "tests/during/crisis/test_nothing_is_lost.py::test_every_request_stays_visible_and_every_emergency_notifies": 16000,
     "tests/site/test_access.py::test_no_staff_route_opens_without_a_right": 6000,
     "tests/site/test_access.py::test_an_observer_reads_and_writes_nowhere": 6000,
     "tests/site/test_access.py::test_an_observer_is_offered_nothing_that_is_refused": 6000,

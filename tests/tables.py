@@ -10,8 +10,8 @@ def describe_tables(folder: str | Path) -> str:
     from django.db import connection
     from django.db.migrations.executor import MigrationExecutor
 
-    from boucle.foundation.running import schema
-    from boucle.foundation.running.backups import staging
+    from boucle.foundation.server import schema
+    from boucle.foundation.server.backups import staging
 
     with staging.use_sqlite_file(Path(folder) / "migrated.sqlite3"):
         with connection.cursor() as cursor:
@@ -26,7 +26,7 @@ def main() -> None:
     import django
 
     django.setup()
-    from boucle.foundation.running.schema import SCHEMA_SCRIPT
+    from boucle.foundation.server.schema import SCHEMA_SCRIPT
 
     with tempfile.TemporaryDirectory() as folder:
         SCHEMA_SCRIPT.write_text(describe_tables(folder), encoding="utf-8")

@@ -13,10 +13,10 @@ from django.db import transaction
 from boucle.before.plans.activation.actions import activations, injects, scenarios
 from boucle.before.plans.models import Activation, Measure, Plan
 from boucle.demo import seed
-from boucle.during.watch import actions as watch_actions
-from boucle.during.watch.enums import AlertChannel
-from boucle.during.watch.shelters.actions import opening, register
-from boucle.during.watch.subscribers.actions import subscriptions
+from boucle.during.crisis import actions as crisis_actions
+from boucle.during.crisis.enums import AlertChannel
+from boucle.during.crisis.shelters.actions import opening, register
+from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
@@ -76,7 +76,7 @@ def seed_exercise(plan: Plan, progress: Callable[[str], object] = lambda message
 
 
 def _seed_shelter(activation: Activation, coordinator: User) -> None:
-    room = watch_actions.get_or_create_room(activation.situation)
+    room = crisis_actions.get_or_create_room(activation.situation)
     draft = opening.ShelterDraft("Salle des fêtes (fictive)", capacity=60)
     shelter = opening.open_shelter(room=room, user=coordinator, draft=draft, form_key=ids.uuid7())[0]
     households = [register.HouseholdDraft("Famille Exemple", 4), register.HouseholdDraft("Jeanne Fictive", 1)]

@@ -51,4 +51,4 @@ def build_landing_url(role: str, flood: Situation) -> str:
         workshops = Workshop.objects.filter(facilitator__email=context.FACILITATOR.email)
         reference = workshops.order_by("pk").values_list("contribution__reference", flat=True).first()
         return reverse("workshops:lead", args=[reference]) if reference else reverse("accounts:space")
-    return reverse("watch:board" if role == "mayor" else "watch:signals", args=[flood.pk])
+    return reverse("crisis:board" if role == "mayor" else "crisis:signals", args=[flood.pk])

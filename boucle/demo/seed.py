@@ -16,7 +16,7 @@ from typing import Any
 from django.db import transaction
 from shapely import geometry
 
-from boucle.demo import consultations, exchange, notebook, workshops
+from boucle.demo import consultations, mutual_aid, notebook, workshops
 from boucle.demo.consultations import context as consultations_context
 from boucle.demo.consultations import living_lab
 from boucle.foundation.accounts import actions as accounts_actions
@@ -103,7 +103,7 @@ def seed_participation(progress: Callable[[str], object] = lambda message: None)
         territory=situation.territory, situation=situation, users=(coordinator, second), progress=progress
     )
     notebook.seed_notebooks(territory=situation.territory, user=coordinator)
-    exchange.seed_exchange(territory=situation.territory, user=coordinator, progress=progress)
+    mutual_aid.seed_mutual_aid(territory=situation.territory, user=coordinator, progress=progress)
     workshops.seed_workshops(territory=situation.territory, situation=situation, user=coordinator, log=progress)
     living_lab.seed(consultations_context.SeedContext(situation.territory, None, coordinator, second))
 

@@ -16,8 +16,8 @@ from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.functional import SimpleLazyObject
 
-from boucle.during.watch.alerts import banner
-from boucle.during.watch.workspace.menu import build_workspace
+from boucle.during.crisis.alerts import banner
+from boucle.during.crisis.workspace.menu import build_workspace
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from django.db.models import Q, prefetch_related_objects
 
 from boucle.before.plans.models import Risk
-from boucle.during.watch.alerts import banner
+from boucle.during.crisis.alerts import banner
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature

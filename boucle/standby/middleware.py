@@ -96,7 +96,7 @@ def _reconcile_with_arrivals(request: Any) -> bool:
     """Keep unread the messages that the form's page did not show. Return False if its log line has a new number."""
     match = resolve(request.path_info)
     line, signal = match.kwargs.get("line"), match.kwargs.get("signal")
-    if match.namespace != "watch" or not (line or signal) or not (loaded := request.POST.get(arrivals.FIELD)):
+    if match.namespace != "crisis" or not (line or signal) or not (loaded := request.POST.get(arrivals.FIELD)):
         return True
     if line:
         first = arrivals.find_first(arrivals.LINES, match.kwargs["number"], after=loaded)

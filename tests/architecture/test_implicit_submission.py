@@ -23,9 +23,9 @@ DECISION = re.compile(
 # Exceptions may only shrink.
 EXCEPTIONS = {
     "moderation/situation_new.html",
-    "watch/checking/decide.html",
-    "watch/checking/panel.html",
-    "watch/log/entry.html",
+    "crisis/checking/decide.html",
+    "crisis/checking/panel.html",
+    "crisis/log/entry.html",
 }
 
 

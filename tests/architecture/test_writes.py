@@ -10,9 +10,9 @@ from django.apps import apps
 ROOT = Path(__file__).resolve().parents[2] / "boucle"
 
 EXCEPTIONS = {
-    "foundation/running/schema.py": "runs the migrations",
+    "foundation/server/schema.py": "runs the migrations",
     "demo/": "seeds backdated rows, which no action may write",
-    "foundation/running/backups/": "dumps and restores whole tables",
+    "foundation/server/backups/": "dumps and restores whole tables",
     "foundation/accounts/models.py": "Django expects `create_user` on the manager",
     "foundation/core/database_cache.py": "a cache backend, which writes only its own table",
     "foundation/territories/basemap/tilefile.py": "writes a file of map tiles, not the site's database",

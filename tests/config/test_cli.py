@@ -11,7 +11,7 @@ import pytest
 from django.core.management import BaseCommand
 from pytest_django import Settings
 
-from boucle.foundation.running.backups import archive
+from boucle.foundation.server.backups import archive
 from config import cli
 from config.translations import insert_no_break_spaces
 

@@ -112,9 +112,9 @@ def open_plan(territory: Territory) -> Plan:
 
 def find_checked_signal(territory: Territory) -> int:
     """One that was confirmed, in a room of the territory."""
-    from tests.factories import watch
+    from tests.factories import rooms
 
-    return watch.confirmed(territory).pk
+    return rooms.confirmed(territory).pk
 
 
 def contested(territory: Territory) -> dict[str, Any]:

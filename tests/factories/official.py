@@ -7,8 +7,8 @@ from zoneinfo import ZoneInfo
 
 import orjson
 
-from boucle.during.watch.models import Source
-from boucle.during.watch.sources.actions import poller
+from boucle.during.crisis.models import Source
+from boucle.during.crisis.sources.actions import poller
 from boucle.foundation.core import clock
 from tests.factories.web import RecordedRequest, Reply, Web
 

@@ -4,8 +4,8 @@ import json
 from pathlib import Path
 from typing import Any
 
-from boucle.during.watch.enums import SourceType
-from boucle.during.watch.models import Source
+from boucle.during.crisis.enums import SourceType
+from boucle.during.crisis.models import Source
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 from tests.factories.web import RecordedRequest, Reply, Web

@@ -20,18 +20,18 @@ from boucle.before.plans.notes import actions as notes_actions
 from boucle.commons.moderation import jobs as moderation_jobs
 from boucle.commons.moderation.actions import situation_review
 from boucle.demo import liege_basin, seed
+from boucle.during.crisis import actions as crisis_actions
+from boucle.during.crisis.alerts.actions import publication
+from boucle.during.crisis.enums import AlertChannel, FirstHand
+from boucle.during.crisis.models import Signal
+from boucle.during.crisis.open_items.actions import escalation
+from boucle.during.crisis.reports import engine as reports_engine
+from boucle.during.crisis.reports.actions import drafts, readers, signatures
+from boucle.during.crisis.reports.actions import emails as reports_emails
+from boucle.during.crisis.signals.reporting import actions as reporting_actions
+from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
+from boucle.during.crisis.verification import actions as verification_actions
 from boucle.during.initiatives.actions import proposals, visitors
-from boucle.during.watch import actions as watch_actions
-from boucle.during.watch.alerts.actions import publication
-from boucle.during.watch.enums import AlertChannel, FirstHand
-from boucle.during.watch.models import Signal
-from boucle.during.watch.open_items.actions import escalation
-from boucle.during.watch.reports import engine as reports_engine
-from boucle.during.watch.reports.actions import drafts, readers, signatures
-from boucle.during.watch.reports.actions import emails as reports_emails
-from boucle.during.watch.signals.reporting import actions as reporting_actions
-from boucle.during.watch.subscribers.actions import dispatch, subscriptions
-from boucle.during.watch.verification import actions as verification_actions
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
@@ -56,7 +56,7 @@ from boucle.together.workshops.meeting import actions as meeting_actions
 from boucle.together.workshops.people import actions as people_actions
 from boucle.together.workshops.people import emails as workshop_emails
 from boucle.together.workshops.steps.actions import workshop
-from tests.during.watch.test_alerts import draft
+from tests.during.crisis.test_alerts import draft
 from tests.factories import accounts as accounts_factories
 from tests.factories import consultations, tasks
 from tests.factories import initiatives as initiatives_factories
@@ -169,7 +169,7 @@ def queue_observation_emails(territory: Territory, coordinator: User) -> None:
         photo=None,
         contact=AWA,
         author="",
-        follow=lambda secret: reverse("watch:follow", args=[secret]),
+        follow=lambda secret: reverse("crisis:follow", args=[secret]),
     )
     signal = made.contribution.messages.get().signal
     with clock.freeze(clock.now() + timedelta(hours=1)):
@@ -242,7 +242,7 @@ def queue_plan_and_lesson_emails(user: User) -> None:
 def queue_report_emails(territory: Territory, coordinator: User) -> None:
     """A situation report that somebody else signed."""
     writer = accounts_factories.referent(territory, name="Communication")
-    room = watch_actions.get_or_create_room(Situation.objects.filter(territory=territory, closed_at=None).latest("pk"))
+    room = crisis_actions.get_or_create_room(Situation.objects.filter(territory=territory, closed_at=None).latest("pk"))
     readers.add_reader(
         territory=territory, user=coordinator, function="Préfecture", email=AWA.email, is_for_exercises=True
     )

@@ -17,7 +17,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from tests.conftest import open_page
-from tests.during.watch.test_alert_files import SCHEMA
+from tests.during.crisis.test_alert_files import SCHEMA
 from tests.journeys.test_links import sign_in
 from tests.site import axe
 

@@ -17,7 +17,7 @@ from boucle.before.dominos.models import Schedule
 from boucle.before.plans.models import Plan
 from boucle.demo import liege_basin, seed
 from boucle.demo.consultations import consent, short_rounds
-from boucle.during.watch.models import Signal
+from boucle.during.crisis.models import Signal
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
@@ -113,7 +113,7 @@ def crisis_room() -> Reader:
     basin, user = Territory.objects.get(name=seed.BASIN_NAME), member(seed.MEMBERS[0].email)
     emails.queue_observation_emails(basin, user)
     emails.queue_report_emails(basin, user)
-    return user, [reverse("watch:board", args=[Signal.objects.latest("pk").room_id])]
+    return user, [reverse("crisis:board", args=[Signal.objects.latest("pk").room_id])]
 
 
 ROOM_EMAILS = {

@@ -5,14 +5,14 @@ from uuid import uuid4
 import pytest
 from playwright.sync_api import Page, expect
 
-from boucle.during.exchange.enums import Stage
-from boucle.during.exchange.models import Application, InterestCall, Need
+from boucle.during.mutual_aid.enums import Stage
+from boucle.during.mutual_aid.models import Application, InterestCall, Need
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 from config import translations
 from tests.factories import accounts
-from tests.factories import exchange as exchange_factories
+from tests.factories import mutual_aid as mutual_aid_factories
 from tests.site import axe
 from tests.site.form_delay import backdate_form
 
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 @pytest.fixture
 def place() -> Territory:
     translations.compile_all()
-    return exchange_factories.place()
+    return mutual_aid_factories.place()
 
 
 def send(page: Page, button: str) -> str:

@@ -4,8 +4,8 @@ import pytest
 from playwright.sync_api import expect
 
 from boucle.before.plans.enums import Content
-from boucle.during.exchange.models import RegisteredPerson
-from boucle.during.watch.models import LogEntry
+from boucle.during.crisis.models import LogEntry
+from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories import actions as territories_actions

@@ -66,7 +66,7 @@ def test_the_readme_screenshots_come_from_the_demo_data(
     capture(page, f"/t/{territory.slug}/list/", folder / "list.png")
     capture(page, f"/f/{seen_lately().reference}/", folder / "fiche.png")
     capture(page, try_role(page, "mayor"), folder / "crisis.png")
-    capture(page, reverse("watch:map", args=[flood.pk]), folder / "crisis-map.png", zooms=2)
+    capture(page, reverse("crisis:map", args=[flood.pk]), folder / "crisis-map.png", zooms=2)
     capture(page, "/moderation/pending/", folder / "moderation.png")
     page.context.clear_cookies()
     capture(page, tour.STOPS["2"].find_url(flood), folder / "plan.png")

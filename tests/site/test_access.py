@@ -21,10 +21,10 @@ from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Person, Recipient, Section
 from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.models import ApiKey
-from boucle.during.watch import actions as watch_actions
-from boucle.during.watch.models import Room
-from boucle.during.watch.open_items.duty import load_duty
-from boucle.during.watch.workspace.actions import field_staff
+from boucle.during.crisis import actions as crisis_actions
+from boucle.during.crisis.models import Room
+from boucle.during.crisis.open_items.duty import load_duty
+from boucle.during.crisis.workspace.actions import field_staff
 from boucle.foundation.accounts import actions, rules
 from boucle.foundation.accounts.enums import Access, Right
 from boucle.foundation.accounts.models import Invitation, User
@@ -44,13 +44,13 @@ from tests.factories import (
     consultations,
     contributions,
     dominos,
-    exchange,
     lessons,
+    mutual_aid,
     plan_active,
     plan_entries,
     plans,
+    rooms,
     tasks,
-    watch,
     workshops,
 )
 
@@ -74,7 +74,7 @@ class Town:
 
 @scenes.scene
 def town() -> Town:
-    place = exchange.place()
+    place = mutual_aid.place()
     mayor, observer = accounts.coordinator(place), accounts.observer(place)
     workshop, leaver = workshops.workshop(place=place)
     plan = plans.plan(place, user=mayor)
@@ -83,12 +83,12 @@ def town() -> Town:
     consultation = consultations.consultation(territory=place, user=leaver)
     coder = team.add_coder(consultation=consultation, user=leaver, email="out@example.org", is_facilitator=True)
     activation = plan_active.activation(plan_active.scenario(plan), nature=Nature.REAL)
-    room = watch_actions.get_or_create_room(activation.situation)
-    watch_actions.take_seat(room=room, user=leaver, role="Standard")
+    room = crisis_actions.get_or_create_room(activation.situation)
+    crisis_actions.take_seat(room=room, user=leaver, role="Standard")
     field_staff.open_link(room=room, user=mayor, phone="0639980002")
     room.refresh_from_db()
     task = tasks.task(place, by=mayor, owner=leaver, role="")
-    need, _secret = exchange.need(place)
+    need, _secret = mutual_aid.need(place)
     owners = {"s": section, "c": consultation, "workshops": workshop, "l": lessons.lesson(territory=place)}
     values = {f"{start}/reference": row.contribution.reference for start, row in owners.items()} | {
         "reference": need.contribution.reference,
@@ -100,7 +100,7 @@ def town() -> Town:
         "room/number": room.pk,
         "plans/number": activation.scenario_id,
         "activations/number": activation.pk,
-        "signal": watch.signal(room, "Un arbre barre la route").pk,
+        "signal": rooms.signal(room, "Un arbre barre la route").pk,
     }
     return Town(place, mayor, leaver, coder.user, observer, section, task, room, values)
 
@@ -252,7 +252,7 @@ def test_one_page_ends_access_and_hands_over_the_work(town: Town) -> None:
 
 
 def test_a_leavers_roles_stay_vacant_and_their_tasks_and_signals_are_handed_over(town: Town) -> None:
-    task, signal = tasks.task(town.place, by=town.mayor, title="Livrer les lits"), watch.signal(town.room, "Cave noyée")
+    task, signal = tasks.task(town.place, by=town.mayor, title="Livrer les lits"), rooms.signal(town.room, "Cave noyée")
     task.entrusted.create(contact=Person.objects.get().contact, at=task.created_at)
     town.room.signals.filter(pk=signal.pk).update(holder=town.leaver, held_until=task.created_at)
     client, url = signed_in(town.mayor), reverse("site:end_access", args=[town.leaver.pk])

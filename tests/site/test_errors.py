@@ -18,7 +18,7 @@ from pytest_django import DjangoAssertNumQueries, Settings
 from boucle.foundation.accounts.enums import Access
 from boucle.foundation.accounts.views.current_user import declare
 from boucle.foundation.core import counters
-from boucle.foundation.running.queries import diagnostics
+from boucle.foundation.server.queries import diagnostics
 from boucle.site.views import errors
 from config import translations
 from tests.site import axe, places

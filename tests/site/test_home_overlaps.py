@@ -4,14 +4,14 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from boucle.during.watch import actions as watch_actions
-from boucle.during.watch.alerts.actions import publication
+from boucle.during.crisis import actions as crisis_actions
+from boucle.during.crisis.alerts.actions import publication
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
-from tests.during.watch import test_alerts
+from tests.during.crisis import test_alerts
 from tests.factories import accounts, contributions, situations
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main
@@ -36,7 +36,7 @@ def test_the_crisis_and_the_alert_of_a_commune_are_on_the_home_of_its_basin(basi
     mayor = accounts.coordinator(find("bron"))
     crisis = situations.situation(find("bron"), by=mayor, name="Crue du Thier", instructions=["Coupez le gaz."])
     alert = publication.create_alert(
-        room=watch_actions.get_or_create_room(crisis), user=mayor, draft=test_alerts.draft()
+        room=crisis_actions.get_or_create_room(crisis), user=mayor, draft=test_alerts.draft()
     )
     publication.approve_alert(alert=alert, user=mayor, override_reason="Seul")
     places.crisis(find("oullins"), "Nuit noire", Nature.EXERCISE)
@@ -87,9 +87,9 @@ def test_an_alert_hides_the_standing_instructions_until_they_are_reviewed(basin:
     urls = ("/t/vallee/", "/t/bron/", reverse("moderation:situation_public", args=["bron", crisis.slug]))
     page = client.get("/t/bron/").text
     assert order in page and "Consignes générales" in page and "Consignes revues" not in page
-    room = watch_actions.get_or_create_room(crisis)
+    room = crisis_actions.get_or_create_room(crisis)
     alert = publication.create_alert(room=room, user=mayor, draft=test_alerts.draft())
-    preview = client_for(mayor).get(reverse("watch:alert", args=[room.pk, alert.pk])).text
+    preview = client_for(mayor).get(reverse("crisis:alert", args=[room.pk, alert.pk])).text
     assert f"<li>{order}</li>" in preview and "Revoir les consignes" in preview
     publication.approve_alert(alert=alert, user=mayor, override_reason="Seul")
     assert [url for url in urls if order in client.get(url, follow=True).text] == []
@@ -110,7 +110,7 @@ def test_the_banner_names_the_crises_of_the_page_s_commune_nearest_first(basin: 
 
 def test_a_crisis_with_an_alert_leads_the_home_and_the_banner(basin: Territory, client: Client) -> None:
     mayor = accounts.coordinator(find("bron"))
-    room = watch_actions.get_or_create_room(situations.situation(find("bron"), by=mayor, name="Crue du Thier"))
+    room = crisis_actions.get_or_create_room(situations.situation(find("bron"), by=mayor, name="Crue du Thier"))
     places.crisis(basin, "Coupures")
     alert = publication.create_alert(room=room, user=mayor, draft=test_alerts.draft())
     publication.approve_alert(alert=alert, user=mayor, override_reason="Seul")

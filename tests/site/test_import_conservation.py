@@ -9,11 +9,11 @@ from boucle.before.dominos.files import actions as dominos_actions
 from boucle.before.dominos.files import parser as dominos_parser
 from boucle.before.plans.entries import types
 from boucle.before.plans.enums import Content
-from boucle.during.exchange.models import RegisteredPerson
-from boucle.during.exchange.register import actions as register_actions
-from boucle.during.exchange.register import parser as register_parser
-from boucle.during.watch.models import AlertSubscriber
-from boucle.during.watch.subscribers.actions import importer as subscribers_importer
+from boucle.during.crisis.models import AlertSubscriber
+from boucle.during.crisis.subscribers.actions import importer as subscribers_importer
+from boucle.during.mutual_aid.models import RegisteredPerson
+from boucle.during.mutual_aid.register import actions as register_actions
+from boucle.during.mutual_aid.register import parser as register_parser
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.together.consultations.budget import actions as budget_actions
 from boucle.together.consultations.budget import ballot_files, import_report, spreadsheets
@@ -23,7 +23,7 @@ from boucle.together.consultations.panel import imports as panel_imports
 from tests import import_pages
 from tests.before.plans import test_entries_import
 from tests.commons.opendata import test_import
-from tests.factories import accounts, consultations, dominos, exchange, plan_entries
+from tests.factories import accounts, consultations, dominos, mutual_aid, plan_entries
 
 COMMON = ["Adresse", "Description", "Remarques", "Étage", "Âge", "Nb de personnes", "Date de visite", "Divers"]
 
@@ -47,7 +47,7 @@ def dump(*querysets):
 
 
 def import_directory(text):
-    run = test_import.read(exchange.place(), text)
+    run = test_import.read(mutual_aid.place(), text)
     test_import.run_import(run)
     unused = [column for column in run.columns if not run.mapping.get(column)]
     return dump(Contribution.objects), [*unused, *test_import.list_row_messages(run)]
@@ -61,13 +61,13 @@ def import_plan_list(content, text):
 
 
 def import_register(text):
-    place, parsed = exchange.place(), register_parser.parse_register(io.BytesIO(text.encode()), "a.csv")
+    place, parsed = mutual_aid.place(), register_parser.parse_register(io.BytesIO(text.encode()), "a.csv")
     register_actions.import_people(territory=place, user=accounts.coordinator(place), people=parsed.people)
     return dump(RegisteredPerson.objects), parsed.warnings
 
 
 def import_subscribers(text):
-    place, file = exchange.place(), io.BytesIO(text.encode())
+    place, file = mutual_aid.place(), io.BytesIO(text.encode())
     user = accounts.coordinator(place)
     report = import_pages.import_as_guessed(subscribers_importer.SubscriberImporter(place, user), file)
     return dump(AlertSubscriber.objects), import_pages.list_warnings(report)

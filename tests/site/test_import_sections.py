@@ -4,16 +4,16 @@ import io
 
 import pytest
 
-from boucle.during.exchange.register import parser
-from boucle.during.exchange.register.refusals import drop_refusals
-from boucle.during.watch.models import AlertSubscriber
-from boucle.during.watch.subscribers.actions import importer
+from boucle.during.crisis.models import AlertSubscriber
+from boucle.during.crisis.subscribers.actions import importer
+from boucle.during.mutual_aid.register import parser
+from boucle.during.mutual_aid.register.refusals import drop_refusals
 from boucle.foundation import files
 from boucle.foundation.files.cells import refusals
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.panel import imports
 from tests import import_pages
-from tests.factories import watch
+from tests.factories import rooms
 from tests.foundation.files.workbooks import write_xlsx
 
 
@@ -29,7 +29,7 @@ def test_titles_are_read_with_their_plurals_and_negations():
 
 
 def test_subscribers_under_a_refusal_are_named_and_not_enrolled(db):
-    crew = watch.crew()
+    crew = rooms.crew()
     rows = "Nom;Portable\nLuc Bars;0639980001\nNE SOUHAITENT PLUS ÊTRE ALERTÉS;\nJo Coz;0639980002\n"
     rows += ";\nÀ voir;\nEve Dru;0639980003"
     report = import_pages.import_as_guessed(

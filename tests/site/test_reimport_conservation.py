@@ -12,11 +12,11 @@ from boucle.before.dominos.files import actions as dominos_actions
 from boucle.before.dominos.files import parser as dominos_parser
 from boucle.before.plans.entries import importer, types
 from boucle.before.plans.enums import Content
-from boucle.during.exchange.models import RegisteredPerson
-from boucle.during.exchange.register import actions as register_actions
-from boucle.during.exchange.register import parser as register_parser
-from boucle.during.watch.models import AlertSubscriber
-from boucle.during.watch.subscribers.actions import importer as subscribers_importer
+from boucle.during.crisis.models import AlertSubscriber
+from boucle.during.crisis.subscribers.actions import importer as subscribers_importer
+from boucle.during.mutual_aid.models import RegisteredPerson
+from boucle.during.mutual_aid.register import actions as register_actions
+from boucle.during.mutual_aid.register import parser as register_parser
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.together.consultations.budget import actions as budget_actions
 from boucle.together.consultations.budget import import_report, spreadsheets
@@ -24,14 +24,14 @@ from boucle.together.consultations.enums import Method
 from boucle.together.consultations.panel import imports as panel_imports
 from tests import import_pages
 from tests.commons.opendata import test_import
-from tests.factories import accounts, consultations, dominos, exchange, plan_entries, plans
+from tests.factories import accounts, consultations, dominos, mutual_aid, plan_entries, plans
 
 CONTACT = ("contact__name", "contact__phone", "contact__email")
 KEPT = re.compile(r"conserv")
 
 
 def directory():
-    user = accounts.coordinator(place := exchange.place())
+    user = accounts.coordinator(place := mutual_aid.place())
 
     def run(file):
         test_import.run_import(started := test_import.read(place, file.read(), user=user))
@@ -53,7 +53,7 @@ def plan_list(content):
 
 
 def register():
-    user = accounts.coordinator(place := exchange.place())
+    user = accounts.coordinator(place := mutual_aid.place())
 
     def run(file):
         people = register_parser.parse_register(file, "a.csv").people
@@ -65,7 +65,7 @@ def register():
 
 
 def subscribers():
-    user = accounts.coordinator(place := exchange.place())
+    user = accounts.coordinator(place := mutual_aid.place())
 
     def run(file):
         report = import_pages.import_as_guessed(subscribers_importer.SubscriberImporter(place, user), file)

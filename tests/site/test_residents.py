@@ -6,10 +6,10 @@ import pytest
 
 from boucle.commons.moderation.forms.situation import build_initial_texts
 from boucle.commons.search.fulltext import excerpts
-from boucle.during.exchange.models import HelpRules
 from boucle.during.initiatives.actions import visitors
 from boucle.during.initiatives.models import Initiative
 from boucle.during.initiatives.views import leaflet
+from boucle.during.mutual_aid.models import HelpRules
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.enums import State

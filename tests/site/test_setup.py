@@ -16,10 +16,10 @@ from PIL import Image
 from boucle.foundation.accounts import rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.running.actions import bootstrap
-from boucle.foundation.running.actions.settings import save_listen_origin
-from boucle.foundation.running.models import StoredSetting
-from boucle.foundation.running.queries import stored_settings
+from boucle.foundation.server.actions import bootstrap
+from boucle.foundation.server.actions.settings import save_listen_origin
+from boucle.foundation.server.models import StoredSetting
+from boucle.foundation.server.queries import stored_settings
 from boucle.foundation.sms import rehearsals
 from boucle.foundation.sms.actions import rehearse
 from boucle.site.setup import queries

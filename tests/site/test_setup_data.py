@@ -10,8 +10,8 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from boucle.commons.opendata.models import ApiKey
 from boucle.foundation.core import clock, http_client
-from boucle.foundation.running.actions import bootstrap
-from boucle.foundation.running.backups import archive
+from boucle.foundation.server.actions import bootstrap
+from boucle.foundation.server.backups import archive
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.basemap import tilefile
 from boucle.foundation.territories.enums import Dataset

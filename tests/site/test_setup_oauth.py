@@ -18,8 +18,8 @@ from django.urls import reverse
 
 from boucle.foundation.messages import backends, engine, oauth
 from boucle.foundation.messages.enums import ErrorType
-from boucle.foundation.running.actions import bootstrap
-from boucle.foundation.running.queries import mail_server
+from boucle.foundation.server.actions import bootstrap
+from boucle.foundation.server.queries import mail_server
 from tests.factories import contributions
 
 USER = "mairie@example.org"

@@ -15,24 +15,24 @@ from django.db.models import Value
 from django.db.models.functions import Concat
 from django.test import Client
 
-from boucle.during.exchange.calls import actions as calls
-from boucle.during.exchange.enums import Outcome
-from boucle.during.exchange.models import Callee, RegisteredPerson
-from boucle.during.watch.alerts.actions import publication
-from boucle.during.watch.enums import Origin, StatusSource, ZoneKind
-from boucle.during.watch.log.actions import annotations, entries
-from boucle.during.watch.models import Message, Room, Shelter, Signal
-from boucle.during.watch.people.actions import reports as people
-from boucle.during.watch.reports import engine, sections
-from boucle.during.watch.reports.actions import drafts, signatures
-from boucle.during.watch.resources import actions as resources
-from boucle.during.watch.resources.queries import list_stocks
-from boucle.during.watch.shelters.actions import opening, register
-from boucle.during.watch.signals.actions import ingest, membership, triage
-from boucle.during.watch.signals.reporting import actions as reporting
-from boucle.during.watch.workspace.actions import start
-from boucle.during.watch.workspace.queries import find_same_crisis
-from boucle.during.watch.zones import actions as zones
+from boucle.during.crisis.alerts.actions import publication
+from boucle.during.crisis.enums import Origin, StatusSource, ZoneKind
+from boucle.during.crisis.log.actions import annotations, entries
+from boucle.during.crisis.models import Message, Room, Shelter, Signal
+from boucle.during.crisis.people.actions import reports as people
+from boucle.during.crisis.reports import engine, sections
+from boucle.during.crisis.reports.actions import drafts, signatures
+from boucle.during.crisis.resources import actions as resources
+from boucle.during.crisis.resources.queries import list_stocks
+from boucle.during.crisis.shelters.actions import opening, register
+from boucle.during.crisis.signals.actions import ingest, membership, triage
+from boucle.during.crisis.signals.reporting import actions as reporting
+from boucle.during.crisis.workspace.actions import start
+from boucle.during.crisis.workspace.queries import find_same_crisis
+from boucle.during.crisis.zones import actions as zones
+from boucle.during.mutual_aid.calls import actions as calls
+from boucle.during.mutual_aid.enums import Outcome
+from boucle.during.mutual_aid.models import Callee, RegisteredPerson
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.attachments import Attachment
@@ -41,7 +41,7 @@ from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.personal_data.actions import columns
-from boucle.foundation.running.backups import dump, restore
+from boucle.foundation.server.backups import dump, restore
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms.models import OutgoingSms
@@ -53,9 +53,9 @@ from boucle.standby.journals.actions import rows as merged_rows
 from boucle.standby.laptop import state
 from boucle.standby.models import Conflict, StandbyError
 from boucle.standby.pairing import actions as pairing
-from tests.during.watch.subscribers.helpers import subscribe
-from tests.during.watch.test_alerts import draft as alert_draft
-from tests.factories import contributions, exchange, watch
+from tests.during.crisis.subscribers.helpers import subscribe
+from tests.during.crisis.test_alerts import draft as alert_draft
+from tests.factories import contributions, mutual_aid, rooms
 
 SUBSCRIBERS = ("+33639980001", "+33639980002")
 
@@ -66,7 +66,7 @@ class Actor:
 
     def set_up(self):
         contributions.theme(), contributions.theme("hebergement")
-        crew = watch.crew()
+        crew = rooms.crew()
         User.objects.filter(pk=crew.mayor.pk).update(is_staff=True, password="a hash that stays at home")
         for number in SUBSCRIBERS:
             subscribe(crew, number)
@@ -192,7 +192,7 @@ class Actor:
         )
 
     def ask_for_help(self, mark):
-        exchange.need(self.place, mark)
+        mutual_aid.need(self.place, mark)
         yield "exchange.Need", {"contribution__text": mark, "contribution__contacts__name": "Odile"}
 
     def open_shelter(self, mark):

@@ -8,13 +8,13 @@ from boucle.foundation.core import clock
 from boucle.foundation.tasks.models import Task
 from boucle.standby.journals import changes, comparison, queries
 from boucle.standby.models import Conflict, Receipt
-from tests.factories import tasks, watch
+from tests.factories import rooms, tasks
 from tests.factories.lesson_pages import client_for
 
 
 @pytest.mark.parametrize("keep", ["site", "laptop"])
 def test_it_is_shown_in_french_and_either_button_settles_it_or_says_why_not(db, keep):
-    crew = watch.crew()
+    crew = rooms.crew()
     task = tasks.task(crew.room.situation.territory, title="Barrer le pont")
     change = changes.Change(
         Task,

@@ -7,13 +7,13 @@ import pytest
 from boucle.foundation.core import clock
 from boucle.standby.models import Laptop
 from tests import scenes
-from tests.during.watch.test_observations import send
-from tests.factories import watch
+from tests.during.crisis.test_observations import send
+from tests.factories import rooms
 
 
 @scenes.scene
 def crew():
-    return watch.crew()
+    return rooms.crew()
 
 
 @pytest.mark.parametrize(

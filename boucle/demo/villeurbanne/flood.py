@@ -7,17 +7,17 @@ from boucle.before.plans.activation.actions import call_out
 from boucle.before.plans.models import Recipient, Refuge, Scenario
 from boucle.demo.villeurbanne import evacuation, plan
 from boucle.demo.villeurbanne.context import load_data
-from boucle.during.watch import actions as watch_actions
-from boucle.during.watch.alerts.actions import publication
-from boucle.during.watch.enums import AlertChannel, ZoneKind
-from boucle.during.watch.models import Room
-from boucle.during.watch.shelters.actions import opening, register
-from boucle.during.watch.signals.actions import attention, calls
-from boucle.during.watch.subscribers.actions import subscriptions
-from boucle.during.watch.workspace import queries as workspace_queries
-from boucle.during.watch.workspace.actions import start, tasks
-from boucle.during.watch.zones import actions as zones_actions
-from boucle.during.watch.zones import engine
+from boucle.during.crisis import actions as crisis_actions
+from boucle.during.crisis.alerts.actions import publication
+from boucle.during.crisis.enums import AlertChannel, ZoneKind
+from boucle.during.crisis.models import Room
+from boucle.during.crisis.shelters.actions import opening, register
+from boucle.during.crisis.signals.actions import attention, calls
+from boucle.during.crisis.subscribers.actions import subscriptions
+from boucle.during.crisis.workspace import queries as workspace_queries
+from boucle.during.crisis.workspace.actions import start, tasks
+from boucle.during.crisis.zones import actions as zones_actions
+from boucle.during.crisis.zones import engine
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.situations.enums import Nature
@@ -98,7 +98,7 @@ def _start_crisis(scenario: Scenario, mayor: User, content: dict[str, Any]) -> R
         phone=content["phone"],
         distinct_from=other.pk if other else None,
     )
-    return watch_actions.get_or_create_room(start.start_crisis(territory=town, user=mayor, draft=draft))
+    return crisis_actions.get_or_create_room(start.start_crisis(territory=town, user=mayor, draft=draft))
 
 
 def _seed_zone(room: Room, user: User, zone: dict[str, Any]) -> None:

@@ -1,4 +1,4 @@
-"""Types that packages use to list their unfinished work, which `watch.open_items` displays and escalates."""
+"""Types that packages use to list their unfinished work, which `crisis.open_items` displays and escalates."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

@@ -27,7 +27,7 @@ DECLARED = {
             "challenge contest inventory list measures_csv moment needs_csv outline ranking run "
             "schedule_csv service services services_csv timeline_csv"
         ),
-        "exchange": "ask circle_code interest offer_help open_circle slip start",
+        "mutual_aid": "ask circle_code interest offer_help open_circle slip start",
         "guard": "challenge",
         "initiatives": "card claim clusters fiche leaflet list message photo propose report similar",
         "lessons": "errors format format_pdf formats lesson list loop review reviews testify testimony",
@@ -39,7 +39,7 @@ DECLARED = {
         "messages": "asked mailbox mailbox_mail subscribe",
         "moderation": "situation_archive situation_public",
         "offline": "manifest saved token worker",
-        "open_data": (
+        "catalogue": (
             "catalogue embed_alerts embed_list file inclusion ogc ogc_api ogc_collection ogc_collections "
             "ogc_conformance ogc_item ogc_items page schema"
         ),
@@ -49,12 +49,12 @@ DECLARED = {
             "note offline_worker papers plan plan_docx plan_odt plan_pdf propose role_pdf section "
             "sheet_pdf stakes_geojson versions ways"
         ),
-        "running": "health metrics ready",
+        "server": "health metrics ready",
         "search": "everywhere follow",
         "site": "about accessibility charter guide guides home language logo rights territory",
         "standby": "procedure",
         "territories": "address street_tile suggest",
-        "watch": (
+        "crisis": (
             "alerts_feed alerts_manifest cap declare notice notice_card notice_clusters notices "
             "offline_worker public_alerts push_worker report_signal sign_up"
         ),
@@ -72,7 +72,7 @@ DECLARED = {
             "revise share verify"
         ),
         "dominos": "follow_challenge",
-        "exchange": (
+        "mutual_aid": (
             "answer_need answer_offer circle circle_member erase_need erase_offer leave_circle need offer "
             "poster rest restore_need restore_offer revise_need revise_offer settle withdraw_need "
             "withdraw_offer write_in_circle"
@@ -87,7 +87,7 @@ DECLARED = {
         "sms": "test_link webhook",
         "standby": "api laptop laptop_sms sign_in",
         "tasks": "entrusted",
-        "watch": (
+        "crisis": (
             "confirm_subscription door doors erase_report follow join leave_reports neighbour_inbox "
             "read_report read_report_file restore_report revise_report shelter_link subscription "
             "withdraw_report"
@@ -110,29 +110,29 @@ DECLARED = {
         "moderation": "contacts",
     },
     Access.MEMBER: {
-        "exchange": "volunteer",
+        "mutual_aid": "volunteer",
         "plans": "attachments",
-        "watch": "triggers",
+        "crisis": "triggers",
     },
     Access.MANAGE: {
         "accounts": "people",
         "directory": "map map_document map_gaps",
-        "exchange": "register_log rules",
+        "mutual_aid": "register_log rules",
         "library": "session_screen sessions",
         "moderation": "dashboard situation_close situation_merge situation_reopen situations",
         "plans": "conduct kept notes out",
-        "watch": (
+        "crisis": (
             "choose_gauge debrief_publish neighbour_site new_neighbour_site people_accesses readers start "
             "subscribers write_notice write_order"
         ),
     },
     Access.ROOM: {
-        "exchange": ("board callbacks campaign campaigns dispatch interest_calls interest_grid register volunteers"),
-        "watch": "reader send_lines",
+        "mutual_aid": ("board callbacks campaign campaigns dispatch interest_calls interest_grid register volunteers"),
+        "crisis": "reader send_lines",
     },
     Access.OPERATE: {
-        "exchange": "add_registered_person call end_campaign next_call one_call press registered_person",
-        "watch": (
+        "mutual_aid": "add_registered_person call end_campaign next_call one_call press registered_person",
+        "crisis": (
             "add_party alert_calls bring_file bring_lines call change_alert confirm_signal deny_signal "
             "door_streets field_staff round shelter_settings team_sheet write_alert write_report"
         ),

@@ -9,8 +9,8 @@ from django.utils.translation import gettext_lazy as _
 from boucle.before.plans.activation import recipients
 from boucle.before.plans.models import Person, Plan, Recipient, Section
 from boucle.commons.opendata.models import ApiKey
-from boucle.during.exchange.models import Callee, Need
-from boucle.during.watch.models import DoorTeam, Party, Reader, Room, Seat, Shelter, Signal
+from boucle.during.crisis.models import DoorTeam, Party, Reader, Room, Seat, Shelter, Signal
+from boucle.during.mutual_aid.models import Callee, Need
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.core.identity import Identity, score_match

@@ -32,7 +32,7 @@ MAIN_MENU = (
     Entry(_("Take part"), "consultations:list", "boucle.together"),
 )
 OPEN_DATA_LINKS = (
-    Entry(_("Datasets and map layers"), "open_data:page"),
+    Entry(_("Datasets and map layers"), "catalogue:page"),
     Entry(_("Follow with Atom"), "opendata:feed"),
     Entry(_("Developer API"), "opendata:api", in_territory=False),
 )
@@ -45,8 +45,8 @@ ABOUT_LINKS = (
 )
 READING_LINKS = (
     Entry(_("Follow by email"), "messages:subscribe"),
-    Entry(_("Alerts"), "watch:public_alerts"),
-    Entry(_("Get alerts on your phone"), "watch:sign_up"),
+    Entry(_("Alerts"), "crisis:public_alerts"),
+    Entry(_("Get alerts on your phone"), "crisis:sign_up"),
     Entry(_("Search everywhere"), "search:everywhere"),
     Entry(_("User guide"), "site:guides", in_territory=False),
 )

@@ -11,7 +11,7 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext_lazy as _
 
 from boucle.commons.moderation.queries import queue
-from boucle.during.exchange.queries.needs import select_open_needs
+from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules
 from boucle.foundation.accounts.enums import Post
@@ -98,10 +98,10 @@ STAFF_MENU = (
         "siren",
         (
             StaffMenuItem(
-                _("Crisis room"), "watch:rooms", _can_see_all_themes, pages="boucle.during.watch.urls.patterns"
+                _("Crisis room"), "crisis:rooms", _can_see_all_themes, pages="boucle.during.crisis.urls.patterns"
             ),
             _build_coordinator_item(_("Situations"), "moderation:situations"),
-            _build_coordinator_item(_("Alert subscribers"), "watch:subscribers"),
+            _build_coordinator_item(_("Alert subscribers"), "crisis:subscribers"),
         ),
     ),
     StaffMenuGroup(
@@ -109,10 +109,10 @@ STAFF_MENU = (
         "heart-handshake",
         (
             _build_coordinator_item(
-                _("Requests for help"), "exchange:board", "boucle.during.exchange.urls.dispatcher_patterns"
+                _("Requests for help"), "mutual_aid:board", "boucle.during.mutual_aid.urls.dispatcher_patterns"
             ),
-            _build_coordinator_item(_("Volunteers"), "exchange:volunteers"),
-            _build_coordinator_item(_("Welfare calls"), "exchange:campaigns"),
+            _build_coordinator_item(_("Volunteers"), "mutual_aid:volunteers"),
+            _build_coordinator_item(_("Welfare calls"), "mutual_aid:campaigns"),
             _build_coordinator_item(_("Parents’ space"), "library:parents"),
             _build_coordinator_item(_("Dashboard"), "moderation:dashboard"),
         ),
@@ -167,7 +167,7 @@ STAFF_MENU = (
             StaffMenuItem(_("Members"), "accounts:people", _is_coordinator),
             _build_coordinator_item(_("Personal data"), "site:person_data"),
             _build_coordinator_item(_("Import"), "opendata:import"),
-            StaffMenuItem(_("State of this site"), "running:state", _is_coordinator),
+            StaffMenuItem(_("State of this site"), "server:state", _is_coordinator),
             StaffMenuItem(_("Export"), "moderation:export", _can_export),
         ),
     ),
@@ -209,8 +209,8 @@ def _count_waiting(request: HttpRequest, scopes: Scopes) -> dict[str, int]:
     counts = count_together(
         {
             "tasks:mine": Task.objects.open().filter(owner=user),
-            "watch:rooms": Situation.objects.running().filter(match_within(visible)),
-            "exchange:board": select_open_needs().filter(match_within(visible, "contribution__territory")),
+            "crisis:rooms": Situation.objects.running().filter(match_within(visible)),
+            "mutual_aid:board": select_open_needs().filter(match_within(visible, "contribution__territory")),
         }
     )
     return counts | {"moderation:pending": queue.count_assigned(user, scopes) if _can_decide(scopes) else 0}

@@ -16,7 +16,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.core.fields import EmailField, ImageField, LineField, TextField, textarea
-from boucle.foundation.running.queries import stored_settings
+from boucle.foundation.server.queries import stored_settings
 from boucle.foundation.sms import backends
 from boucle.site.registry.accessibility import AUDIT_PATTERN
 

@@ -7,12 +7,12 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.models import Interview, Plan
-from boucle.during.watch.models import Source
+from boucle.during.crisis.models import Source
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core.counts import count_together
-from boucle.foundation.running.queries import stored_settings
+from boucle.foundation.server.queries import stored_settings
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms.enums import Status
@@ -97,7 +97,7 @@ def _list_territory_steps(territory: Territory, counts: dict[str, int]) -> list[
             "sources",
             _("Official sources"),
             _("Weather warnings, floods and power cuts."),
-            reverse("watch:sources", args=slug),
+            reverse("crisis:sources", args=slug),
             bool(counts["sources"]),
         ),
         _build_plan_step(territory, counts),
@@ -105,7 +105,7 @@ def _list_territory_steps(territory: Territory, counts: dict[str, int]) -> list[
             "exercise",
             _("First exercise"),
             _("Play a scenario. No alert is sent to residents."),
-            reverse("watch:start", args=slug, query={"nature": Nature.EXERCISE.value}),
+            reverse("crisis:start", args=slug, query={"nature": Nature.EXERCISE.value}),
             bool(counts["exercises"]),
         ),
     ]

@@ -17,7 +17,7 @@ from django.utils.html import escape
 from django.utils.translation import gettext as _
 
 from boucle.commons.maps.queries import background
-from boucle.during.exchange.policy.queries import find_help_phone
+from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.core import clock, text
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory

@@ -13,8 +13,8 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.basemap import tile_source, tilefile
 from boucle.foundation.territories.models import Territory
-from boucle.site.open_data.engine import Selection
-from boucle.site.open_data.queries import datasets
+from boucle.site.catalogue.engine import Selection
+from boucle.site.catalogue.queries import datasets
 
 
 def list_rows(territory: Territory) -> Iterator[dict[str, Any]]:

@@ -6,7 +6,7 @@ from django.urls import reverse
 from django.utils.safestring import SafeString
 
 from boucle.commons.search.lists import projection
-from boucle.during.watch.shelters.queries import PublicShelter, list_public_shelters
+from boucle.during.crisis.shelters.queries import PublicShelter, list_public_shelters
 from boucle.foundation.core import icons
 from boucle.foundation.core.navigation import NavLink
 from boucle.foundation.lifecycle import queries as lifecycle_queries

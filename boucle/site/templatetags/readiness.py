@@ -16,7 +16,7 @@ from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law import coverage
 from boucle.before.plans.law.engine import Verdict
 from boucle.before.plans.models import Milestone, Plan
-from boucle.during.watch.subscribers import queries as subscribers_queries
+from boucle.during.crisis.subscribers import queries as subscribers_queries
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
@@ -48,7 +48,7 @@ def _list_figures(place: Territory) -> list[Figure]:
     return [
         _describe_plan(place),
         _describe_last_exercise(place),
-        Figure(_("Alert subscribers"), subscribers, reverse("watch:subscribers", args=[place.slug])),
+        Figure(_("Alert subscribers"), subscribers, reverse("crisis:subscribers", args=[place.slug])),
         Figure(_("Open lessons"), lessons, reverse("lessons:kept", args=[place.slug])),
     ]
 

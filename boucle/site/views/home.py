@@ -9,12 +9,12 @@ from django.views.decorators.http import require_safe
 from boucle.after.library.notebooks.queries import list_notebooks
 from boucle.before.plans import hazards
 from boucle.commons.search.counts import queries as counts_queries
-from boucle.during.exchange.policy.queries import find_help_phone
+from boucle.during.crisis.alerts import banner
+from boucle.during.crisis.shelters.queries import list_public_shelters
+from boucle.during.crisis.sources import coverage
+from boucle.during.crisis.verification.notices import queries as notices_queries
 from boucle.during.initiatives.queries import listing
-from boucle.during.watch.alerts import banner
-from boucle.during.watch.shelters.queries import list_public_shelters
-from boucle.during.watch.sources import coverage
-from boucle.during.watch.verification.notices import queries as notices_queries
+from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations.enums import Nature

@@ -10,7 +10,7 @@ import orjson
 from django.apps import apps
 from django.utils.translation import gettext as _
 
-from boucle.foundation.running import schema
+from boucle.foundation.server import schema
 from boucle.standby.copies import tables
 from boucle.standby.models import StandbyError
 

@@ -10,8 +10,8 @@ from django.conf import settings
 from django.db import connection, models
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.running.models import StoredSetting
-from boucle.foundation.running.queries import stored_settings
+from boucle.foundation.server.models import StoredSetting
+from boucle.foundation.server.queries import stored_settings
 from boucle.foundation.territories.basemap import tilefile
 from boucle.standby.copies import tables
 

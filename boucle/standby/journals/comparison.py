@@ -8,7 +8,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.watch.models import Room
+from boucle.during.crisis.models import Room
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import formatting
 from boucle.standby.journals import changes

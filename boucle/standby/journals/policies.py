@@ -10,9 +10,9 @@ from typing import Any
 
 from django.apps import apps
 
-from boucle.during.exchange.enums import Outcome
-from boucle.during.watch.enums import Instruction
-from boucle.during.watch.models import people
+from boucle.during.crisis.enums import Instruction
+from boucle.during.crisis.models import people
+from boucle.during.mutual_aid.enums import Outcome
 from boucle.standby.copies import tables
 
 Combine = Callable[[Any, Any], Any]  # (the site's value, the laptop's value)

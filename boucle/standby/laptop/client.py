@@ -13,7 +13,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import http_client, http_errors
-from boucle.foundation.running.backups import archive
+from boucle.foundation.server.backups import archive
 from boucle.standby.laptop.state import State
 from boucle.standby.models import StandbyError
 

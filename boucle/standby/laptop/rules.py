@@ -8,21 +8,21 @@ from django.urls import Resolver404, resolve
 
 # Views are allowed by module rather than by name, so that new views in these modules are allowed too.
 WRITABLE_MODULES = (
-    *("boucle.during.watch", "boucle.during.exchange", "boucle.during.initiatives"),
+    *("boucle.during.crisis", "boucle.during.mutual_aid", "boucle.during.initiatives"),
     *("boucle.foundation.tasks", "boucle.foundation.sms", "boucle.foundation.lifecycle", "boucle.foundation.guard"),
     *("boucle.before.plans.activation", "boucle.commons.moderation", "boucle.standby.laptop"),
 )
 REFUSED_MODULES = (
-    "boucle.during.watch.closure",
-    "boucle.during.watch.sources",
-    "boucle.during.watch.classification",
-    "boucle.during.watch.neighbour_sites",
+    "boucle.during.crisis.closure",
+    "boucle.during.crisis.sources",
+    "boucle.during.crisis.classification",
+    "boucle.during.crisis.neighbour_sites",
 )
 WRITABLE_VIEWS = {"account_logout", "site:language"}
 # The private pages of all contributions share one view module, so these are refused by URL namespace.
 REFUSED_NAMESPACES = {"lessons", "library", "directory", "consultations", "workshops", "dominos"}
 PLAN_VIEWS = {"activate", "board", "reached", "conduct", "play", "seen", "play_alone", "call_out"}
-ALWAYS_OPEN_VIEWS = {"running:health", "site:language", "site:logo", "standby:procedure", "offline:token"}
+ALWAYS_OPEN_VIEWS = {"server:health", "site:language", "site:logo", "standby:procedure", "offline:token"}
 LOCAL_HOSTS = {"localhost", "127.0.0.1", "[::1]"}
 
 

@@ -20,7 +20,7 @@ from boucle.foundation.accounts.views.current_user import View
 from boucle.foundation.core import clock, tokens
 from boucle.foundation.core.params import get_post_int, parse_int
 from boucle.foundation.documents.engine import render_qr_svg
-from boucle.foundation.running.actions.settings import save_settings
+from boucle.foundation.server.actions.settings import save_settings
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import Status
 from boucle.foundation.sms.models import OutgoingSms
@@ -159,7 +159,7 @@ def sign_in(request: HttpRequest, secret: str) -> HttpResponse:
 
 def _sign_in(request: HttpRequest, member: User) -> HttpResponse:
     auth.login(request, member)
-    return redirect("watch:rooms")
+    return redirect("crisis:rooms")
 
 
 @sensitive_post_parameters()

@@ -9,8 +9,8 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, ids
-from boucle.foundation.running.actions.settings import save_settings
-from boucle.foundation.running.queries import stored_settings
+from boucle.foundation.server.actions.settings import save_settings
+from boucle.foundation.server.queries import stored_settings
 from boucle.standby.models import Laptop, RestorePoint, StandbyError
 from boucle.standby.restores import queries as restores_queries
 

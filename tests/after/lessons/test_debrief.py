@@ -12,13 +12,13 @@ from django.utils.translation import gettext
 from boucle.after.lessons.debrief import report
 from boucle.after.lessons.models import Lesson
 from boucle.before.plans.models import Activation
-from boucle.during.watch import actions
-from boucle.during.watch.enums import EntryKind
-from boucle.during.watch.log.actions import entries
+from boucle.during.crisis import actions
+from boucle.during.crisis.enums import EntryKind
+from boucle.during.crisis.log.actions import entries
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import Nature
-from tests.factories import accounts, plan_active, tasks, watch
+from tests.factories import accounts, plan_active, rooms, tasks
 
 ANSWERS = {"format": "debrief", "people": 4, "expected": "Une heure.", "happened": "Deux heures.", "why": "La clé."}
 
@@ -50,7 +50,7 @@ def test_closing_ends_the_activation_and_leads_to_the_debrief_until_it_is_reopen
 
 
 def test_a_situation_without_an_activation_is_debriefed_by_its_coordinators(db):
-    crew = watch.crew()
+    crew = rooms.crew()
     assert write_debrief(client_for(crew.checker), crew.room.pk).status_code == 403
     write_debrief(client_for(crew.mayor), crew.room.pk)
     assert "Deux heures." in client_for(crew.phone).get(f"/room/{crew.room.pk}/debrief/").text

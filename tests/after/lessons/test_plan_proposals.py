@@ -17,7 +17,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
 from boucle.foundation.messages import jobs
 from boucle.foundation.territories import actions as territories_actions
 from boucle.together.consultations.decisions import actions as decisions_actions
-from tests.factories import accounts, consultations, contributions, lessons, plan_pages, plans, search, watch, workshops
+from tests.factories import accounts, consultations, contributions, lessons, plan_pages, plans, rooms, search, workshops
 from tests.together.workshops.clients import join, press, read
 
 TEXT, ADDED = "Ouvrir le **gymnase Curie**.", lessons.ANALYSIS["next"]
@@ -60,7 +60,7 @@ def note_url():
 
 @pytest.mark.django_db(transaction=True)
 def test_a_debrief_changes_a_private_section_in_two_clicks(page_without_scripts):
-    page, crew, line = page_without_scripts, watch.crew(), "Doubler la clé du centre d’hébergement"
+    page, crew, line = page_without_scripts, rooms.crew(), "Doubler la clé du centre d’hébergement"
     plan = plans.plan(crew.room.situation.territory, user=crew.mayor, is_open=False)
     for title in ("Alerte", "Accueil et hébergement"):
         plans.draft(plan, title=title, text=TEXT)

@@ -17,7 +17,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import registry, rules
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.running.actions import scheduler
+from boucle.foundation.server.actions import scheduler
 from boucle.foundation.territories.models import Territory
 from config.translations import insert_no_break_spaces
 from tests import scenes

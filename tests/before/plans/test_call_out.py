@@ -12,9 +12,9 @@ from boucle.before.plans.activation.actions import call_out
 from boucle.before.plans.entries import engine, on_call
 from boucle.before.plans.entries.row_parser import RowParser
 from boucle.before.plans.enums import Content
-from boucle.during.watch.actions import get_or_create_room
-from boucle.during.watch.log.handover import actions as handover
-from boucle.during.watch.models import Signal
+from boucle.during.crisis.actions import get_or_create_room
+from boucle.during.crisis.log.handover import actions as handover
+from boucle.during.crisis.models import Signal
 from boucle.foundation import files
 from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.actions import ContactDetails

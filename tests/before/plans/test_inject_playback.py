@@ -11,8 +11,8 @@ from django.urls import reverse
 from boucle.before.plans.activation import engine
 from boucle.before.plans.activation.actions import injects
 from boucle.before.plans.activation.views import chronologies
-from boucle.during.watch.enums import Origin
-from boucle.during.watch.models import Message
+from boucle.during.crisis.enums import Origin
+from boucle.during.crisis.models import Message
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
 from tests.factories import accounts, plans
@@ -125,7 +125,7 @@ def test_the_flood_of_the_vesdre_is_played_in_two_hours() -> None:
     assert {0, 120} <= set(scenario.injects.values_list("minutes", flat=True))
 
 
-@pytest.mark.parametrize("route", ["watch:board", "watch:tasks"])
+@pytest.mark.parametrize("route", ["crisis:board", "crisis:tasks"])
 def test_the_next_inject_is_in_view_and_can_be_played_from_there(client, route):
     scenario = plan_active_factories.scenario()
     inject = plan_active_factories.inject(scenario, title="Le pont cède")
@@ -159,7 +159,7 @@ def test_the_debrief_opens_with_what_was_late_or_missed(client):
         tasks.filter(pk=task.pk).update(standing="done", ended_at=due_at + timedelta(minutes=minutes))
     client.force_login(plans.manager(scenario.plan))
     with clock.freeze(due_at + timedelta(hours=1)):
-        page = client.get(reverse("watch:debrief", args=[activation.situation_id]))
+        page = client.get(reverse("crisis:debrief", args=[activation.situation_id]))
     titles = read_main(page).get("region", "Retards et oublis").names("link")
     expected = ["Le pont cède", *(each.title for each in missed), late.title]
     assert all(shown.startswith(title) for shown, title in zip(titles, expected, strict=True))

@@ -21,7 +21,7 @@ from boucle.before.plans.law.actions import reminders
 from boucle.before.plans.models import Card, Interview, Message, Person, Plan, Refuge, Risk, Section
 from boucle.before.plans.printing import content, documents, packs, parts
 from boucle.before.plans.sections import summary
-from boucle.during.watch.workspace import engine as workspace_engine
+from boucle.during.crisis.workspace import engine as workspace_engine
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core import clock, sms
 from boucle.foundation.files.engine.documents.blocks import Table

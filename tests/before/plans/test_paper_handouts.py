@@ -11,7 +11,7 @@ from boucle.before.plans.entries.actions import editing
 from boucle.before.plans.models import Plan, Refuge
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections.command_posts import find_command_posts
-from boucle.foundation.running.models import StoredSetting
+from boucle.foundation.server.models import StoredSetting
 from tests import scenes
 from tests.before.plans.test_interview import draft_plan
 from tests.factories import plan_pages

@@ -18,7 +18,7 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.factories import accounts, contributions, exchange, situations
+from tests.factories import accounts, contributions, mutual_aid, situations
 
 pytestmark = pytest.mark.django_db
 
@@ -141,8 +141,8 @@ def test_a_commune_without_any_fiche_is_silent() -> None:
 
 
 def test_a_request_for_help_does_not_count_as_a_fiche_of_a_silent_commune() -> None:
-    place = exchange.place()
-    exchange.need(place)
+    place = mutual_aid.place()
+    mutual_aid.need(place)
     found = board(place)
     assert (len(found.silent), found.silent_total) == (1, 1)
 

@@ -15,7 +15,7 @@ from boucle.commons.search.global_search import filters, histogram, results
 from boucle.commons.search.lists import sorting
 from boucle.commons.search.lists.conditions import FoundRow
 from boucle.commons.search.models import EmptySearch
-from boucle.during.watch.alerts import banner
+from boucle.during.crisis.alerts import banner
 from boucle.foundation.core import counters
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.enums import Nature

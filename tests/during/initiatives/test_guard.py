@@ -15,7 +15,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.guard import rules
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.messages.models import OutgoingEmail
-from boucle.foundation.running.queries import diagnostics
+from boucle.foundation.server.queries import diagnostics
 from boucle.foundation.territories.models import Territory
 from tests.factories import initiatives as initiatives_factories
 

@@ -8,7 +8,7 @@ from django.db import transaction
 
 from boucle.foundation.core import background, clock
 from boucle.foundation.lifecycle import registry
-from boucle.foundation.running.models import Heartbeat
+from boucle.foundation.server.models import Heartbeat
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -7,8 +7,8 @@ import pytest
 from boucle.before.dominos.engine import reading
 from boucle.before.plans.entries import engine, row_parser
 from boucle.commons.opendata.engine import column_content, drafts, mapping
-from boucle.during.exchange.register import parser
-from boucle.during.watch.subscribers import consent, rows
+from boucle.during.crisis.subscribers import consent, rows
+from boucle.during.mutual_aid.register import parser
 from boucle.foundation import files
 from boucle.together.consultations.panel import imports
 

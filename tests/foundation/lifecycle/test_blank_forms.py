@@ -7,19 +7,19 @@ from django.test import Client, RequestFactory
 
 from boucle.foundation.guard.rules import CSRF_FAILED
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.running.front.blank_forms import BlankForms
-from boucle.foundation.running.front.bridge import Response
+from boucle.foundation.server.front.blank_forms import BlankForms
+from boucle.foundation.server.front.bridge import Response
 from boucle.foundation.territories.actions import bump_revision
 from tests import scenes
-from tests.factories import watch
+from tests.factories import rooms
 
 HIDDEN_FIELD = re.compile(r'<input type="hidden" name="(\w+)" value="([^"]*)"')
 ANSWERS = {"address": "3 rue du Lac", "phone": "0639980001", "in_danger": "no", "theme": "manger"}
 
 
 @scenes.scene
-def crew() -> watch.Crew:
-    return watch.crew()
+def crew() -> rooms.Crew:
+    return rooms.crew()
 
 
 @pytest.fixture(params=["report/", "neighbours/ask/"])

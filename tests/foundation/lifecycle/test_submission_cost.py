@@ -9,8 +9,8 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
 from boucle.commons.opendata.actions import keys
-from boucle.during.exchange.models import Need
-from boucle.during.exchange.needs import actions as needs_actions
+from boucle.during.mutual_aid.models import Need
+from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.guard.forms import sign_timestamp
 from boucle.foundation.lifecycle import actions, queries, rules
@@ -19,16 +19,16 @@ from boucle.foundation.situations.actions import load_themes
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.queries import get_current_situation
 from tests import scenes
-from tests.factories import watch
+from tests.factories import rooms
 
 REPORT, ASK = "report/", "neighbours/ask/"
 ANSWERS = {"text": "Des courses à porter", "address": "3 rue du Lac", "in_danger": "no", "theme": "manger"}
 
 
 @scenes.scene
-def crew() -> watch.Crew:
+def crew() -> rooms.Crew:
     load_themes()
-    return watch.crew()
+    return rooms.crew()
 
 
 @pytest.fixture

@@ -7,11 +7,11 @@ from playwright.sync_api import Browser, Page, Route, expect
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.before.plans.models import Activation
-from boucle.during.watch.log.actions import entries
+from boucle.during.crisis.log.actions import entries
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.territories import actions as territories_actions
 from tests.before.plans.test_activation_journey import PHONE, sign_in
-from tests.factories import contributions, plan_active, plans, watch
+from tests.factories import contributions, plan_active, plans, rooms
 
 
 class Network:
@@ -103,7 +103,7 @@ def test_a_tick_made_while_signed_out_arrives_after_signing_in(
 
 
 def test_the_wall_and_the_queue_refresh_without_events_and_show_outages(phone: Page, live_server: LiveServer) -> None:
-    crew, network = watch.crew(), Network(phone)
+    crew, network = rooms.crew(), Network(phone)
     sign_in(phone, live_server, crew.mayor)
     for path, fault in (("", "hang"), ("signals/", "502")):
         phone.goto(f"/room/{crew.room.pk}/{path}")
@@ -119,7 +119,7 @@ def test_the_wall_and_the_queue_refresh_without_events_and_show_outages(phone: P
 
 
 def test_the_log_shows_an_outage_and_catches_up(phone: Page, live_server: LiveServer) -> None:
-    crew, network = watch.crew(), Network(phone)
+    crew, network = rooms.crew(), Network(phone)
     sign_in(phone, live_server, crew.mayor)
     phone.goto(f"/room/{crew.room.pk}/log/")
     network.fault = FAULTS["502"]

@@ -9,8 +9,8 @@ from django.apps import apps
 from django.conf import settings
 from django.db import connection
 
-from boucle.during.exchange.matching.actions import workflow
-from boucle.during.exchange.models import Match, Notification, SmsReply
+from boucle.during.mutual_aid.matching.actions import workflow
+from boucle.during.mutual_aid.models import Match, Notification, SmsReply
 from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs
 from boucle.foundation.messages.models import OutgoingEmail
@@ -18,18 +18,18 @@ from boucle.foundation.sms import jobs as sms_jobs
 from boucle.foundation.sms.actions import enqueue, receive
 from boucle.foundation.sms.backends.base import Receipt
 from boucle.foundation.sms.models import OutgoingSms
-from tests.factories import exchange
+from tests.factories import mutual_aid
 from tests.foundation.sms.helpers import reply
 
 pytestmark = pytest.mark.django_db
 
 
 def ask_somebody_without_mail(phone="06 39 98 08 99"):
-    place = exchange.place()
-    need, _ = exchange.need(place)
+    place = mutual_aid.place()
+    need, _ = mutual_aid.need(place)
     need.contribution.contacts.update(email="", phone=phone)
     OutgoingEmail.objects.all().delete()  # the receipt was for an address
-    workflow.propose_match(need=need, offer=exchange.offer(place)[0], user=None)
+    workflow.propose_match(need=need, offer=mutual_aid.offer(place)[0], user=None)
     jobs.send_due()
     sms_jobs.send_all_due()
 
@@ -40,7 +40,7 @@ def test_a_gateway_url_alone_selects_the_generic_protocol(gateway, monkeypatch):
     [(number, text)] = gateway.sent
     assert number == "+33639980899"
     assert text.startswith("Bron: ") and "Acceptez-vous" in text and "/neighbours/need/" in text
-    assert not OutgoingEmail.objects.filter(next_at__isnull=False).exists() and not exchange.items("callback")
+    assert not OutgoingEmail.objects.filter(next_at__isnull=False).exists() and not mutual_aid.items("callback")
 
 
 @pytest.mark.parametrize(("status", "is_retried"), [(429, True), (401, True), (402, True), (503, True), (422, False)])
@@ -48,20 +48,20 @@ def test_only_a_wrong_number_is_not_retried_and_every_failure_asks_for_a_call(ga
     gateway.failure = status, {}
     ask_somebody_without_mail()
     assert (OutgoingSms.objects.exclude(error="").get().next_at is not None) == is_retried
-    assert len(exchange.items("callback")) == 1
+    assert len(mutual_aid.items("callback")) == 1
 
 
 def test_a_failed_receipt_asks_for_a_call(gateway):
     ask_somebody_without_mail()
     receive.record_events([Receipt(is_delivered=False, gateway_id="1001")])
-    assert len(exchange.items("callback")) == 1
+    assert len(mutual_aid.items("callback")) == 1
 
 
 def test_a_sent_sms_does_not_become_a_call_when_it_is_purged(gateway):
     ask_somebody_without_mail()
     with clock.freeze(clock.now() + timedelta(days=31)):
         assert enqueue.purge_messages()
-        assert not exchange.items("callback")
+        assert not mutual_aid.items("callback")
 
 
 def test_of_two_numbers_the_mobile_gets_the_text_message(gateway):
@@ -71,12 +71,12 @@ def test_of_two_numbers_the_mobile_gets_the_text_message(gateway):
 
 def test_a_landline_gets_no_text_message(gateway):
     ask_somebody_without_mail("04 65 71 08 99")
-    assert gateway.sent == [] and len(exchange.items("callback")) == 1
+    assert gateway.sent == [] and len(mutual_aid.items("callback")) == 1
 
 
 def test_without_a_gateway_no_sms_is_queued():
     ask_somebody_without_mail()
-    assert not OutgoingSms.objects.exists() and len(exchange.items("callback")) == 1
+    assert not OutgoingSms.objects.exists() and len(mutual_aid.items("callback")) == 1
 
 
 @pytest.mark.parametrize(("text", "agrees"), [("Oui, merci !", True), ("NON", False), ("Oui mais demain", None)])
@@ -91,7 +91,7 @@ def test_a_question_texted_before_the_upgrade_can_still_be_answered(gateway):
     letter = OutgoingEmail.objects.first()
     Notification.objects.exclude(sms=None).update(sms=None, letter=letter)
     OutgoingSms.objects.update(batch=f"email:{letter.pk}/0a1b")
-    import_module("boucle.during.exchange.migrations.0019_notifier").link_sms(
+    import_module("boucle.during.mutual_aid.migrations.0019_notifier").link_sms(
         apps, SimpleNamespace(connection=connection)
     )
     reply("OUI", "+33639980899")

@@ -8,16 +8,16 @@ import pytest
 from playwright.sync_api import Page, expect
 from pytest_django.live_server_helper import LiveServer
 
-from boucle.during.exchange.models import Need
-from boucle.during.watch.models import LogEntry
-from boucle.during.watch.shelters.actions import opening, register
+from boucle.during.crisis.models import LogEntry
+from boucle.during.crisis.shelters.actions import opening, register
+from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 from boucle.foundation.offline import queries
 from boucle.foundation.tasks import actions as tasks_actions
 from tests.before.plans.test_entries_journey import sign_in
-from tests.during.watch.test_offline import import_entries
-from tests.factories import watch
-from tests.factories.watch import Crew
+from tests.during.crisis.test_offline import import_entries
+from tests.factories import rooms
+from tests.factories.rooms import Crew
 from tests.outages import Proxy
 from tests.site import axe
 
@@ -47,7 +47,7 @@ def phone(page_with_worker: Page) -> Page:
 
 @pytest.fixture
 def crew(transactional_db: None) -> Crew:
-    return watch.crew()
+    return rooms.crew()
 
 
 def wait_for(page: Page, check: Callable[[], object]) -> None:

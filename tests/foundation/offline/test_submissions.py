@@ -7,19 +7,19 @@ import pytest
 from django.db import OperationalError
 from django.test import Client
 
-from boucle.during.exchange.models import Need
-from boucle.during.watch.models import LogEntry
+from boucle.during.crisis.models import LogEntry
+from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 from boucle.foundation.offline import actions, queries
 from boucle.foundation.offline.models import Receipt
 from tests import scenes
-from tests.factories import watch
-from tests.factories.watch import Crew
+from tests.factories import rooms
+from tests.factories.rooms import Crew
 
 
 @scenes.scene
 def crew() -> Crew:
-    return watch.crew()
+    return rooms.crew()
 
 
 def send(client: Client, crew: Crew, key: object, text: str = "Le pont est coupé", age: object = 600_000):
@@ -55,7 +55,7 @@ def test_a_server_error_after_the_write_leaves_neither_write_nor_receipt(
 
     client = Client(raise_request_exception=False)
     client.force_login(crew.phone)
-    monkeypatch.setattr("boucle.during.watch.log.views.redirect", fail)
+    monkeypatch.setattr("boucle.during.crisis.log.views.redirect", fail)
     assert send(client, crew, uuid.uuid4()).status_code == 503
     assert (LogEntry.objects.count(), Receipt.objects.count()) == (0, 0)
 

@@ -8,25 +8,25 @@ from django.db import connection
 
 from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Activation, Recipient, Scenario
-from boucle.during.exchange.calls import actions as calls_actions
-from boucle.during.exchange.enums import Outcome, Stage
-from boucle.during.exchange.interest import actions as interest_actions
-from boucle.during.exchange.matching.actions import workflow
-from boucle.during.exchange.models import Circle, Member
-from boucle.during.exchange.needs import actions as needs_actions
-from boucle.during.exchange.register import actions as register_actions
-from boucle.during.exchange.register.parser import ListedPerson
+from boucle.during.crisis.closure.actions import situation as closure
+from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.models import Household, Signal
+from boucle.during.crisis.reports.actions import readers
+from boucle.during.crisis.shelters.actions import register
+from boucle.during.crisis.signals.actions import calls, triage
+from boucle.during.crisis.signals.reporting import actions as reporting_actions
+from boucle.during.crisis.subscribers.actions import subscriptions
+from boucle.during.crisis.workspace.actions import field_staff
 from boucle.during.initiatives.actions import visitors
 from boucle.during.initiatives.models import PendingProposal
-from boucle.during.watch.closure.actions import situation as closure
-from boucle.during.watch.log.actions import entries
-from boucle.during.watch.models import Household, Signal
-from boucle.during.watch.reports.actions import readers
-from boucle.during.watch.shelters.actions import register
-from boucle.during.watch.signals.actions import calls, triage
-from boucle.during.watch.signals.reporting import actions as reporting_actions
-from boucle.during.watch.subscribers.actions import subscriptions
-from boucle.during.watch.workspace.actions import field_staff
+from boucle.during.mutual_aid.calls import actions as calls_actions
+from boucle.during.mutual_aid.enums import Outcome, Stage
+from boucle.during.mutual_aid.interest import actions as interest_actions
+from boucle.during.mutual_aid.matching.actions import workflow
+from boucle.during.mutual_aid.models import Circle, Member
+from boucle.during.mutual_aid.needs import actions as needs_actions
+from boucle.during.mutual_aid.register import actions as register_actions
+from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.accounts.models import Invitation
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -40,8 +40,8 @@ from boucle.together.consultations.surveys import actions as surveys_actions
 from boucle.together.directory.mapping import actions as mapping_actions
 from boucle.together.workshops.lab import actions as lab_actions
 from boucle.together.workshops.people import actions as people_actions
-from tests.during.watch.test_shelters import arrive, open_typed
-from tests.factories import accounts, consultations, contributions, exchange, plan_entries, plans, workshops
+from tests.during.crisis.test_shelters import arrive, open_typed
+from tests.factories import accounts, consultations, contributions, mutual_aid, plan_entries, plans, workshops
 from tests.factories.lesson_pages import client_for
 
 NAME, PHONE, E164, EMAIL = "Zoé Kwartz", "06 39 98 77 41", "+33639987741", "zkwartz@exemple.fr"
@@ -117,7 +117,7 @@ def live_through_a_crisis(crew):
     content = {"title": "Courses", "text": f"Des graines pour le perroquet de {NAME}", "territory": here.code}
     need = needs_actions.submit_need(territory=here, content=content, contact=DETAILS, follow=str).contribution.need
     workflow.close_need(need, Stage.MET, outcome="Le perroquet a mangé", user=user)
-    offer, _secret = exchange.offer(here, text="Je garde les perroquets")
+    offer, _secret = mutual_aid.offer(here, text="Je garde les perroquets")
     lifecycle_actions.save_contact(contribution=offer.contribution, purpose=Purpose.AUTHOR, details=DETAILS)
     OutgoingSms.objects.create(
         territory=here, batch="b", segments=1, priority=1, number=E164, text=NAME, created_at=now, expires_at=now

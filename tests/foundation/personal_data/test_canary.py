@@ -7,14 +7,14 @@ from django.db import DatabaseError, transaction
 from django.urls import reverse
 
 from boucle.commons.search.indexing.actions import rebuild, update
-from boucle.during.exchange.models import Need
-from boucle.during.watch.models import LogEntry, Signal
-from boucle.during.watch.shelters.queries import count_received
+from boucle.during.crisis.models import LogEntry, Signal
+from boucle.during.crisis.shelters.queries import count_received
+from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.personal_data import queries, registry
 from tests import scenes
-from tests.factories import contributions, exchange, watch
+from tests.factories import contributions, mutual_aid, rooms
 from tests.factories.lesson_pages import client_for
 from tests.foundation.personal_data import canary
 
@@ -23,7 +23,7 @@ from tests.foundation.personal_data import canary
 def crew():
     contributions.theme("hebergement")
     contributions.theme()
-    made = watch.crew()
+    made = rooms.crew()
     canary.live_through_a_crisis(made)
     canary.take_part_in_town_life(made)
     return made
@@ -31,9 +31,9 @@ def crew():
 
 def assert_archives_open(crew):
     client, room = client_for(crew.mayor), crew.room.pk
-    assert "Rappeler [---] au [---] avant midi" in client.get(reverse("watch:log", args=[room])).text
-    urls = [reverse("watch:signal", args=[room, each.pk]) for each in Signal.objects.all()]
-    assert {client.get(url).status_code for url in [*urls, *map(exchange.staff_path, Need.objects.all())]} == {200}
+    assert "Rappeler [---] au [---] avant midi" in client.get(reverse("crisis:log", args=[room])).text
+    urls = [reverse("crisis:signal", args=[room, each.pk]) for each in Signal.objects.all()]
+    assert {client.get(url).status_code for url in [*urls, *map(mutual_aid.staff_path, Need.objects.all())]} == {200}
     assert count_received(crew.room) == 3
 
 

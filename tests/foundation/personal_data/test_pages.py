@@ -6,14 +6,14 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
-from boucle.during.exchange.calls import actions as calls_actions
-from boucle.during.exchange.enums import Outcome
-from boucle.during.exchange.models import RegisteredPerson
-from boucle.during.exchange.register import actions as register_actions
-from boucle.during.exchange.register.parser import ListedPerson
-from boucle.during.watch.closure.actions import situation as closure
-from boucle.during.watch.models import AlertSubscriber, LogEntry, Message
-from boucle.during.watch.signals.actions import triage
+from boucle.during.crisis.closure.actions import situation as closure
+from boucle.during.crisis.models import AlertSubscriber, LogEntry, Message
+from boucle.during.crisis.signals.actions import triage
+from boucle.during.mutual_aid.calls import actions as calls_actions
+from boucle.during.mutual_aid.enums import Outcome
+from boucle.during.mutual_aid.models import RegisteredPerson
+from boucle.during.mutual_aid.register import actions as register_actions
+from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.core import clock
 from boucle.foundation.core.attachments import Attachment
@@ -25,7 +25,7 @@ from boucle.foundation.personal_data.models import Access
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 from tests import scenes
-from tests.factories import accounts, contributions, tasks, watch
+from tests.factories import accounts, contributions, rooms, tasks
 from tests.factories.lesson_pages import client_for
 from tests.foundation.personal_data import canary
 from tests.roles import read_main
@@ -33,7 +33,7 @@ from tests.roles import read_main
 
 @scenes.scene
 def crew():
-    made = watch.crew()
+    made = rooms.crew()
     canary.subscribe(made.room.situation.territory, made.mayor)
     return made
 
@@ -127,7 +127,7 @@ def test_staff_redact_an_entry_and_leave_a_trace(crew):
     entry = canary.write_entry(
         crew, "Clés chez le voisin au perroquet", files=[Attachment("a.txt", "text/plain", b"dialyse")]
     )
-    url, client = reverse("watch:redact_line", args=[crew.room.pk, entry.number]), client_for(crew.checker)
+    url, client = reverse("crisis:redact_line", args=[crew.room.pk, entry.number]), client_for(crew.checker)
     data = {"passages": "voisin au perroquet", "files": entry.files.get().pk}
     assert client_for(crew.phone).post(url, data).status_code == 403
     assert "ne figure pas" in client.post(url, {"passages": "Clés\nabsent"}).text
@@ -239,5 +239,5 @@ def test_an_erased_authors_entry_does_not_pass_for_an_automatic_one(crew):
     entry = canary.write_entry(crew, "Gymnase ouvert")
     type(crew.mayor).objects.filter(pk=crew.mayor.pk).update(name="", email=crew.mayor.erased_email)
     assert (
-        "ancien membre" in client_for(crew.checker).get(reverse("watch:line", args=[crew.room.pk, entry.number])).text
+        "ancien membre" in client_for(crew.checker).get(reverse("crisis:line", args=[crew.room.pk, entry.number])).text
     )

@@ -4,7 +4,7 @@ import pytest
 
 from boucle.before.plans.importing.engine import personal_data as plan_import
 from boucle.commons.opendata.engine import privacy as fiche_import
-from boucle.during.exchange.engine import privacy as mutual_aid
+from boucle.during.mutual_aid.engine import privacy as mutual_aid
 from boucle.foundation.privacy import addresses, detector
 from boucle.foundation.privacy.detector import Detail
 

@@ -8,9 +8,9 @@ import pytest
 from django.conf import settings
 from django.core import mail
 
-from boucle.during.exchange.models import Need
-from boucle.during.watch.enums import Urgency
-from boucle.during.watch.models import Signal
+from boucle.during.crisis.enums import Urgency
+from boucle.during.crisis.models import Signal
+from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.messages.models import MailboxMail
@@ -20,7 +20,7 @@ from boucle.foundation.sms.backends.base import Receipt
 from boucle.foundation.sms.enums import Priority
 from boucle.foundation.sms.models import IncomingSms, OutgoingSms
 from config import environment
-from tests.factories import accounts, contributions, exchange, situations, watch
+from tests.factories import accounts, contributions, mutual_aid, rooms, situations
 from tests.foundation.sms.helpers import NUMBER, reply, send
 
 pytestmark = pytest.mark.django_db
@@ -173,7 +173,7 @@ def test_stop_holds_until_start(gateway, word):
 
 
 def test_an_sms_that_answers_nothing_is_a_signal_in_the_room_that_wrote_last(gateway):
-    crew = watch.crew()
+    crew = rooms.crew()
     other = contributions.commune("Oullins")
     situations.situation(other, by=accounts.coordinator(other))
     send(territory=crew.room.situation.territory)
@@ -184,9 +184,9 @@ def test_an_sms_that_answers_nothing_is_a_signal_in_the_room_that_wrote_last(gat
 
 
 def test_outside_a_crisis_an_sms_is_an_open_item(gateway):
-    send(territory=exchange.place())
+    send(territory=mutual_aid.place())
     reply(DROWNING)
-    [item] = exchange.items("need")
+    [item] = mutual_aid.items("need")
     assert (item.title, item.is_urgent, Need.objects.get().needs_review) == (DROWNING, True, True)
 
 
@@ -194,7 +194,7 @@ def test_an_sms_whose_receiver_fails_is_kept_and_tried_again(gateway, coordinato
     def fail(**kwargs):
         raise RuntimeError
 
-    watch.crew()
+    rooms.crew()
     events.reply_received.connect(fail)
     try:
         reply(DROWNING)

@@ -11,14 +11,14 @@ from django.core.management import call_command
 from django.test import Client
 
 from boucle.before.plans.models import Recipient
-from boucle.during.watch.models import Signal
+from boucle.during.crisis.models import Signal
 from boucle.foundation.core import clock
 from boucle.foundation.sms import jobs, rehearsals
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.models import IncomingSms
 from tests import gateways
 from tests.before.plans.test_call_out import activate, work
-from tests.factories import accounts, contributions, watch
+from tests.factories import accounts, contributions, rooms
 from tests.foundation.sms.helpers import NUMBER, call_webhook, reply
 
 pytestmark = pytest.mark.django_db
@@ -47,7 +47,7 @@ def find_link(gateway):
 
 
 def test_each_step_is_ticked_when_it_happens(gateway, coordinator):
-    watch.crew()
+    rooms.crew()
     rehearse(coordinator, has_worker=False)
     assert (read_states(coordinator), gateway.sent) == ("queued waiting waiting waiting", [])
     jobs.send_all_due()
@@ -132,14 +132,14 @@ def test_a_fetched_reply_counts_and_a_missing_right_is_named(gateway, coordinato
     [("Test, mon voisin se noie rue Basse", NUMBER), ("Test 🆘", NUMBER), ("OK", NUMBER), ("TEST", "+33639980002")],
 )
 def test_any_other_text_reaches_the_crisis_room(gateway, coordinator, text, number):
-    watch.crew()
+    rooms.crew()
     rehearse(coordinator)
     reply(text, number)
     assert (Signal.objects.count(), read_states(coordinator)) == (1, "passed waiting waiting waiting")
 
 
 def test_a_reply_before_the_test_has_left_is_not_its_reply(gateway, coordinator):
-    watch.crew()
+    rooms.crew()
     rehearse(coordinator, has_worker=False)
     reply("TEST")
     assert (Signal.objects.count(), read_states(coordinator)) == (1, "queued waiting waiting waiting")

@@ -12,13 +12,13 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.ideas import actions
 from boucle.together.consultations.models import Consultation, Idea
 from boucle.together.consultations.rounds.actions import rounds
-from tests.factories import accounts, consultations, exchange
+from tests.factories import accounts, consultations, mutual_aid
 from tests.together.visits import deliver, read, signed_in, submit
 
 
 @pytest.fixture
 def budget(db):
-    place = exchange.place()
+    place = mutual_aid.place()
     fields = {
         "title": "Budget 1",
         "text": "Équipements",

@@ -11,7 +11,7 @@ from boucle.foundation.core import clock
 from boucle.together.consultations.models import Interview, InterviewAnswer, Passage, Survey
 from boucle.together.consultations.surveys import actions, queries
 from boucle.together.workshops.lineage import queries as lineage_queries
-from tests.factories import accounts, contributions, exchange, workshops
+from tests.factories import accounts, contributions, mutual_aid, workshops
 from tests.together.visits import read, signed_in, submit
 
 NOTES = "Le réseau est tombé. Les voisins sont venus."
@@ -19,7 +19,7 @@ NOTES = "Le réseau est tombé. Les voisins sont venus."
 
 @pytest.fixture
 def staff(db):
-    place = exchange.place()
+    place = mutual_aid.place()
     client = signed_in(accounts.coordinator(place))
     submit(
         client,

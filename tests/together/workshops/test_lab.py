@@ -14,13 +14,13 @@ from boucle.together.consultations.enums import Access
 from boucle.together.workshops.enums import LabGroup
 from boucle.together.workshops.lab import actions, queries
 from boucle.together.workshops.models import Lab
-from tests.factories import accounts, consultations, contributions, exchange, plans, workshops
+from tests.factories import accounts, consultations, contributions, mutual_aid, plans, workshops
 from tests.together.visits import deliver, read, signed_in, submit
 
 
 @pytest.fixture
 def user(db):
-    return accounts.coordinator(exchange.place())
+    return accounts.coordinator(mutual_aid.place())
 
 
 @pytest.fixture

@@ -11,8 +11,8 @@ from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
 from boucle.after.lessons.steps.actions import lessons
 from boucle.before.plans.activation.actions import activations, debriefs
-from boucle.during.watch.actions import get_or_create_room
-from boucle.during.watch.models import Room
+from boucle.during.crisis.actions import get_or_create_room
+from boucle.during.crisis.models import Room
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation

@@ -7,8 +7,8 @@ from django.db.models import QuerySet
 
 from boucle.after.lessons.models import Lesson
 from boucle.before.plans.models import Debrief
-from boucle.during.watch.models import Room
-from boucle.during.watch.reports import privacy
+from boucle.during.crisis.models import Room
+from boucle.during.crisis.reports import privacy
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.models import Situation
 

@@ -12,11 +12,11 @@ from django.utils.translation import gettext as _
 
 from boucle.after.lessons.debrief import queries, shortfalls
 from boucle.after.lessons.models import Change, Decision
-from boucle.during.watch.board import debrief as board_debrief
-from boucle.during.watch.enums import EntryKind, Priority
-from boucle.during.watch.models import Room
-from boucle.during.watch.queries import is_exercise
-from boucle.during.watch.reports import crisis_map, sections
+from boucle.during.crisis.board import debrief as board_debrief
+from boucle.during.crisis.enums import EntryKind, Priority
+from boucle.during.crisis.models import Room
+from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.reports import crisis_map, sections
 from boucle.foundation.core import clock
 from boucle.foundation.documents.blocks import (
     Document,

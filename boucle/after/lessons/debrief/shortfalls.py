@@ -9,8 +9,8 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.before.plans.models import Activation
-from boucle.during.watch.enums import Origin
-from boucle.during.watch.models import Room
+from boucle.during.crisis.enums import Origin
+from boucle.during.crisis.models import Room
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.tasks import engine
 from boucle.foundation.tasks.enums import TaskStatus
@@ -40,7 +40,7 @@ def find_end(room: Room) -> datetime:
 def _iter_unread_injects(room: Room) -> Iterator[Shortfall]:
     unread = room.messages.filter(origin=Origin.INJECT, is_unread=True).order_by("id")
     for text, signal in unread.values_list("text", "signal"):
-        url = reverse("watch:signal", args=[room.pk, signal])
+        url = reverse("crisis:signal", args=[room.pk, signal])
         yield Shortfall(text.partition("\n")[0], _("inject left unread"), url)
 
 

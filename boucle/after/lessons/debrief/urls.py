@@ -1,4 +1,4 @@
-"""Routes of the debrief. The root URLconf puts them in the `watch` namespace, beside the crisis room's."""
+"""Routes of the debrief. The root URLconf puts them in the `crisis` namespace, beside the crisis room's."""
 
 from django.urls import path
 

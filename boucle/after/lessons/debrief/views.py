@@ -14,10 +14,10 @@ from boucle.before.plans.activation.actions import debriefs
 from boucle.before.plans.activation.forms import DebriefForm
 from boucle.before.plans.activation.views.activations import build_debrief_context
 from boucle.before.plans.models import Activation, Debrief
-from boucle.during.watch.board.debrief import build_delay_context
-from boucle.during.watch.models import SituationReport
-from boucle.during.watch.reports import privacy
-from boucle.during.watch.views import get_room_context, render_room, room_view
+from boucle.during.crisis.board.debrief import build_delay_context
+from boucle.during.crisis.models import SituationReport
+from boucle.during.crisis.reports import privacy
+from boucle.during.crisis.views import get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core.fields import FlagField, LineField, TextField
 from boucle.foundation.core.forms import ButtonForm
@@ -56,7 +56,7 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
         form, lambda: actions.save_debrief(situation=situation, user=ctx.user, **form.cleaned_data)
     ):
         messages.success(request, _("Debrief saved."))
-        return redirect("watch:debrief", number)
+        return redirect("crisis:debrief", number)
     context = {
         **(build_debrief_context(activation, is_staff=True) if activation else {}),
         **build_delay_context(ctx.room),
@@ -91,7 +91,7 @@ def publish_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
     data = PublicationForm.parse(request)
     if data["withdraw"]:
         debriefs.set_debrief_public(activation=debrief.activation, user=ctx.user, is_open=False)
-        return redirect("watch:debrief", number)
+        return redirect("crisis:debrief", number)
     if request.method == "POST":
         form_actions.run_with_message(
             request,
@@ -130,7 +130,7 @@ def create_lesson(request: HttpRequest, number: int) -> HttpResponseBase:
         if data["to_plan"]:
             return redirect("lessons:plan", lesson.contribution.reference)
         messages.success(request, _("Your changes are saved."))
-    return redirect(f"{reverse('watch:debrief', args=[number])}#lessons")
+    return redirect(f"{reverse('crisis:debrief', args=[number])}#lessons")
 
 
 @require_safe

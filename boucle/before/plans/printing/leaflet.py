@@ -86,7 +86,7 @@ def build_document(whole_plan: PlanContent) -> Document:
         lede=_("In danger? Call 112."),
         header=plan.name if is_dicrim(plan) else plan.territory.name,
         state=_("Draft: do not hand out yet") if is_draft else formatting.format_date(clock.today()),
-        address=settings.ORIGIN + reverse("watch:sign_up", args=[home.slug]),
+        address=settings.ORIGIN + reverse("crisis:sign_up", args=[home.slug]),
         qr_label=_("Get the town’s alerts"),
     )
 

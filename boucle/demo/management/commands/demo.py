@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from boucle.demo import liege_basin, seed, villeurbanne
 from boucle.foundation.core import progress
 from boucle.foundation.lifecycle import jobs
-from boucle.foundation.running import schema
+from boucle.foundation.server import schema
 from boucle.foundation.territories.basemap import loader, tilefile
 
 

@@ -12,7 +12,7 @@ from boucle.foundation.accounts.views.administrator import administrator_require
 from boucle.foundation.core.fields import FlagField, IdField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.running.backups import archive, dump, retention
+from boucle.foundation.server.backups import archive, dump, retention
 
 
 class RoleForm(ButtonForm):

@@ -8,9 +8,9 @@ from django.views.decorators.http import require_safe
 from boucle.foundation.accounts.views import administrator
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.attachments import IMAGE_CONTENT_TYPE
-from boucle.foundation.running.actions.settings import save_settings
-from boucle.foundation.running.models import StoredSetting
-from boucle.foundation.running.queries import diagnostics, stored_settings
+from boucle.foundation.server.actions.settings import save_settings
+from boucle.foundation.server.models import StoredSetting
+from boucle.foundation.server.queries import diagnostics, stored_settings
 from boucle.foundation.territories.models import Territory
 from boucle.site.setup import queries
 

@@ -20,11 +20,11 @@ from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages import queries as messages_queries
-from boucle.foundation.running.actions import mail_check
-from boucle.foundation.running.actions.settings import save_logo, save_settings
-from boucle.foundation.running.queries import stored_settings
-from boucle.foundation.running.queries.mail_server import MailServerError, get_password_warning
-from boucle.foundation.running.views import TEST_EMAIL_TIMEOUT_SECONDS
+from boucle.foundation.server.actions import mail_check
+from boucle.foundation.server.actions.settings import save_logo, save_settings
+from boucle.foundation.server.queries import stored_settings
+from boucle.foundation.server.queries.mail_server import MailServerError, get_password_warning
+from boucle.foundation.server.views import TEST_EMAIL_TIMEOUT_SECONDS
 from boucle.foundation.sms import backends
 from boucle.foundation.sms.actions import outcome, receive, rehearse
 from boucle.foundation.sms.backends.base import GatewayError

@@ -7,8 +7,8 @@ from django.db import transaction
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.log.actions import entries
-from boucle.during.watch.models import Room
+from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.models import Room
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.tasks.models import Step, Task

@@ -16,8 +16,8 @@ from django.db import OperationalError, transaction
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.log.actions import entries
-from boucle.during.watch.models import Room
+from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.models import Room
 from boucle.foundation.core import clock, ids
 from boucle.foundation.situations.models import Situation
 from boucle.standby.copies import tables

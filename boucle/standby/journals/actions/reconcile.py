@@ -5,10 +5,10 @@ from datetime import datetime
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.closure.actions.merge import move_late_rows
-from boucle.during.watch.log.actions import entries
-from boucle.during.watch.models import Commitment, Household
-from boucle.during.watch.people.actions import sources
+from boucle.during.crisis.closure.actions.merge import move_late_rows
+from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.models import Commitment, Household
+from boucle.during.crisis.people.actions import sources
 from boucle.standby.journals.actions.rows import Merge
 
 

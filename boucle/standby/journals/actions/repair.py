@@ -9,10 +9,10 @@ from typing import Any
 from django.db.models import F, Max, Q, Sum
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.alerts.actions import outdated
-from boucle.during.watch.classification.classifier import Classification
-from boucle.during.watch.enums import MessageCategory, Topic, Urgency
-from boucle.during.watch.models import (
+from boucle.during.crisis.alerts.actions import outdated
+from boucle.during.crisis.classification.classifier import Classification
+from boucle.during.crisis.enums import MessageCategory, Topic, Urgency
+from boucle.during.crisis.models import (
     AlertDispatch,
     Household,
     LogEntry,
@@ -26,13 +26,13 @@ from boucle.during.watch.models import (
     StatusUpdate,
     Zone,
 )
-from boucle.during.watch.people.actions import listing
-from boucle.during.watch.people.actions import status as people_status
-from boucle.during.watch.shelters.actions import publication, register
-from boucle.during.watch.shelters.queries import find_similar_stay
-from boucle.during.watch.signals.actions import attention, source_counts
-from boucle.during.watch.signals.reporting import actions as reporting_actions
-from boucle.during.watch.subscribers.actions import dispatch
+from boucle.during.crisis.people.actions import listing
+from boucle.during.crisis.people.actions import status as people_status
+from boucle.during.crisis.shelters.actions import publication, register
+from boucle.during.crisis.shelters.queries import find_similar_stay
+from boucle.during.crisis.signals.actions import attention, source_counts
+from boucle.during.crisis.signals.reporting import actions as reporting_actions
+from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules

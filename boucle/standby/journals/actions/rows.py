@@ -12,9 +12,9 @@ from typing import Any
 from django.db import IntegrityError, InternalError, ProgrammingError, connection, models, transaction
 from django.db.models import Max
 
-from boucle.during.watch.models import LogEntry, Shelter, SituationReport
-from boucle.during.watch.reports.sections import CITATION
-from boucle.during.watch.shelters.queries import find_duplicate_shelter
+from boucle.during.crisis.models import LogEntry, Shelter, SituationReport
+from boucle.during.crisis.reports.sections import CITATION
+from boucle.during.crisis.shelters.queries import find_duplicate_shelter
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import engine as lifecycle_engine
 from boucle.foundation.lifecycle import queries as lifecycle_queries

@@ -6,7 +6,7 @@ from pathlib import Path
 from django.conf import settings
 
 from boucle.foundation.core import clock
-from boucle.foundation.running.backups import archive, dump, staging
+from boucle.foundation.server.backups import archive, dump, staging
 from boucle.standby.copies import actions as copies_actions
 from boucle.standby.laptop import state
 

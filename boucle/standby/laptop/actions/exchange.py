@@ -19,7 +19,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, ids
-from boucle.foundation.running.backups import staging
+from boucle.foundation.server.backups import staging
 from boucle.standby.copies import actions as copies_actions
 from boucle.standby.copies import tables
 from boucle.standby.journals import changes, policies

@@ -15,17 +15,17 @@ from django.conf import settings
 from django.db import DatabaseError, transaction
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.models import AlertDispatch, AlertPush
-from boucle.during.watch.subscribers.actions import dispatch
+from boucle.during.crisis.models import AlertDispatch, AlertPush
+from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle import jobs as lifecycle_jobs
 from boucle.foundation.messages.enums import ErrorType as EmailError
 from boucle.foundation.messages.models import OutgoingEmail
-from boucle.foundation.running import schema
-from boucle.foundation.running.actions.settings import save_settings
-from boucle.foundation.running.backups import archive, sqlite, staging
-from boucle.foundation.running.models import StoredSetting
-from boucle.foundation.running.queries import stored_settings
+from boucle.foundation.server import schema
+from boucle.foundation.server.actions.settings import save_settings
+from boucle.foundation.server.backups import archive, sqlite, staging
+from boucle.foundation.server.models import StoredSetting
+from boucle.foundation.server.queries import stored_settings
 from boucle.foundation.sms import backends
 from boucle.foundation.sms.actions import enqueue, outcome, receive
 from boucle.foundation.sms.backends.base import GatewayError

@@ -10,7 +10,7 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import http_client, http_errors, ids
-from boucle.foundation.running.backups import archive
+from boucle.foundation.server.backups import archive
 from boucle.foundation.territories.basemap import tilefile
 from boucle.standby.copies import actions as copies_actions
 from boucle.standby.copies import tables

@@ -12,9 +12,9 @@ from django.db import connection
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.foundation.running import schema
-from boucle.foundation.running.actions import bootstrap
-from boucle.foundation.running.backups import tables
+from boucle.foundation.server import schema
+from boucle.foundation.server.actions import bootstrap
+from boucle.foundation.server.backups import tables
 from boucle.standby import launcher
 from boucle.standby.journals.actions import receive
 from boucle.standby.laptop import jobs, state

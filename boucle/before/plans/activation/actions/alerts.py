@@ -24,7 +24,7 @@ from boucle.foundation.core.identity import MAILBOX_ONLY, score_match
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import ErrorType, Template
 from boucle.foundation.messages.models import OutgoingEmail
-from boucle.foundation.running.queries import mail_server
+from boucle.foundation.server.queries import mail_server
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries

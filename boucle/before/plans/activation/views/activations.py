@@ -129,7 +129,7 @@ def end_activation(request: MemberRequest, number: int) -> HttpResponseBase:
         )
         activation.refresh_from_db()
     if activation.ended_at is not None or situation.is_closed:
-        return redirect("watch:debrief", situation.pk)
+        return redirect("crisis:debrief", situation.pk)
     return redirect("moderation:situation_close", situation.territory.slug, situation.slug)
 
 
@@ -143,7 +143,7 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     if not is_published and accounts_rules.can(
         request.user, Right.SEE, territory_id=activation.situation.territory_id, theme_id=None
     ):
-        return redirect("watch:debrief", activation.situation_id)
+        return redirect("crisis:debrief", activation.situation_id)
     context = build_debrief_context(activation, is_staff=activation_rules.is_staff(activation, request.user))
     return render_activation_page(request, "debrief", context)
 
@@ -164,7 +164,7 @@ def build_debrief_context(activation: Activation, *, is_staff: bool) -> dict[str
 @member_view("GET", "POST")
 def edit_debrief(request: MemberRequest, number: int) -> HttpResponseBase:
     """Redirect to the crisis room's debrief page, preserving the method and any posted data."""
-    return redirect("watch:debrief", get_managed_activation(request, number).situation_id, preserve_request=True)
+    return redirect("crisis:debrief", get_managed_activation(request, number).situation_id, preserve_request=True)
 
 
 @member_view("GET")

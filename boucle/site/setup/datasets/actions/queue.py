@@ -15,10 +15,10 @@ from django.conf import settings
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.during.watch.sources import error_messages
+from boucle.during.crisis.sources import error_messages
 from boucle.foundation.core import clock, http_client, ids, wakeup
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.running.backups import archive
+from boucle.foundation.server.backups import archive
 from boucle.foundation.territories.basemap import loader
 from boucle.foundation.territories.enums import Dataset, LoadStatus
 from boucle.foundation.territories.models import DatasetLoad

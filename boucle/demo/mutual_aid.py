@@ -1,0 +1,125 @@
+"""Seed fictional needs and offers of help during a power cut, and a campaign of welfare calls."""
+
+import json
+from collections.abc import Callable
+from datetime import timedelta
+from pathlib import Path
+from typing import Any
+
+from django.db import transaction
+
+from boucle.during.mutual_aid.actions import claim_need, lower_urgency
+from boucle.during.mutual_aid.calls import actions as calls_actions
+from boucle.during.mutual_aid.enums import ANY_TIME_SLOT, NOT_SENSITIVE, Outcome, Stage, TrustLevel
+from boucle.during.mutual_aid.matching.actions import workflow
+from boucle.during.mutual_aid.matching.actions.notifications import record_call
+from boucle.during.mutual_aid.models import Campaign, Need, Offer
+from boucle.during.mutual_aid.needs import actions as needs_actions
+from boucle.during.mutual_aid.offers import actions as offers_actions
+from boucle.during.mutual_aid.register.actions import import_people
+from boucle.during.mutual_aid.register.parser import ListedPerson
+from boucle.during.mutual_aid.volunteers.actions import set_trust
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.foundation.territories.models import Territory
+
+DATA_PATH = Path(__file__).parent / "data" / "mutual_aid.json"
+CALLS_MADE = 14  # out of the campaign's thirty people
+
+
+@transaction.atomic
+def seed_mutual_aid(
+    *, territory: Territory, user: User, progress: Callable[[str], object] = lambda message: None
+) -> None:
+    if Need.objects.filter(contribution__territory__outward__outside=territory).exists():
+        return
+    progress("Voisins…")
+    data = json.loads(DATA_PATH.read_text(encoding="utf-8"))
+    communes = {row["commune"] for part in ("needs", "offers") for row in data[part]}
+    places = {
+        commune.name: commune for commune in Territory.objects.filter(name__in=communes, outward__outside=territory)
+    }
+    offers = [_seed_offer(places[row["commune"]], user, row) for row in data["offers"]]
+    for row in data["needs"]:
+        with clock.freeze(clock.now() - timedelta(hours=row["hours_ago"])):
+            _seed_need(places[row["commune"]], user, row, offers)
+    _seed_campaign(territory, user, data["calls"])
+
+
+def _build_point(commune: Territory, row: dict[str, Any]) -> dict[str, Any]:
+    assert commune.lat is not None and commune.lon is not None, "every commune has coordinates"
+    return {"lat": round(commune.lat + row["north"], 3), "lon": round(commune.lon + row["east"], 3)}
+
+
+def _seed_offer(commune: Territory, user: User, row: dict[str, Any]) -> Offer:
+    content = {
+        "title": f"Aide à {commune.name}",
+        "text": row["text"],
+        "theme": row["themes"][0],
+        "themes": row["themes"],
+        "territory": commune.code,
+        "means": row["means"],
+        "reach": row["reach"],
+        "people": row["people"],
+        "moments": row["moments"],
+        **_build_point(commune, row),
+    }
+    contact = ContactDetails(name=row["name"], email=row["email"], phone=row["phone"])
+    with clock.freeze(clock.now() - timedelta(days=3)):
+        result = offers_actions.create_offer(
+            territory=commune, content=content, contact=contact, follow=lambda secret: ""
+        )
+        return set_trust(offer=result.contribution.offer, user=user, trust=TrustLevel(row["trust"]))
+
+
+def _seed_need(commune: Territory, user: User, row: dict[str, Any], offers: list[Offer]) -> None:
+    content = {
+        "title": f"{row['title']}, {commune.name}",
+        "text": row["text"],
+        "theme": row["theme"],
+        "territory": commune.code,
+        "cares": row["cares"] or [NOT_SENSITIVE],
+        "moments": ANY_TIME_SLOT,
+        **_build_point(commune, row),
+    }
+    contact = ContactDetails(name=row["name"], phone=row["phone"], street=row["street"])
+    result = needs_actions.submit_need(
+        territory=commune, content=content, contact=contact, user=user, is_by_agent=True, follow=lambda secret: ""
+    )
+    need = result.contribution.need
+    claim_need(need=need, user=user)
+    if need.is_urgent:
+        lower_urgency(need=need, user=user)
+    if row["helper"] is not None:
+        match = workflow.propose_match(need=need, offer=offers[row["helper"]], user=user)
+        for is_helper in (True, False)[: row["yeses"]]:
+            workflow.answer_match(match=match, is_helper=is_helper, agrees=True)
+        if row["end"] == Stage.MET:
+            workflow.record_outcome(match=match, is_helper=False, happened=True)
+    elif row["end"]:
+        workflow.close_need(need, Stage(row["end"]), service=row.get("service", ""), outcome=row["outcome"])
+    for notification in need.notifications.filter(letter=None, is_obsolete=False):
+        record_call(need=notification.need, ids=[notification.pk], user=user, is_reached=True)
+
+
+def _seed_campaign(territory: Territory, user: User, data: dict[str, Any]) -> Campaign:
+    people = [
+        ListedPerson(name, street, (f"04 65 71 09 {number:02}",), remarks)
+        for number, (name, street, remarks) in enumerate(data["people"])
+    ]
+    with clock.freeze(clock.now() - timedelta(hours=2)):
+        rows = import_people(territory=territory, user=user, people=people)
+        campaign = calls_actions.start_campaign(
+            territory=territory,
+            user=user,
+            name=data["name"],
+            script=data["script"],
+            people=[row.person for row in rows],
+        )
+        for number in range(CALLS_MADE):
+            callee = calls_actions.claim_next_callee(campaign=campaign, user=user)
+            assert callee is not None, "the campaign has more than CALLS_MADE people"
+            outcome, heard = data["heard"].get(str(number), [Outcome.FINE, ""])
+            calls_actions.record_call(callee=callee, outcome=Outcome(outcome), heard=heard, user=user)
+    return campaign

@@ -1,0 +1,51 @@
+"""Create and lock rooms, and record which role each member holds (their seat)."""
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.crisis import rules
+from boucle.during.crisis.models import Room, Seat
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, fast_select, text
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.models import Situation
+
+MAX_ROLE_LENGTH = 60
+
+
+def get_or_create_room(situation: Situation) -> Room:
+    room = fast_select.get_by_unique_field(Room, "situation", situation.pk)
+    if room is None:
+        room = Room.objects.get_or_create(situation=situation, defaults={"opened_at": clock.now()})[0]
+    room.situation = situation
+    return room
+
+
+def lock_room(room: Room) -> Room:
+    """Lock the room until the transaction ends, so that its sequence numbers have no gaps."""
+    locked = Room.objects.select_for_update(of=("self",)).select_related("situation__territory")
+    return locked.get(pk=room.pk)
+
+
+@transaction.atomic
+def take_seat(*, room: Room, user: User, role: str) -> Seat:
+    """Record the user's role, which then appears on what they write. Raise NotAllowedError if it is empty."""
+    rules.check_operate(room, user)
+    clean_role = text.clean_line(role)[:MAX_ROLE_LENGTH]
+    if not clean_role:
+        raise NotAllowedError(_("Enter your role: telephone, verification, communication…"))
+    locked = lock_room(room)
+    now = clock.now()
+    seat = locked.seats.filter(user=user, until=None).first()
+    if seat is not None and seat.role == clean_role:
+        return seat
+    locked.seats.filter(user=user, until=None).update(until=now)
+    if clean_role not in locked.roles:
+        locked.roles = [*locked.roles, clean_role]
+        locked.save(update_fields=["roles"])
+    return Seat.objects.create(room=locked, user=user, role=clean_role, since=now)
+
+
+@transaction.atomic
+def leave_seat(*, room: Room, user: User) -> None:
+    room.seats.filter(user=user, until=None).update(until=clock.now())

@@ -1,0 +1,325 @@
+"""Create, edit, discard and approve alerts. Once approved, an alert is public and immutable.
+
+An update or a cancellation is a new alert that follows the previous one. Every write locks the room's row, so that two
+updates of one alert cannot both be approved.
+"""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any
+from uuid import UUID
+
+from django.core.exceptions import ValidationError
+from django.db import transaction
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from boucle.during.crisis import actions, rules
+from boucle.during.crisis.alerts import approvers, display, initial_data, named_shelters, queries
+from boucle.during.crisis.alerts.actions import outdated
+from boucle.during.crisis.alerts.engine import phrases
+from boucle.during.crisis.enums import (
+    CapCertainty,
+    CapMessageType,
+    CapSeverity,
+    CapStatus,
+    CapUrgency,
+    Channel,
+    Direction,
+    Priority,
+)
+from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.models import PublicAlert, Room
+from boucle.during.crisis.subscribers.actions import dispatch
+from boucle.during.crisis.verification import actions as verification_actions
+from boucle.during.crisis.workspace.actions import evidence
+from boucle.during.crisis.workspace.engine import Act
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, ids
+from boucle.foundation.core.languages import site_language
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.live import actions as live_actions
+from boucle.foundation.situations.actions import situation
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.territories.models import Territory
+
+CAP_STATUS_BY_NATURE = {Nature.EXERCISE: CapStatus.EXERCISE, Nature.TEST: CapStatus.TEST}
+MAX_DURATION = timedelta(days=7)
+
+
+@dataclass(frozen=True)
+class AlertDraft:
+    """An alert's input. Without an area, it covers the situation's whole territory."""
+
+    uid: UUID  # the form's idempotency key
+    texts: Sequence[Mapping[str, Any]]  # the first is in the room's language
+    begins_at: datetime
+    expires_at: datetime
+    event: str = phrases.OTHER_EVENT  # a code in data/alert_words.json
+    steps: Sequence[str] = ()  # codes of preset steps
+    communes: Sequence[Territory] = ()  # for a circle or a polygon, the communes that it intersects
+    circle: str = ""
+    centre: str = ""
+    polygon: str = ""
+    streets: Sequence[str] = ()
+    exclusions: Sequence[Mapping[str, Any]] = ()  # see `evacuations.Exclusion`
+    is_silent: bool = False
+    urgency: CapUrgency | str = CapUrgency.IMMEDIATE
+    severity: CapSeverity | str = CapSeverity.SEVERE
+    certainty: CapCertainty | str = CapCertainty.OBSERVED
+
+
+class StaleAlertError(NotAllowedError):
+    """The alert was edited since the page was opened."""
+
+
+@transaction.atomic
+def create_alert(
+    *,
+    room: Room,
+    user: User,
+    draft: AlertDraft,
+    follows: PublicAlert | None = None,
+    is_end: bool = False,
+) -> PublicAlert:
+    """Create a draft alert, visible only in the room.
+
+    `follows` is an earlier alert that the draft updates or, with `is_end`, cancels. Raise NotAllowedError if that
+    earlier alert has already been replaced.
+    """
+    rules.check_operate(room, user)
+    locked = actions.lock_room(room)
+    existing = PublicAlert.objects.filter(uid=draft.uid, room=locked).first()
+    if existing is not None:
+        return existing
+    _check_situation_allows_alert(locked, follows)
+    if follows is not None:
+        _check_is_latest(follows)
+    alert = PublicAlert(uid=draft.uid, room=locked, type=get_message_type(follows, is_end=is_end), follows=follows)
+    return _request_approval(_save_draft(alert, user, draft))
+
+
+@transaction.atomic
+def update_alert(*, alert: PublicAlert, user: User, draft: AlertDraft, seen: datetime | None) -> PublicAlert:
+    """Edit a draft, and make the user its writer.
+
+    `seen` is the draft's `written_at` when the form was opened. Raises StaleAlertError if the draft has changed since.
+    """
+    rules.check_operate(alert.room, user)
+    return _request_approval(_save_draft(_lock_draft(alert, seen), user, draft))
+
+
+@transaction.atomic
+def discard_alert(*, alert: PublicAlert, user: User) -> None:
+    rules.check_operate(alert.room, user)
+    actions.lock_room(alert.room)
+    if PublicAlert.objects.filter(pk=alert.pk, sent_at=None).delete()[0]:
+        approvers.cancel_approval_emails(alert.uid)
+        live_actions.broadcast(alert.room.channel, what="alert", id=alert.pk)
+
+
+@transaction.atomic
+def approve_alert(
+    *,
+    alert: PublicAlert,
+    user: User,
+    role: str = "",
+    seen: datetime | None = None,
+    override_reason: str = "",
+    accepted_shelter_ids: Collection[int] = (),
+) -> PublicAlert:
+    """Approve a draft alert. Outside an exercise, this publishes the alert.
+
+    Raise NotAllowedError in any of these cases:
+    - The user wrote the draft and gives no `override_reason`. That reason goes in the log.
+    - The draft has expired, or has changed since the page was opened.
+    - The draft names a full or closed shelter that is not in `accepted_shelter_ids`.
+    """
+    rules.check_publish(alert.room, user)
+    sent = PublicAlert.objects.filter(pk=alert.pk, sent_at__isnull=False).first()
+    if sent is not None and sent.approved_by_id == user.pk:
+        return sent
+    locked = _lock_draft(alert, seen)
+    now = clock.now()
+    _check_situation_allows_alert(locked.room, locked.follows)
+    if locked.expires_at <= now:
+        raise NotAllowedError(_("This alert would be over already. Change its end first."))
+    if locked.follows is not None:
+        _check_is_latest(locked.follows)
+    _check_shelters(locked, accepted_shelter_ids)
+    locked.status = _get_cap_status(locked.room)
+    locked.approved_by, locked.sent_at = user, now
+    locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
+    _validate_and_save(locked)
+    approvers.cancel_approval_emails(locked.uid)
+    verification_actions.reopen_contradicted_denials(locked)
+    _log_publication(locked, user, role)
+    dispatch.start_dispatch(locked)
+    situation.invalidate_pages(locked.room.situation)
+    live_actions.broadcast(locked.room.channel, what="alert", id=locked.pk)
+    return locked
+
+
+@transaction.atomic
+def cancel_alert(*, alert: PublicAlert, user: User, reason: str) -> PublicAlert:
+    """Publish a standard all-clear (a CAP Cancel) for the alert, without a second approver. `reason` is logged."""
+    draft = AlertDraft(
+        uid=ids.uuid7(),
+        texts=initial_data.build_all_clear_texts(alert),
+        begins_at=clock.now(),
+        expires_at=initial_data.compute_expiry(initial_data.ALL_CLEAR_HOURS),
+        event=phrases.find_event_code(alert.event),
+        steps=[phrases.ALL_CLEAR],
+        communes=list(alert.communes.all()),
+        circle=alert.circle,
+        centre=alert.centre,
+        polygon=alert.polygon,
+        streets=alert.streets,
+        exclusions=alert.exclusions,
+        is_silent=alert.is_silent,
+        urgency=CapUrgency.PAST,
+        severity=alert.severity,
+        certainty=alert.certainty,
+    )
+    cancel = PublicAlert(uid=draft.uid, room=alert.room, type=CapMessageType.CANCEL, follows=alert)
+    return approve_alert(alert=_save_draft(cancel, user, draft), user=user, override_reason=reason)
+
+
+def _request_approval(alert: PublicAlert) -> PublicAlert:
+    approvers.notify_approvers(
+        room=alert.room,
+        uid=alert.uid,
+        writer_id=alert.written_by_id,
+        subject=_("Alert awaiting your approval: %(what)s") % {"what": alert.texts[0]["headline"]},
+        path=reverse("crisis:alert", args=[alert.room_id, alert.pk]),
+    )
+    return alert
+
+
+@site_language()
+def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
+    """Log that the alert was published, and resolve the reminders about the alert that it replaces.
+
+    If the alert is new, rather than an update or a cancellation, also note it on the task of alerting the public.
+    """
+    settled = queries.find_reminder(alert.follows) if alert.follows else None
+    if alert.override_reason:
+        text = _("Published without a second approval: %(what)s") % {"what": alert.texts[0]["headline"]}
+        settled = approvers.log_override(
+            room=alert.room, user=user, role=role, text=text, reason=alert.override_reason, settles=settled
+        )
+    draft = entries.EntryDraft(
+        f"{_format_publication(alert).rstrip('.')}. {display.summarize(alert)}",
+        direction=Direction.OUT,
+        channel=Channel.WEB,
+        recipient=_("the public"),
+        priority=Priority.URGENT,
+        settles=settled,
+        is_follow_up=True,
+    )
+    entries.create_entry(room=alert.room, draft=draft, user=user, role=role)
+    if alert.follows is not None:
+        outdated.settle_questions(alert.follows)
+    if alert.type == CapMessageType.ALERT:
+        evidence.add_task_evidence(situation_id=alert.room_id, act=Act.ALERT, text=_format_publication(alert))
+
+
+def _format_publication(alert: PublicAlert) -> str:
+    headline, language = alert.texts[0]["headline"], alert.texts[0]["language"]
+    if alert.type == CapMessageType.CANCEL and headline.startswith(phrases.get_phrase("over", language)):
+        return str(headline)
+    template = {
+        CapMessageType.ALERT: _("Alert to the public: %(what)s"),
+        CapMessageType.UPDATE: _("Alert updated: %(what)s"),
+        CapMessageType.CANCEL: _("End of the alert: %(what)s"),
+    }[CapMessageType(alert.type)]
+    return template % {"what": headline}
+
+
+def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAlert:
+    now = clock.now()
+    _check_expiry(draft, now)
+    alert.status = _get_cap_status(alert.room)
+    alert.event = phrases.get_event_label(draft.event, draft.texts[0]["language"])
+    alert.category = phrases.get_cap_category(draft.event)
+    alert.responses = phrases.list_response_types(draft.steps)
+    alert.texts = [dict(text) for text in draft.texts]
+    alert.urgency, alert.severity, alert.certainty = draft.urgency, draft.severity, draft.certainty
+    alert.begins_at, alert.expires_at, alert.circle = draft.begins_at, draft.expires_at, draft.circle
+    alert.polygon, alert.streets, alert.is_silent = draft.polygon, list(draft.streets), draft.is_silent
+    alert.exclusions = [dict(each) for each in draft.exclusions]
+    alert.centre, alert.written_by, alert.written_at = draft.centre, user, now
+    _validate_and_save(alert)
+    alert.communes.set(draft.communes)
+    live_actions.broadcast(alert.room.channel, what="alert", id=alert.pk)
+    return alert
+
+
+def _drop_false_all_clear(alert: PublicAlert) -> None:
+    """Remove the all-clear instruction from a cancellation if another alert or crisis is still under way."""
+    if alert.type == CapMessageType.CANCEL and alert.status == CapStatus.ACTUAL and queries.has_other_danger(alert):
+        for text in alert.texts:
+            all_clear = phrases.list_step_labels([phrases.ALL_CLEAR], text["language"])
+            text["steps"] = [step for step in text["steps"] if step not in all_clear]
+
+
+def _validate_and_save(alert: PublicAlert) -> None:
+    _drop_false_all_clear(alert)
+    try:
+        alert.validate_constraints()
+    except ValidationError as error:
+        raise NotAllowedError(" ".join(error.messages)) from error
+    alert.save()
+
+
+def get_message_type(follows: PublicAlert | None, *, is_end: bool) -> CapMessageType:
+    if follows is None:
+        return CapMessageType.ALERT
+    return CapMessageType.CANCEL if is_end else CapMessageType.UPDATE
+
+
+def _get_cap_status(room: Room) -> CapStatus:
+    """Derive the status from the situation, so that an exercise or a test is never `Actual`."""
+    return CAP_STATUS_BY_NATURE.get(Nature(room.situation.nature), CapStatus.ACTUAL)
+
+
+def _lock_draft(alert: PublicAlert, seen: datetime | None) -> PublicAlert:
+    """Lock the room and reload the draft. Raise if it was deleted, sent, or edited after the time `seen`."""
+    room = actions.lock_room(alert.room)
+    locked = PublicAlert.objects.select_related("follows").filter(pk=alert.pk).first()
+    if locked is None:
+        raise NotAllowedError(_("This alert has since been deleted."))
+    locked.room = room
+    if locked.sent_at is not None:
+        raise NotAllowedError(_("This alert has been sent and can no longer be edited. Write an update."))
+    if seen is not None and seen != locked.written_at:
+        raise StaleAlertError(_("Somebody changed this alert since you opened it. Read it again."))
+    return locked
+
+
+def _check_situation_allows_alert(room: Room, follows: PublicAlert | None) -> None:
+    """Refuse an alert in a closed situation, unless it updates or cancels an unexpired alert."""
+    if room.situation.is_closed and (follows is None or follows.expires_at <= clock.now()):
+        raise NotAllowedError(_("This situation is closed: reopen it to publish a new alert."))
+
+
+def _check_is_latest(followed: PublicAlert) -> None:
+    """Raise NotAllowedError if the alert is a draft, is a cancellation, or has already been updated or ended."""
+    if followed.sent_at is None or followed.type == CapMessageType.CANCEL:
+        raise NotAllowedError(_("Only an alert that is sent can be updated or ended."))
+    if followed.followed_by.filter(sent_at__isnull=False).exists():
+        raise NotAllowedError(_("This alert has been updated or ended meanwhile: go on from the latest one."))
+
+
+def _check_shelters(alert: PublicAlert, accepted_ids: Collection[int]) -> None:
+    if names := [each.name for each in named_shelters.list_unavailable(alert) if each.pk not in accepted_ids]:
+        error = _("Not published: this alert names a shelter that is unavailable (%(names)s). Read it again.")
+        raise NotAllowedError(error % {"names": ", ".join(names)})
+
+
+def _check_expiry(draft: AlertDraft, now: datetime) -> None:
+    if draft.expires_at <= now:
+        raise NotAllowedError(_("Select an end time in the future."))
+    if draft.expires_at - now > MAX_DURATION:
+        raise NotAllowedError(_("An alert lasts a week at most: extend it later if needed."))

@@ -1,0 +1,124 @@
+"""Alerts and warnings for the banner on every public page, cached until the territory's public data changes."""
+
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.utils.translation import gettext as _
+
+from boucle.during.crisis.alerts import display, evacuations, queries
+from boucle.during.crisis.enums import CapMessageType, CapSeverity
+from boucle.during.crisis.models import ExternalAlert, PublicAlert
+from boucle.during.crisis.sources import queries as sources_queries
+from boucle.foundation.core import clock
+from boucle.foundation.core.counts import exist_together
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+ALL_CLEAR_PERIOD = timedelta(hours=12)  # a night, so that people read it when they wake up
+
+
+@dataclass(frozen=True)
+class AllClear:
+    text: str
+    at: datetime
+    language: str = ""  # empty means the language of the page
+
+
+def list_banner_alerts(territory: Territory | None) -> list[display.LocalizedAlert]:
+    """Return the alerts in force, then those that expired without being renewed or lifted."""
+    if territory is None or not _has_banner_content(territory):
+        return []
+    now = clock.now()
+    alerts = (each for each in _get_cached_alerts(territory) if each.expires_at > now or queries.is_lapsed(each))
+    return [display.localize_for_public(alert) for alert in alerts]
+
+
+def list_unannounced_evacuations(territory: Territory, alerts: list[display.LocalizedAlert]) -> list[str]:
+    """Return the names of the evacuated zones that no alert orders to leave, and that the first does not leave out."""
+    shown = [each.alert for each in alerts]
+    zones = (zone for zone in evacuations.list_public_zones(territory) if not evacuations.is_announced(zone, shown))
+    areas = map(evacuations.describe_zone, zones)
+    return [area["name"] for area in areas if not any(area in each.exclusions for each in shown[:1])]
+
+
+def list_banner_warnings(territory: Territory | None) -> list[sources_queries.LocalizedAlert]:
+    """Return the official warnings in force, most severe first. Minor ones appear only on the alerts page."""
+    if territory is None or not _has_banner_content(territory):
+        return []
+    now = clock.now()
+    return [
+        sources_queries.localize_alert(each)
+        for each in _get_warnings(territory)
+        if each.expires_at and each.expires_at > now
+    ]
+
+
+def list_all_clears(territory: Territory) -> list[AllClear]:
+    """Return the alerts lifted and the crises closed within `ALL_CLEAR_PERIOD`, latest first.
+
+    An all-clear is left out if it contradicts an alert that is still shown.
+    """
+    if not _has_banner_content(territory):
+        return []
+    shown = [each.alert for each in list_banner_alerts(territory)]
+    cancels, closed = _get_recent_ends(territory)
+    found = [
+        AllClear(text.headline, cancel.sent_at, text.language)
+        for cancel in cancels
+        if cancel.sent_at and not any(each.event == cancel.event and each.pk > cancel.pk for each in shown)
+        if not queries.is_contradicted(cancel, shown)
+        for text in [display.LocalizedAlert(cancel).first]
+    ]
+    found += [
+        AllClear(_("End of the crisis: %(name)s") % {"name": each.name}, each.closed_at)
+        for each in closed
+        if each.closed_at and not any(alert.room_id == each.pk for alert in shown)
+    ]
+    since = clock.now() - ALL_CLEAR_PERIOD
+    latest = {each.text: each for each in sorted(found, key=lambda each: each.at) if each.at > since}
+    return sorted(latest.values(), key=lambda each: each.at, reverse=True)
+
+
+def _match_recent_cancel() -> Q:
+    return Q(type=CapMessageType.CANCEL, sent_at__gt=clock.now() - ALL_CLEAR_PERIOD)
+
+
+def _select_recently_closed(place: Territory) -> QuerySet[Situation]:
+    around = Q(territory__inward__inside=place.pk) & (Q(communes=None) | Q(communes=place.pk))
+    here = Q(territory__outward__outside=place.pk) | around
+    return Situation.objects.filter(here, nature=Nature.REAL, closed_at__gt=clock.now() - ALL_CLEAR_PERIOD)
+
+
+@territories_queries.cache_by_revision
+def _get_recent_ends(place: Territory) -> tuple[tuple[PublicAlert, ...], tuple[Situation, ...]]:
+    """Return (recent alert cancellations, recently closed crises).
+
+    Skip a closed crisis if its territory has a running situation with the same name.
+    """
+    cancels = queries.select_public(place).filter(_match_recent_cancel())
+    namesakes = Situation.objects.running().filter(territory=OuterRef("territory"), name=OuterRef("name"))
+    return tuple(cancels), tuple(_select_recently_closed(place).exclude(Exists(namesakes)).distinct())
+
+
+@territories_queries.cache_by_revision
+def _has_banner_content(place: Territory) -> bool:
+    """Look at the whole site: this query is far quicker to build than the territory's, and a false yes is harmless."""
+    since = clock.now() - ALL_CLEAR_PERIOD
+    is_recent = Q(expires_at__gt=since) | Q(sent_at__gt=since) | Q(room__situation__closed_at=None)
+    alerts = PublicAlert.objects.filter(is_recent, sent_at__isnull=False)
+    warnings = ExternalAlert.objects.filter(is_here=True, is_over=False)
+    return any(exist_together([alerts, warnings, Situation.objects.filter(closed_at__gt=since)]))
+
+
+@territories_queries.cache_by_revision
+def _get_warnings(place: Territory) -> tuple[ExternalAlert, ...]:
+    return tuple(each for each in sources_queries.list_warnings(place) if each.severity != CapSeverity.MINOR)
+
+
+@territories_queries.cache_by_revision
+def _get_cached_alerts(place: Territory) -> tuple[PublicAlert, ...]:
+    """Return the alerts to show. Sending, updating or cancelling an alert invalidates this cache."""
+    return tuple(alert for alert in queries.list_shown(place) if alert.type != CapMessageType.CANCEL)

@@ -1,0 +1,248 @@
+"""An alert's texts in each language, for display and for pasting into other alerting systems."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from decimal import Decimal
+from functools import cached_property
+
+from django.conf import settings
+from django.urls import reverse
+from django.utils import formats, timezone, translation
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.during.crisis.alerts import changes, named_shelters, queries
+from boucle.during.crisis.alerts.engine import areas, paste_texts, phrases
+from boucle.during.crisis.enums import CapMessageType, CapStatus
+from boucle.during.crisis.models import PublicAlert
+from boucle.during.crisis.shelters.queries import list_real_shelters
+from boucle.foundation.core import clock, formatting
+from boucle.foundation.core.text import tokenize
+from boucle.foundation.sms import links
+from boucle.foundation.sms import queries as sms_queries
+
+MAX_NAMED_COMMUNES = 8
+
+
+@dataclass(frozen=True)
+class AlertText:
+    """An alert in one language. `exercise` is the sentence that marks an exercise, or "" for a real alert."""
+
+    language: str
+    event: str
+    headline: str
+    description: str
+    steps: Sequence[str]
+    until: str  # the expiry, as a sentence
+    speaker: str  # the name of the issuing territory
+    address: str  # the URL of the public alerts page
+    exercise: str
+    untranslated_steps: int  # how many steps are untranslated; an untranslated custom headline counts as one
+    streets: Sequence[str] = ()  # street names or a circle around an address, then the areas left out
+
+    @property
+    def name(self) -> str:
+        return phrases.get_language_name(self.language)
+
+    @property
+    def direction(self) -> str:
+        return "rtl" if self.language in phrases.RTL_LANGUAGES else "ltr"
+
+    @property
+    def what_to_do(self) -> str:
+        return phrases.get_phrase("what_to_do", self.language)
+
+    @cached_property
+    def paste_parts(self) -> paste_texts.AlertParts:
+        streets = ", ".join(street for street in self.streets if street not in self.headline)
+        return paste_texts.AlertParts(
+            self.headline, self.steps, self.until, self.address, self.speaker, self.exercise, streets
+        )
+
+    @cached_property
+    def whole(self) -> paste_texts.Paste:
+        return paste_texts.compose_full(self.paste_parts)
+
+    @cached_property
+    def short(self) -> paste_texts.Paste:
+        return paste_texts.compose_sms(self.paste_parts)
+
+    @cached_property
+    def subscriber_sms(self) -> paste_texts.Paste:
+        """The SMS that this site's gateway sends. Without a link to the alert's page, it gives the expiry itself."""
+        text = self.short
+        if not sms_queries.can_send_links():
+            steps = [links.remove_links(step) for step in self.steps]
+            text = paste_texts.compose_sms(replace(self.paste_parts, steps=steps, address=""))
+            text = paste_texts.append_if_fits(text, self.until)
+        if not sms_queries.can_mention_stop():
+            return text
+        return paste_texts.append_if_fits(text, phrases.get_phrase("opt_out", self.language))
+
+
+@dataclass(frozen=True)
+class LocalizedAlert:
+    """An alert with its texts, the reader's language first.
+
+    `is_lapsed` is true if the alert expired without being lifted.
+    """
+
+    alert: PublicAlert
+    is_lapsed: bool = False
+
+    @cached_property
+    def localized_texts(self) -> list[AlertText]:
+        language = (translation.get_language() or "fr")[:2]
+        texts = build_alert_texts(self.alert)
+        if self.is_lapsed:
+            texts = [replace(each, until=_format_lapse(self.alert, each.language)) for each in texts]
+        return sorted(texts, key=lambda each: each.language != language or each.untranslated_steps > 0)
+
+    @property
+    def first(self) -> AlertText:
+        return self.localized_texts[0]
+
+    @property
+    def others(self) -> list[AlertText]:
+        return self.localized_texts[1:]
+
+    @property
+    def area(self) -> str:
+        return format_area(self.alert)
+
+    @property
+    def is_partial(self) -> bool:
+        return bool(self.alert.streets or self.alert.polygon or self.alert.circle)
+
+    @property
+    def scope(self) -> str:
+        """The limits of an alert that is not for whole communes, as a sentence. "" if its headline gives them."""
+        alert, language = self.alert, (translation.get_language() or "fr")[:2]
+        places = list_places(alert, language)
+        is_named = bool(places) and all(each in self.first.headline for each in places)
+        only = _("Only for: %(area)s") % {"area": _format_covered_area(alert)}
+        return ". ".join([*([only] if self.is_partial and not is_named else []), *_list_exclusions(alert, language)])
+
+    @property
+    def is_evacuation(self) -> bool:
+        return queries.is_evacuation(self.alert)
+
+    @cached_property
+    def banner_changes(self) -> list[changes.Change]:
+        return changes.list_changes(self.alert)
+
+    @cached_property
+    def changes(self) -> list[changes.Change]:
+        return changes.list_changes(self.alert, self.first.steps)
+
+
+def localize_for_public(alert: PublicAlert) -> LocalizedAlert:
+    return LocalizedAlert(alert, is_lapsed=alert.has_expired)
+
+
+def _use_language(language: str) -> translation.override:
+    return translation.override(language if language in dict(settings.LANGUAGES) else "en")
+
+
+def _format_lapse(alert: PublicAlert, language: str) -> str:
+    with _use_language(language):
+        text = _("Last instruction, given on %(day)s at %(time)s, not yet renewed or lifted")
+    given = timezone.localtime(alert.sent_at)
+    return text % {"day": formatting.format_compact_date(given), "time": formatting.format_compact_time(given)}
+
+
+def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
+    place = alert.room.situation.territory
+    is_over = alert.type == CapMessageType.CANCEL
+    is_real = alert.status == CapStatus.ACTUAL
+    end, today = timezone.localtime(alert.expires_at), clock.today()
+    return [
+        AlertText(
+            language=text["language"],
+            event=text["event"],
+            headline=text["headline"],
+            description=text.get("description", ""),
+            steps=_correct_steps(alert, text["steps"], text["language"]) if is_real and not is_over else text["steps"],
+            until="" if is_over else phrases.format_expiry(end, today, text["language"]),
+            speaker=place.name,
+            address=settings.ORIGIN.rstrip("/") + reverse("crisis:public_alerts", args=[place.slug]),
+            exercise="" if is_real else phrases.get_phrase("exercise", text["language"]),
+            untranslated_steps=max(0, len(alert.texts[0]["steps"]) - len(text["steps"]))
+            + text.get("lacks_headline", 0),
+            streets=[*list_places(alert, text["language"]), *_list_exclusions(alert, text["language"])],
+        )
+        for text in alert.texts
+    ]
+
+
+def list_places(alert: PublicAlert, language: str) -> list[str]:
+    circle = areas.parse_circle(alert.circle)
+    return (
+        [phrases.format_circle(alert.centre, circle.kilometres, language)] if circle and alert.centre else alert.streets
+    )
+
+
+def _list_exclusions(alert: PublicAlert, language: str) -> list[str]:
+    names = ", ".join(each["name"] for each in alert.exclusions)
+    return [phrases.get_phrase("except", language).format(place=names)] if names else []
+
+
+def _correct_steps(alert: PublicAlert, steps: Sequence[str], language: str) -> list[str]:
+    """Mark each instruction that names a closed or evacuated shelter, after one that names another if there is one.
+
+    The published alert itself never changes.
+    """
+    place, corrected = alert.room.situation.territory, []
+    shelters = list_real_shelters(place)
+    # Ignore shelters that closed before the alert was written: the alert may be announcing their closure.
+    lost = [each for each in shelters if (each.closed_at >= alert.written_at if each.closed_at else each.is_evacuated)]
+    for step in steps:
+        named = named_shelters.search(named_shelters.normalize(step), shelters) if lost else []
+        # A one-word name, such as École, is also a common word in instructions that still hold.
+        shelter = next((each for each in named if each in lost and (" " in each.name or each.name in step)), None)
+        if shelter is None:
+            corrected.append(step)
+            continue
+        label = phrases.get_phrase("shelter", language)
+        start = tokenize(f"{label} {shelter.name}")  # of the preset instruction, which another shelter's replaces
+        if other := named_shelters.find_replacement(place, steps):
+            corrected.append(phrases.join_with_colon(label, other, language))
+        if not (named_shelters.find_replacement(place) and tokenize(step)[: len(start)] == start):
+            with _use_language(language):
+                closed, evacuated = (
+                    _("NO LONGER VALID, %(name)s has closed:"),
+                    _("DO NOT GO TO %(name)s, which is being evacuated. The instruction was:"),
+                )
+            corrected.append(f"{(closed if shelter.closed_at else evacuated) % {'name': shelter.name}} « {step} »")
+    return list(dict.fromkeys(corrected))
+
+
+def summarize(alert: PublicAlert) -> str:
+    """Return the alert's area and instructions on one line, for the log and the handover."""
+    area = _("Area: %(area)s.") % {"area": format_area(alert)}
+    steps = " ".join(step if step.endswith((".", "!", "?", "…")) else f"{step}." for step in alert.texts[0]["steps"])
+    return f"{area} {_('Instructions: %(steps)s') % {'steps': steps}}" if steps else area
+
+
+def format_area(alert: PublicAlert) -> str:
+    return ". ".join([_format_covered_area(alert), *_list_exclusions(alert, (translation.get_language() or "fr")[:2])])
+
+
+def _format_covered_area(alert: PublicAlert) -> str:
+    names = [commune.name for commune in alert.communes.all()]
+    place = alert.room.situation.territory.name
+    if len(names) > MAX_NAMED_COMMUNES:
+        count = len(names)
+        where = ngettext("%(count)s commune of %(place)s", "%(count)s communes of %(place)s", count)
+        listed = where % {"count": count, "place": place}
+    else:
+        listed = ", ".join(names) or place
+    if places := list_places(alert, (translation.get_language() or "fr")[:2]):
+        return f"{', '.join(places)} ({listed})"
+    if alert.polygon:
+        return _("A part of: %(where)s") % {"where": listed}
+    circle = areas.parse_circle(alert.circle)
+    if circle is None:
+        return listed
+    radius = formats.number_format(Decimal(f"{circle.kilometres:g}"))
+    return _("%(radius)s km around a point: %(where)s") % {"radius": radius, "where": listed}

@@ -1,0 +1,82 @@
+"""The areas under an order to evacuate, which a later alert may leave out and must not hide."""
+
+from typing import TypedDict
+
+from boucle.during.crisis.alerts import display, queries
+from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.models import PublicAlert, Room, Zone
+from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.zones import engine as zones_engine
+from boucle.foundation.core.text import fold
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+
+class Exclusion(TypedDict):
+    """An evacuated area, as `PublicAlert.exclusions` stores it. It has streets, a polygon or a circle."""
+
+    name: str
+    streets: list[str]
+    polygon: str
+    circle: str
+    communes: list[int]  # the territories that hold it
+
+
+def list_evacuated(room: Room, *, follows: PublicAlert | None = None) -> dict[str, Exclusion]:
+    """Return the evacuated areas by key ("alert-3", "zone-2"), without that of the alert being updated or lifted."""
+    territory = room.situation.territory
+    if is_exercise(room):
+        alerts = list(filter(queries.is_shown, queries.list_room_alerts(room)))
+        zones = list(room.zones.filter(kind=ZoneKind.EVACUATED, ended_at=None))
+    else:
+        alerts, zones = queries.list_shown(territory), list(list_public_zones(territory))
+    found = {f"alert-{each.pk}": _describe_alert(each) for each in alerts if queries.is_evacuation(each)}
+    found |= {f"zone-{each.pk}": describe_zone(each) for each in zones if not is_announced(each, alerts)}
+    if follows is not None:
+        found.pop(f"alert-{follows.pk}", None)
+    return {key: each for key, each in found.items() if each["streets"] or each["polygon"] or each["circle"]}
+
+
+@territories_queries.cache_by_revision
+def list_public_zones(territory: Territory) -> tuple[Zone, ...]:
+    path = "room__situation__territory"
+    zones = Zone.objects.filter(
+        territories_queries.match_within([territory.pk], path)
+        | territories_queries.match_containing(territory.pk, path),
+        kind=ZoneKind.EVACUATED,
+        ended_at=None,
+        room__situation__nature__in=PUBLIC_NATURES,
+    )
+    return tuple(zones.select_related("room__situation"))
+
+
+def is_announced(zone: Zone, alerts: list[PublicAlert]) -> bool:
+    """Return whether the orders to evacuate among `alerts` name the whole zone."""
+    area, orders = describe_zone(zone), [each for each in alerts if queries.is_evacuation(each)]
+    if area["polygon"]:
+        return any(each.polygon == area["polygon"] for each in orders)
+    return {fold(name) for name in area["streets"]} <= {fold(name) for each in orders for name in each.streets}
+
+
+def describe_zone(zone: Zone) -> Exclusion:
+    drawing = zones_engine.load_shape(zone.geometry) if zone.is_drawn and zone.geometry else None
+    streets = [] if drawing else [zones_engine.extract_street_name(each) for each in zone.streets]
+    return Exclusion(
+        name=", ".join(streets) or zone.title.partition(":")[2].strip() or zone.title,
+        streets=streets,
+        polygon=zones_engine.format_alert_polygon(drawing) if drawing else "",
+        circle="",
+        communes=[zone.room.situation.territory_id],
+    )
+
+
+def _describe_alert(alert: PublicAlert) -> Exclusion:
+    first = alert.texts[0]
+    return Exclusion(
+        name=", ".join(display.list_places(alert, first["language"])) or first["headline"],
+        streets=alert.streets,
+        polygon=alert.polygon,
+        circle=alert.circle,
+        communes=[each.pk for each in alert.communes.all()] or [alert.room.situation.territory_id],
+    )

@@ -1,0 +1,226 @@
+"""Initial data for the alert form. It may come from a plan's preset message, a draft or the previous alert."""
+
+import re
+from collections.abc import Mapping, Sequence
+from datetime import datetime, timedelta
+from typing import Any
+
+from django.utils import translation
+
+from boucle.before.plans.entries import presets
+from boucle.before.plans.entries.presets import PresetMessage
+from boucle.before.plans.interview import model_text
+from boucle.before.plans.models import Scenario
+from boucle.during.crisis.alerts import queries
+from boucle.during.crisis.alerts.engine import areas, phrases
+from boucle.during.crisis.enums import CapCertainty, CapMessageType, CapSeverity, CapUrgency
+from boucle.during.crisis.models import PublicAlert, Room
+from boucle.during.crisis.shelters import queries as shelters_queries
+from boucle.foundation.core import clock, ids
+from boucle.foundation.core.page_cache import cache_control
+from boucle.foundation.core.text import fold, tokenize
+from boucle.foundation.territories.models import Territory
+
+DEFAULT_HOURS, ALL_CLEAR_HOURS = 6, 2
+SENTENCE_BREAK = re.compile(r"(?<=[.!?…])\s+")
+MAX_HEADLINE_LENGTH = 160  # as the CAP standard advises
+MAX_SHELTERS = 3  # an alert must stay short; the public pages list them all
+HEADLINE_SENTENCES = 2  # a preset's first sentences become the headline, and the rest become steps
+
+
+def get_preset_language() -> str:
+    code = (translation.get_language() or "fr")[:2]
+    return code if code in phrases.load_phrases()["languages"] else "en"
+
+
+def compute_expiry(hours: int) -> datetime:
+    end = clock.now() + timedelta(hours=hours)
+    return end.replace(minute=0, second=0, microsecond=0) + timedelta(hours=bool(end.minute))
+
+
+def find_hazard(room: Room) -> str:
+    """Return the hazard of the activated scenario, else the hazard in the situation's name, else ""."""
+    hazard = Scenario.objects.filter(activations__situation=room.pk).values_list("hazard", flat=True).first()
+    events = phrases.list_presets("events", get_preset_language())
+    named = (code for code, label in events if code != phrases.OTHER_EVENT and fold(label) in fold(room.situation.name))
+    return hazard or next(named, "")
+
+
+def build_blank_initial(room: Room) -> dict[str, Any]:
+    country = room.situation.territory.country
+    return {
+        "uid": ids.uuid7(),
+        "event": find_hazard(room),
+        "expires_at": compute_expiry(DEFAULT_HOURS),
+        "communes": [commune.code for commune in room.situation.communes.all()],
+        "languages": list(phrases.COUNTRY_LANGUAGES.get(country, phrases.DEFAULT_LANGUAGES)[1:]),
+        "severity": CapSeverity.SEVERE,
+        "urgency": CapUrgency.IMMEDIATE,
+        "certainty": CapCertainty.OBSERVED,
+    }
+
+
+def with_open_shelters(room: Room, initial: dict[str, Any]) -> dict[str, Any]:
+    """Return the form's initial data with one instruction per shelter that is open and not full.
+
+    Shelter instructions copied from an earlier alert are removed first.
+    """
+    shelters = shelters_queries.list_available(room)
+    names = [", ".join(filter(None, [each.name, each.address])) for each in shelters[:MAX_SHELTERS]]
+    main = phrases.list_languages(room.situation.territory.country)[0][0]
+    fields = {"steps": main} | {f"steps_{code}": code for code in initial.get("languages", ()) if code != main}
+    result = dict(initial)
+    for name, language in fields.items():
+        prefix = phrases.join_with_colon(phrases.get_phrase("shelter", language), "", language).rstrip()
+        steps = [step for step in initial.get(name, "").splitlines() if not fold(step).startswith(fold(prefix))]
+        result[name] = "\n".join([*steps, *(f"{prefix} {each}" for each in names)])
+    return result
+
+
+def list_preset_messages(room: Room) -> list[tuple[str, PresetMessage]]:
+    """Return the plans' preset messages, each with the key that selects it in the form's URL."""
+    return [(_build_message_key(each), each) for each in presets.list_preset_messages(room.situation.territory)]
+
+
+def _build_message_key(message: PresetMessage) -> str:
+    return cache_control.compute_etag(f"{message.title}\n{message.text}".encode())[:12]
+
+
+def build_preset_initial(room: Room, message: PresetMessage) -> dict[str, Any]:
+    country = room.situation.territory.country
+    main = phrases.list_languages(country)[0][0]
+    language = message.language[:2]
+    is_main = language == main or language not in phrases.load_phrases()["languages"]
+    initial = build_blank_initial(room)
+    for code, text in model_text.translate_alert(message.text).items():
+        if code in initial["languages"]:
+            initial |= {**_split_message(text, f"_{code}"), "translated_from": message.text}
+    return {
+        **initial,
+        "event": message.hazard or initial["event"] or phrases.OTHER_EVENT,
+        **_split_message(message.text, "" if is_main else f"_{language}"),
+        "languages": list({*initial["languages"], *([] if is_main else [language])}),
+    }
+
+
+def _split_message(text: str, suffix: str) -> dict[str, str]:
+    """Split a preset message into the form's headline and instructions.
+
+    `suffix` is appended to both field names: "_nl" for the Dutch fields, for example, or "" for the main language.
+    """
+    sentences = SENTENCE_BREAK.split(text.strip())
+    cut = min(HEADLINE_SENTENCES, len(sentences) - 1)  # the form requires at least one step
+    return {f"headline{suffix}": " ".join(sentences[:cut]), f"steps{suffix}": "\n".join(sentences[cut:])}
+
+
+def list_stale_translations(initial: Mapping[str, Any], data: Mapping[str, Any]) -> list[str]:
+    """Return the translation fields that are out of date.
+
+    A field is out of date if it still holds the preset translation although the French text was edited.
+    """
+    written = " ".join(tokenize(f"{data.get('headline', '')} {data.get('steps', '')}"))
+    if all(" ".join(tokenize(each)) in written for each in SENTENCE_BREAK.split(initial.get("translated_from", ""))):
+        return []
+    names = (name for name in initial if name.startswith(("headline_", "steps_")))
+    return [name for name in names if tokenize(data.get(name, "")) == tokenize(initial[name])]
+
+
+def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
+    first, *others = alert.texts
+    circle = areas.parse_circle(alert.circle)
+    steps = phrases.list_step_codes(first["steps"])
+    communes = [] if circle or alert.polygon else [commune.code for commune in alert.communes.all()]
+    fields: dict[str, Any] = {
+        "uid": alert.uid,
+        "seen": alert.written_at.isoformat(),
+        "event": phrases.find_event_code(first["event"]),
+        "headline": _get_custom_headline(alert, first),
+        "ready": steps,
+        "steps": _format_custom_steps(first, steps),
+        "description": first["description"],
+        "languages": [text["language"] for text in others],
+        "communes": communes,
+        "polygon": alert.polygon,
+        "streets": "\n".join(alert.streets),
+        "exclusions": alert.exclusions,
+        "is_silent": alert.is_silent,
+        "point": (alert.centre or f"{circle.lat}, {circle.lon}") if circle else "",
+        "radius": circle.kilometres if circle else None,
+        **{name: getattr(alert, name) for name in ("begins_at", "expires_at", "severity", "urgency", "certainty")},
+    }
+    for text in others:
+        fields[f"headline_{text['language']}"] = _get_custom_headline(alert, text)
+        fields[f"steps_{text['language']}"] = _format_custom_steps(text, steps)
+    return fields
+
+
+def build_default_headline(
+    event: str, streets: Sequence[str], communes: Sequence[Territory], place: Territory, language: str
+) -> str:
+    return phrases.join_with_colon(event, _format_place(streets, communes, place), language)[:MAX_HEADLINE_LENGTH]
+
+
+def _format_place(streets: Sequence[str], communes: Sequence[Territory], place: Territory) -> str:
+    return ", ".join(streets[:3] or sorted(each.name for each in communes)[:3]) or place.name
+
+
+def _get_custom_headline(alert: PublicAlert, text: dict[str, Any]) -> str:
+    """Return the alert's headline if staff wrote it, or "" if it was generated and should be generated again."""
+    place, communes = alert.room.situation.territory, list(alert.communes.all())
+    default = build_default_headline(text["event"], alert.streets, communes, place, text["language"])
+    return "" if text["headline"] == default else str(text["headline"])
+
+
+def _format_custom_steps(text: dict[str, Any], preset_codes: list[str]) -> str:
+    presets = phrases.list_step_labels(preset_codes, text["language"])
+    return "\n".join(step for step in text["steps"] if step not in presets)
+
+
+def build_update_initial(alert: PublicAlert) -> dict[str, Any]:
+    end = max(alert.expires_at, compute_expiry(DEFAULT_HOURS))
+    return {
+        **build_edit_initial(alert),
+        "uid": ids.uuid7(),
+        "seen": "",
+        "begins_at": None,
+        "expires_at": end,
+        "is_silent": False,
+    }
+
+
+def build_all_clear_texts(alert: PublicAlert) -> list[dict[str, Any]]:
+    """Build the texts of the message that ends an alert, one per language.
+
+    Each text names the alert's event and place, because the original headline may say "Evacuate". That headline is
+    quoted only if another alert is in force for the same event, so that readers can tell which one has ended.
+    """
+    place, communes = alert.room.situation.territory, list(alert.communes.all())
+    others = (
+        each for each in queries.list_current(place) if each.pk != alert.pk and each.type != CapMessageType.CANCEL
+    )
+    is_ambiguous = any(each.event == alert.event for each in others)
+    texts = []
+    for text in alert.texts:
+        language = text["language"]
+        subject = f"{text['event']} ({_format_place(alert.streets, communes, place)})"
+        subject = f'"{text["headline"]}"' if is_ambiguous else subject
+        headline = phrases.join_with_colon(phrases.get_phrase("over", language), subject, language)
+        steps = phrases.list_step_labels([phrases.ALL_CLEAR], language)
+        changes = {"headline": headline[:MAX_HEADLINE_LENGTH], "description": "", "steps": steps}
+        texts.append({key: value for key, value in text.items() if key != "lacks_headline"} | changes)
+    return texts
+
+
+def build_cancel_initial(alert: PublicAlert) -> dict[str, Any]:
+    previous = build_edit_initial(alert)
+    fields = {name: value for name, value in previous.items() if not name.startswith(("headline", "steps", "desc"))}
+    for index, text in enumerate(build_all_clear_texts(alert)):
+        fields[f"headline_{text['language']}" if index else "headline"] = text["headline"]
+    return fields | {
+        "uid": ids.uuid7(),
+        "seen": "",
+        "ready": [phrases.ALL_CLEAR],
+        "urgency": CapUrgency.PAST,
+        "begins_at": None,
+        "expires_at": compute_expiry(ALL_CLEAR_HOURS),
+    }

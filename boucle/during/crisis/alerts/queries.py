@@ -1,0 +1,273 @@
+"""Queries on a room's alerts, and on the public alerts of a territory."""
+
+from collections.abc import Iterable, Sequence
+from datetime import timedelta
+from functools import reduce
+from operator import or_
+from uuid import UUID, uuid5
+
+import shapely
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+
+from boucle.during.crisis.alerts.engine import areas, phrases, responses
+from boucle.during.crisis.enums import CapMessageType, CapSeverity, CapStatus, Topic, ZoneKind
+from boucle.during.crisis.models import LogEntry, Notice, PublicAlert, Room, Shelter, Zone
+from boucle.during.crisis.shelters.queries import match_evacuated
+from boucle.during.crisis.sources.queries import list_warnings
+from boucle.foundation.core import clock, tiles
+from boucle.foundation.core.text import fold
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.engine import outlines
+from boucle.foundation.territories.models import Outline, Territory, Within
+
+FEED_RETENTION = timedelta(days=7)  # how long an expired alert stays in the feed
+MAX_FEED_ENTRIES = 50
+MAX_SILENT = 5  # after more silent updates in a row, an expired alert's calls stay open until closing
+REMINDER_LEAD = timedelta(minutes=30)  # staff are reminded this long before an alert expires
+SENT_SUCCESSORS = PublicAlert.objects.filter(follows=OuterRef("pk"), sent_at__isnull=False)
+COMMUNES = PublicAlert.communes.through.objects.filter(publicalert=OuterRef("pk"))
+
+
+def list_room_alerts(room: Room) -> list[PublicAlert]:
+    return list(_select_room_alerts(room).prefetch_related("communes"))
+
+
+def find_alert(room: Room, number: int) -> PublicAlert | None:
+    return _select_room_alerts(room).select_related("follows").filter(pk=number).first()
+
+
+def _select_room_alerts(room: Room) -> QuerySet[PublicAlert]:
+    is_lifted = Exists(SENT_SUCCESSORS.filter(type=CapMessageType.CANCEL))
+    alerts = room.alerts.annotate(is_followed=Exists(SENT_SUCCESSORS), is_lifted=is_lifted)
+    return alerts.select_related("written_by", "approved_by")
+
+
+def list_overlapping(alert: PublicAlert) -> dict[PublicAlert, bool]:
+    """Return {other alert: whether it conflicts} for the alerts shown in this alert's area.
+
+    Two alerts conflict if one says to evacuate and the other says to shelter.
+    """
+    if alert.type == CapMessageType.CANCEL:
+        return {}
+    if alert.status == CapStatus.ACTUAL:
+        shown = list_shown(alert.room.situation.territory)
+    else:
+        shown = list(filter(is_in_force, list_room_alerts(alert.room)))
+    return {
+        each: any(
+            is_evacuation(a) and responses.SHELTER in list_responses(b) for a, b in ((alert, each), (each, alert))
+        )
+        for each in shown
+        if each.type != CapMessageType.CANCEL
+        and each.pk not in (alert.pk, alert.follows_id)
+        and _may_overlap(alert, each)
+    }
+
+
+def list_responses(alert: PublicAlert) -> set[str]:
+    """Return the CAP response types of the alert's preset instructions, and those that its own words order."""
+    first = alert.texts[0]
+    return {*alert.responses, *responses.detect_responses([first["headline"], *first["steps"]])}
+
+
+def is_evacuation(alert: PublicAlert) -> bool:
+    return alert.type != CapMessageType.CANCEL and responses.EVACUATE in list_responses(alert)
+
+
+def _leaves_out(alert: PublicAlert, other: PublicAlert) -> bool:
+    area = {"streets": other.streets, "polygon": other.polygon, "circle": other.circle}
+    return any(area.items() <= each.items() for each in alert.exclusions)
+
+
+def _may_overlap(one: PublicAlert, other: PublicAlert) -> bool:
+    if _leaves_out(one, other) or _leaves_out(other, one):
+        return False
+    if one.streets and other.streets:
+        return not set(map(fold, one.streets)).isdisjoint(map(fold, other.streets))
+    if one.polygon and other.polygon:
+        return bool(areas.parse_polygon(one.polygon).intersects(areas.parse_polygon(other.polygon)))
+    communes, others = set(one.communes.all()), set(other.communes.all())
+    return not (communes and others and communes.isdisjoint(others))
+
+
+def select_public(territory: Territory) -> QuerySet[PublicAlert]:
+    """Return every alert published for the territory, newest first, excluding exercises."""
+    inside = Within.objects.filter(outside=territory).values("inside")
+    around = Within.objects.filter(inside=territory).values("outside")
+    whole = Q(room__situation__territory__in=inside) | Q(room__situation__territory__in=around)
+    alerts = PublicAlert.objects.filter(
+        Exists(COMMUNES.filter(territory__in=inside)) | (~Exists(COMMUNES) & whole),
+        status=CapStatus.ACTUAL,
+        sent_at__isnull=False,
+        room__situation__nature__in=PUBLIC_NATURES,
+    )
+    alerts = alerts.select_related("room__situation__territory")
+    return alerts.prefetch_related("communes").order_by("-sent_at", "-id")
+
+
+def list_current(territory: Territory) -> list[PublicAlert]:
+    """Return the alerts and cancellations that have neither expired nor been replaced."""
+    return list(select_public(territory).filter(~Exists(SENT_SUCCESSORS), expires_at__gt=clock.now()))
+
+
+def match_shown() -> Q:
+    """Build the filter for the alerts that the public sees: those in force, and the expired ones of an open situation.
+
+    Expired alerts stay visible because residents would take their disappearance for an all-clear.
+    """
+    is_unlifted = Q(room__situation__closed_at=None) & ~Q(type=CapMessageType.CANCEL)
+    return ~Exists(SENT_SUCCESSORS) & (Q(expires_at__gt=clock.now()) | is_unlifted)
+
+
+def list_shown(territory: Territory) -> list[PublicAlert]:
+    """Return the alerts and cancellations that the public pages show.
+
+    Orders to evacuate come first, so that no later alert hides them. Closed roads, then expired alerts, come last.
+    """
+    alerts = select_public(territory).filter(match_shown()).annotate(may_be_outdated=_match_possibly_outdated())
+    # The site may have lifted an alert that the standby laptop updated, or the reverse. Show the update only.
+    shown = [each for each in alerts if not is_contradicted(each, alerts)]
+    return sorted(shown, key=rank)
+
+
+def rank(alert: PublicAlert) -> tuple[bool, bool, bool]:
+    return not is_evacuation(alert), alert.has_expired, phrases.find_event_code(alert.event) == ZoneKind.ROAD
+
+
+def select_to_pass_on() -> QuerySet[PublicAlert]:
+    """Select the alerts that staff must still phone through: those being sent, and expired ones still shown.
+
+    A silent update is sent to nobody, so it does not replace the calls about the version before it.
+    """
+    is_later = reduce(
+        or_, (Q(**{"__".join(["follows"] * depth): OuterRef("pk")}) for depth in range(1, MAX_SILENT + 2))
+    )
+    replacements = PublicAlert.objects.filter(
+        is_later, Q(is_silent=False) | Q(type=CapMessageType.CANCEL), sent_at__isnull=False
+    )
+    is_lapsed = Q(expires_at__lte=clock.now(), room__situation__closed_at=None) & ~Q(type=CapMessageType.CANCEL)
+    is_being_sent = Q(dispatch__is_stopped=False, expires_at__gt=clock.now())
+    return PublicAlert.objects.filter(is_being_sent | (is_lapsed & ~Exists(replacements)), dispatch__isnull=False)
+
+
+def is_contradicted(cancel: PublicAlert, shown: Iterable[PublicAlert]) -> bool:
+    """Return whether `shown` still contains an update of the alert that `cancel` lifts."""
+    return cancel.type == CapMessageType.CANCEL and any(
+        find_first_version(each) == find_first_version(cancel)
+        for each in shown
+        if each.type != CapMessageType.CANCEL and each.follows_id and each.room_id == cancel.room_id
+    )
+
+
+def find_first_version(alert: PublicAlert) -> PublicAlert:
+    return find_first_version(alert.follows) if alert.follows else alert
+
+
+def _match_possibly_outdated() -> Q:
+    """Match the alerts that may be out of date, as a cheap filter before `changes.list_changes`.
+
+    An alert matches if any shelter is full or evacuated. It also matches if any shelter, zone or road
+    closure has an end time after the start of the crisis.
+    """
+    start = OuterRef("room__situation__activated_at")
+    is_full = Q(is_declared_full=True) | Q(occupancy__gte=F("capacity"))
+    return (
+        Q(Exists(Shelter.objects.filter(Q(closed_at__gte=start) | Q(is_full | Q(match_evacuated()), closed_at=None))))
+        | Q(Exists(Zone.objects.filter(ended_at__gte=start)))
+        | Q(Exists(Notice.objects.filter(topic=Topic.ROAD, until__gte=start)))
+    )
+
+
+def has_other_danger(end: PublicAlert) -> bool:
+    """Return whether any danger remains after the cancellation `end`.
+
+    Look for another alert, another real crisis, or an official warning that is more than minor.
+    """
+    territory = end.room.situation.territory
+    alerts = [each for each in list_shown(territory) if each.pk != end.follows_id]
+    crises = [each for each in situations_queries.list_overlapping(territory) if each.pk != end.room_id]
+    return (
+        any(each.type != CapMessageType.CANCEL for each in alerts)
+        or any(each.nature == Nature.REAL for each in crises)
+        or any(each.severity != CapSeverity.MINOR for each in list_warnings(territory))
+    )
+
+
+def list_feed_alerts(territory: Territory) -> list[PublicAlert]:
+    """Return sent alerts, updates and cancellations until a week after they expire."""
+    return list(select_public(territory).filter(expires_at__gt=clock.now() - FEED_RETENTION)[:MAX_FEED_ENTRIES])
+
+
+def find_public(uid: UUID) -> PublicAlert | None:
+    alerts = PublicAlert.objects.filter(
+        uid=uid, status=CapStatus.ACTUAL, sent_at__isnull=False, room__situation__nature__in=PUBLIC_NATURES
+    )
+    return alerts.select_related("room__situation__territory").first()
+
+
+def list_predecessors(alert: PublicAlert) -> Sequence[PublicAlert]:
+    found: list[PublicAlert] = []
+    previous = alert.follows
+    while previous is not None:
+        found.append(previous)
+        previous = previous.follows
+    return found
+
+
+def is_in_force(alert: PublicAlert) -> bool:
+    """Return whether a sent alert still applies. Load the alert with `list_room_alerts` or `find_alert`."""
+    is_followed = getattr(alert, "is_followed", False)
+    is_published = alert.sent_at is not None and alert.type != CapMessageType.CANCEL
+    return is_published and not is_followed and alert.expires_at > clock.now()
+
+
+def is_lapsed(alert: PublicAlert) -> bool:
+    """Return whether an alert of an open situation expired without being renewed or lifted.
+
+    A renewal is detected through the `is_followed` annotation, which `list_room_alerts` and `find_alert` add.
+    """
+    is_published = alert.sent_at is not None and alert.type != CapMessageType.CANCEL
+    is_latest = is_published and not getattr(alert, "is_followed", False)
+    return is_latest and alert.has_expired and not alert.room.situation.is_closed
+
+
+def is_shown(alert: PublicAlert) -> bool:
+    return is_in_force(alert) or is_lapsed(alert)
+
+
+def find_reminder(alert: PublicAlert) -> LogEntry | None:
+    return LogEntry.objects.filter(uid=build_reminder_uid(alert), settled_by=None).first()
+
+
+def build_reminder_uid(alert: PublicAlert) -> UUID:
+    """Return the deterministic uid of an alert's renewal reminder, so that it is logged only once."""
+    return uuid5(alert.uid, "reminder")
+
+
+def list_communes_in_circle(territory: Territory, circle: areas.Circle) -> list[Territory]:
+    communes = list(territories_queries.list_communes(territory))
+    outline_by_id = Outline.objects.in_bulk([each.pk for each in communes])
+    metres = circle.kilometres * 1000
+
+    def intersects(commune: Territory) -> bool:
+        if commune.pk in outline_by_id:
+            return outlines.distance_to_border(outline_by_id[commune.pk].geometry, circle.lat, circle.lon) <= metres
+        distance = tiles.distance_metres(circle.lat, circle.lon, commune.lat or 0, commune.lon or 0)
+        return distance <= metres + territories_queries.estimate_reach(commune.radius)
+
+    return [each for each in communes if intersects(each)]
+
+
+def list_communes_in_polygon(territory: Territory, polygon: shapely.Polygon) -> list[Territory]:
+    communes = list(territories_queries.list_communes(territory))
+    outline_by_id, geometry = Outline.objects.in_bulk([each.pk for each in communes]), outlines.to_geojson(polygon)
+
+    def intersects(commune: Territory) -> bool:
+        if commune.pk in outline_by_id:
+            return bool(polygon.intersects(shapely.geometry.shape(outline_by_id[commune.pk].geometry)))
+        distance = outlines.distance_to_border(geometry, commune.lat or 0, commune.lon or 0)
+        return distance <= territories_queries.estimate_reach(commune.radius)
+
+    return [each for each in communes if intersects(each)]

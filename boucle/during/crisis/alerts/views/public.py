@@ -1,0 +1,58 @@
+"""Public views of alerts: the page, the Atom feed and the CAP files."""
+
+from uuid import UUID
+
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import render
+from django.utils import translation
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
+
+from boucle.during.crisis.alerts import display, exports, queries
+from boucle.during.crisis.enums import CapMessageType
+from boucle.during.crisis.sources import coverage
+from boucle.during.crisis.sources import queries as sources_queries
+from boucle.during.crisis.sources.presets import OFFICIAL_SITES
+from boucle.during.crisis.views import get_public_home
+from boucle.foundation.core import page_cache
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.views import layout
+
+
+@require_safe
+def public_alert_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """List the alerts and official warnings in force in a territory."""
+    territory = layout.set_nearest_page_context(request, layout.find_covered_territory(slug) or get_public_home(slug))
+    current = queries.list_shown(territory)
+    context = {
+        "place": territory,
+        "alerts": [display.localize_for_public(alert) for alert in current if alert.type != CapMessageType.CANCEL],
+        "ends": [display.LocalizedAlert(alert) for alert in current if alert.type == CapMessageType.CANCEL],
+        "official_warnings": sources_queries.list_alerts_in_force(territory),
+        "coverage": coverage.get_coverage(territory),
+        "official_sites": OFFICIAL_SITES.get(territory.country, []),
+        "crises": [each for each in situations_queries.list_overlapping(territory) if each.nature == Nature.REAL],
+    }
+    return page_cache.mark_public(render(request, "crisis/alerts/public.html", context), territory)
+
+
+@require_safe
+def alert_feed(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Serve a territory's alerts as an Atom feed that links to their CAP files."""
+    territory = get_public_home(slug)
+    title = _("Alerts, %(place)s") % {"place": territory.name}
+    language = translation.get_language() or "fr"
+    feed = exports.render_feed(territory, queries.list_feed_alerts(territory), title=title, language=language)
+    return page_cache.mark_public(HttpResponse(feed, content_type="application/atom+xml; charset=utf-8"), territory)
+
+
+@require_safe
+def alert_cap(request: HttpRequest, uid: UUID) -> HttpResponseBase:
+    """Serve an alert as CAP 1.2 at a permanent URL. An exercise's file is available only in its room."""
+    alert = queries.find_public(uid)
+    if alert is None:
+        raise Http404
+    response = HttpResponse(exports.render_cap(alert), content_type=exports.CAP_CONTENT_TYPE)
+    response["Access-Control-Allow-Origin"] = "*"  # open data: any page may read it
+    return page_cache.mark_public(response, alert.room.situation.territory)

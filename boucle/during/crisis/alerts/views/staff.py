@@ -1,0 +1,216 @@
+"""Staff views of a room's alerts: list, form, detail, approval and download."""
+
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from boucle.during.crisis.alerts import approvers, display, evacuations, exports, initial_data, named_shelters, queries
+from boucle.during.crisis.alerts.actions import publication
+from boucle.during.crisis.alerts.forms import AlertForm, ApprovalForm
+from boucle.during.crisis.enums import CapMessageType
+from boucle.during.crisis.models import PublicAlert
+from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.subscribers import audience
+from boucle.during.crisis.subscribers import queries as subscribers_queries
+from boucle.during.crisis.verification.notices import contradictions
+from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, render_room, room_view
+from boucle.during.crisis.zones import follow_up
+from boucle.during.crisis.zones.impact import Impact
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.core import downloads
+from boucle.foundation.core.params import parse_int
+from boucle.foundation.lifecycle.views import form_actions
+
+FORM_METHODS = ["GET", "HEAD", "POST"]
+
+
+@require_safe
+@room_view
+def alert_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List a room's alerts: in force, drafts and ended."""
+    ctx = get_room_context(request, number)
+    alerts = queries.list_room_alerts(ctx.room)
+    for alert in alerts:
+        alert.room = ctx.room
+    context = {
+        "in_force": [alert for alert in alerts if queries.is_shown(alert)],
+        "drafts": [alert for alert in alerts if alert.sent_at is None],
+        "over": [alert for alert in alerts if alert.sent_at and not queries.is_shown(alert)],
+        "preset_messages": initial_data.list_preset_messages(ctx.room),
+    }
+    return render_room(request, ctx, "crisis/alerts/alerts.html", context)
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def create_alert(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Draft an alert.
+
+    `?ready=<key>` starts from a plan's preset message, and `?zone=<id>` from a zone. `?after=<id>` updates an earlier
+    alert, and `?after=<id>&end` cancels it.
+    """
+    ctx = get_room_context(request, number)
+    follows = _get_followed_alert(request, ctx)
+    is_end = "end" in request.GET
+    return _form_page(
+        request,
+        ctx,
+        initial=_build_initial(request, ctx, follows, is_end=is_end),
+        follows=follows,
+        message_type=publication.get_message_type(follows, is_end=is_end),
+        save=lambda data: publication.create_alert(
+            room=ctx.room, user=ctx.user, draft=data["draft"], follows=follows, is_end=is_end
+        ),
+        preset_messages=[] if follows else initial_data.list_preset_messages(ctx.room),
+    )
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def edit_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+    """Edit a draft alert."""
+    ctx = get_room_context(request, number)
+    alert = _get_alert_or_404(ctx, alert_id)
+    if alert.sent_at is not None:
+        return redirect("crisis:alert", ctx.room.pk, alert.pk)
+    return _form_page(
+        request,
+        ctx,
+        initial=initial_data.build_edit_initial(alert),
+        follows=alert.follows,
+        message_type=alert.type,
+        save=lambda data: publication.update_alert(alert=alert, user=ctx.user, draft=data["draft"], seen=data["seen"]),
+    )
+
+
+@require_safe
+@room_view
+def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+    """Show an alert with its texts to paste and, for a draft, its approvers."""
+    ctx = get_room_context(request, number)
+    alert = _get_alert_or_404(ctx, alert_id)
+    context = {
+        "alert": alert,
+        "area": display.format_area(alert),
+        "versions": display.build_alert_texts(alert),
+        "is_in_force": queries.is_in_force(alert),
+        "is_mine": alert.written_by_id == ctx.user.pk,
+        "country": ctx.room.situation.territory.country,
+        "denials": {} if alert.sent_at else contradictions.list_alert_denials(alert),
+        "overlapping": queries.list_overlapping(alert) if not alert.sent_at or queries.is_shown(alert) else {},
+        "seen": alert.written_at.isoformat(),
+        "can_edit_instructions": accounts_rules.can_coordinate(ctx.user, ctx.room.situation.territory_id),
+    }
+    if alert.sent_at is None:
+        context["approvers"] = approvers.list_approvers(ctx.room, uid=alert.uid, writer_id=alert.written_by_id)
+        context["unavailable_shelters"] = named_shelters.list_unavailable(alert)
+        context["audience"] = None if alert.is_silent else audience.preview_audience(alert)
+    else:
+        context["delivery"] = subscribers_queries.load_delivery(alert)
+    return render_room(request, ctx, "crisis/alerts/alert.html", context)
+
+
+@require_POST
+@room_view
+def decide_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+    """Approve or discard a draft alert."""
+    ctx = get_room_context(request, number)
+    alert = _get_alert_or_404(ctx, alert_id)
+    if "discard" in request.POST:
+        is_discarded = form_actions.run_with_message(
+            request, _("Draft deleted."), lambda: publication.discard_alert(alert=alert, user=ctx.user)
+        )
+        return (
+            redirect("crisis:alerts", ctx.room.pk) if is_discarded else redirect("crisis:alert", ctx.room.pk, alert.pk)
+        )
+    form = ApprovalForm(request.POST)
+    if not form.is_valid():
+        raise Http404
+
+    def approve() -> None:
+        publication.approve_alert(
+            alert=alert,
+            user=ctx.user,
+            role=ctx.role,
+            accepted_shelter_ids=form.cleaned_data["shelter"],
+            seen=form.cleaned_data["seen"],
+            override_reason=form.cleaned_data["override_reason"],
+        )
+
+    published = _("Published on this site. This page shows who is being reached. Boucle sounds no siren.")
+    form_actions.run_with_message(
+        request, _("Approved. Exercise: nothing is published.") if is_exercise(ctx.room) else published, approve
+    )
+    return redirect("crisis:alert", ctx.room.pk, alert.pk)
+
+
+@require_safe
+@room_view
+def download_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+    """Download a sent alert as CAP. An exercise is marked as such in every text."""
+    alert = _get_alert_or_404(get_room_context(request, number), alert_id)
+    if alert.sent_at is None:
+        raise Http404
+    response = HttpResponse(exports.render_cap(alert), content_type=exports.CAP_CONTENT_TYPE)
+    return downloads.as_file(response, f"{alert.status.lower()}-{alert.uid}.xml")
+
+
+def _get_alert_or_404(ctx: RoomContext, number: int) -> PublicAlert:
+    alert = queries.find_alert(ctx.room, number)
+    if alert is None:
+        raise Http404
+    alert.room = ctx.room
+    return alert
+
+
+def _get_followed_alert(request: HttpRequest, ctx: RoomContext) -> PublicAlert | None:
+    number = request.GET.get("after", "")
+    return _get_alert_or_404(ctx, parse_int(number, 0)) if number else None
+
+
+def _build_initial(
+    request: HttpRequest, ctx: RoomContext, follows: PublicAlert | None, *, is_end: bool
+) -> dict[str, Any]:
+    if follows is not None and is_end:
+        return initial_data.build_cancel_initial(follows)
+    if follows is not None:
+        return initial_data.with_open_shelters(ctx.room, initial_data.build_update_initial(follows))
+    messages = dict(initial_data.list_preset_messages(ctx.room)) if request.GET.get("ready") else {}
+    message = messages.get(request.GET.get("ready", ""))
+    initial = (
+        initial_data.build_preset_initial(ctx.room, message) if message else initial_data.build_blank_initial(ctx.room)
+    )
+    if zone := ctx.room.zones.filter(pk=parse_int(request.GET.get("zone"), 0)).first():
+        initial |= follow_up.build_alert_initial(Impact(zone, ctx.user))
+    return initial_data.with_open_shelters(ctx.room, initial)
+
+
+def _form_page(
+    request: HttpRequest,
+    ctx: RoomContext,
+    *,
+    initial: dict[str, Any],
+    follows: PublicAlert | None,
+    message_type: str,
+    **options: Any,
+) -> HttpResponse:
+    titles: dict[str, str] = {
+        CapMessageType.CANCEL: _("Lift the alert"),
+        CapMessageType.UPDATE: _("Update or renew an alert"),
+    }
+    evacuated = evacuations.list_evacuated(ctx.room, follows=follows)
+    return form_actions.form_page(
+        request,
+        AlertForm,
+        title=titles.get(message_type, _("Write an alert")),
+        form_options={"initial": initial, "place": ctx.room.situation.territory, "evacuated": evacuated},
+        next_url=lambda alert: reverse("crisis:alert", args=[ctx.room.pk, alert.pk]),
+        template="crisis/alerts/form.html",
+        follows=follows,
+        **options,
+        **build_page_context(ctx),
+    )

@@ -1,0 +1,220 @@
+from typing import TYPE_CHECKING
+
+from django.apps import AppConfig
+
+if TYPE_CHECKING:
+    from boucle.foundation.lifecycle import registry
+
+MINUTE_SECONDS = 60
+DAY_SECONDS = 24 * 60 * 60
+SOURCE_POLL_THREADS = 2
+
+
+class CrisisConfig(AppConfig):
+    name = "boucle.during.crisis"
+    label = "watch"
+
+    def ready(self) -> None:
+        from boucle.before.plans.events import inject_played
+        from boucle.during.crisis.board import debrief
+        from boucle.during.crisis.log import receivers
+        from boucle.during.crisis.signals import injects
+        from boucle.during.crisis.signals.actions import dispatch, sms
+        from boucle.during.crisis.workspace.actions import evidence
+        from boucle.during.crisis.workspace.actions import tasks as workspace_tasks
+        from boucle.during.mutual_aid import events
+        from boucle.foundation.lifecycle import registry
+        from boucle.foundation.situations.events import action_recorded
+        from boucle.foundation.sms.events import unsolicited_received
+        from boucle.foundation.tasks.events import danger_noted, task_changed
+
+        registry.register_kind(_build_observation_kind())
+        registry.register_kind(_build_notice_kind())
+        registry.register_facts("crisis", debrief.list_facts)
+        inject_played.connect(injects.ingest_inject)
+        events.danger_reported.connect(receivers.log_danger)
+        events.everybody_called.connect(evidence.add_calls_evidence)
+        danger_noted.connect(dispatch.ingest_task_note)
+        task_changed.connect(dispatch.ingest_rescue_outcome)
+        unsolicited_received.connect(sms.ingest_sms)
+        task_changed.connect(receivers.log_task_step)
+        task_changed.connect(workspace_tasks.cancel_unsent_if_refused)
+        task_changed.connect(workspace_tasks.notify_reopening)
+        action_recorded.connect(receivers.log_action)
+        _register_overview_updates()
+        _register_people()
+        _register_redaction()
+        _register_background_tasks()
+        _register_source_tasks()
+        _register_escalation_tasks()
+        _register_alert_sending()
+
+
+def _register_overview_updates() -> None:
+    from django.db.models.signals import post_save
+
+    from boucle.during.crisis.board import actions
+    from boucle.during.mutual_aid.models import Callee, Need
+
+    post_save.connect(actions.announce_need, sender=Need)
+    post_save.connect(actions.announce_callee, sender=Callee)
+
+
+def _register_redaction() -> None:
+    from boucle.during.crisis.log.actions import redaction
+    from boucle.during.crisis.models import LogEntry
+    from boucle.foundation.personal_data.events import masked
+
+    masked.connect(redaction.refresh_logs, sender=LogEntry)
+
+
+def _register_people() -> None:
+    from django.db.models.signals import post_save
+
+    from boucle.during.crisis.people import open_items
+    from boucle.during.crisis.people.actions import listing, orders, sources, status
+    from boucle.during.mutual_aid import events
+    from boucle.during.mutual_aid.calls import views as calls_views
+    from boucle.during.mutual_aid.models import RegisteredPerson
+    from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+
+    events.callees_added.connect(sources.add_callees)
+    events.callee_changed.connect(sources.record_welfare_call)
+    post_save.connect(listing.update_registered, sender=RegisteredPerson)
+    calls_views.CALL_PAGE_FINDERS.append(open_items.find_call_page)
+    register_periodic(PeriodicTask("rounds of calls", MINUTE_SECONDS, status.expire_statuses))
+    register_periodic(PeriodicTask("earlier evacuations", MINUTE_SECONDS, orders.list_earlier_evacuations))
+
+
+def _register_background_tasks() -> None:
+    from boucle.during.crisis.alerts.actions import reminders
+    from boucle.during.crisis.closure.actions import retention
+    from boucle.during.crisis.signals.actions import backlog
+    from boucle.during.crisis.signals.reporting import actions
+    from boucle.during.crisis.verification import actions as verification_actions
+    from boucle.during.crisis.verification.notices import actions as notices_actions
+    from boucle.foundation.lifecycle.enums import Verb
+    from boucle.foundation.lifecycle.registry import Job, PeriodicTask, register_job, register_periodic
+
+    withdrawal_verbs = frozenset({Verb.WITHDRAW, Verb.RESTORE})
+    register_job(
+        Job("reports of residents", actions.sync_after_transition, withdrawal_verbs, frozenset({"observation"}))
+    )
+    register_periodic(PeriodicTask("ungrouped reports", 1, backlog.group_next_batch, rest_factor=20))
+    register_periodic(PeriodicTask("withdrawn reports", MINUTE_SECONDS, actions.finish_withdrawals))
+    register_periodic(PeriodicTask("contacts of reports", DAY_SECONDS, retention.update_retention_holds))
+    register_periodic(PeriodicTask("forgotten checks", MINUTE_SECONDS, verification_actions.release_expired_claims))
+    register_periodic(
+        PeriodicTask("past notices", MINUTE_SECONDS, notices_actions.archive_expired_notices, is_irreversible=True)
+    )
+    register_periodic(PeriodicTask("ends of alerts", MINUTE_SECONDS, reminders.log_expiring_alerts))
+
+
+def _register_source_tasks() -> None:
+    from boucle.during.crisis.neighbour_sites.actions import requests, sites
+    from boucle.during.crisis.sources.actions import external_alerts, poller
+    from boucle.during.crisis.sources.gauges import actions as gauges_actions
+    from boucle.during.crisis.sources.proposals import actions as proposals_actions
+    from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+
+    next_in = poller.seconds_until_next_poll
+    register_periodic(
+        PeriodicTask("watched sources", 3, poller.poll_due_sources, threads=SOURCE_POLL_THREADS, next_in=next_in)
+    )
+    register_periodic(
+        PeriodicTask("neighbouring sites", 3, lambda: requests.deliver_next_step() + sites.poll_next_site(), threads=1)
+    )
+    register_periodic(PeriodicTask("alerts of others", MINUTE_SECONDS, external_alerts.expire_alerts))
+    register_periodic(
+        PeriodicTask("old alerts of others", DAY_SECONDS, external_alerts.purge_alerts, is_irreversible=True)
+    )
+    register_periodic(
+        PeriodicTask("old water heights", DAY_SECONDS, gauges_actions.purge_readings, is_irreversible=True)
+    )
+    register_periodic(PeriodicTask("triggers of plans", MINUTE_SECONDS, proposals_actions.evaluate_triggers))
+
+
+def _register_escalation_tasks() -> None:
+    from boucle.during.crisis.open_items.actions import escalation, screening
+    from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+
+    register_periodic(PeriodicTask("new emergencies", 5, escalation.escalate_emergencies, is_urgent=True))
+    register_periodic(PeriodicTask("unattended items", MINUTE_SECONDS, escalation.escalate_items))
+    register_periodic(PeriodicTask("old escalations", DAY_SECONDS, escalation.purge_escalations, is_irreversible=True))
+    register_periodic(PeriodicTask("danger model", 5, screening.screen_recent_texts, threads=1))
+
+
+def _register_alert_sending() -> None:
+    from boucle.during.crisis.subscribers import queries
+    from boucle.during.crisis.subscribers.actions import dispatch, push
+    from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+    from boucle.foundation.sms.events import opt_out_removed
+
+    opt_out_removed.connect(dispatch.resume_alerts)
+    register_periodic(
+        PeriodicTask("alert recipients", 3, dispatch.queue_next_chunks, threads=1, is_urgent=True, rest_factor=1)
+    )
+    register_periodic(
+        PeriodicTask("alert notifications", 3, push.send_due_pushes, threads=1, next_in=queries.seconds_until_next_push)
+    )
+    register_periodic(PeriodicTask("alert call lists", 15, dispatch.update_call_lists))
+    register_periodic(PeriodicTask("expired alert messages", 15, dispatch.stop_expired))
+
+
+def _build_notice_kind() -> "registry.Kind":
+    """Build the contribution kind for notices, the verified information that staff publish."""
+    from django.utils.translation import gettext_lazy as _
+
+    from boucle.during.crisis.models import Notice
+    from boucle.during.crisis.verification.notices import actions as notices_actions
+    from boucle.during.crisis.verification.notices import columns, content
+    from boucle.foundation.lifecycle import registry
+    from boucle.foundation.situations.enums import Phase
+
+    return registry.Kind(
+        code="notice",
+        number=15,
+        phase=Phase.DURING,
+        label=_("checked information"),
+        plural=_("pieces of checked information"),
+        model=Notice,
+        content=content.serialize_notice,
+        apply=notices_actions.save_notice_content,
+        labels=content.LABELS,
+        search_text=content.get_search_text,
+        render_markdown=content.build_full_text,
+        filters=content.FILTERS,
+        columns=columns.COLUMNS,
+        url_name="crisis:notice",
+        is_moderated=False,
+        format_value=content.format_field,
+        check=content.check_verb,
+    )
+
+
+def _build_observation_kind() -> "registry.Kind":
+    """Build the contribution kind for residents' reports, which only staff can read."""
+    from django.db.models import Q
+    from django.utils.translation import gettext_lazy as _
+
+    from boucle.during.crisis.models import Observation
+    from boucle.during.crisis.signals.reporting import actions
+    from boucle.during.crisis.signals.reporting import content as reporting_content
+    from boucle.foundation.lifecycle import registry
+    from boucle.foundation.situations.enums import Phase
+
+    return registry.Kind(
+        code="observation",
+        number=14,
+        phase=Phase.DURING,
+        label=_("resident’s report"),
+        plural=_("residents’ reports"),
+        model=Observation,
+        content=reporting_content.get_content,
+        apply=actions.save_observation_content,
+        labels=reporting_content.LABELS,
+        follow_name="crisis:follow",
+        is_moderated=False,
+        before_erase=actions.delete_observation_messages,
+        hidden=Q(kind="observation"),
+    )

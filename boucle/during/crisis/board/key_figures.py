@@ -1,0 +1,77 @@
+"""The dashboard's counts of people, and its suggested first steps.
+
+The suggestions are the preset messages, welfare calls and shelters that the crisis has not used yet.
+"""
+
+from dataclasses import dataclass
+
+from django.db.models import Q
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.activation.board import count_roll_call
+from boucle.before.plans.entries.presets import PresetMessage
+from boucle.before.plans.models import Recipient, Refuge
+from boucle.during.crisis.alerts import initial_data
+from boucle.during.crisis.models import PublicAlert, Room
+from boucle.during.crisis.people import queries as people_queries
+from boucle.during.crisis.people.figures import KeyFigure, format_age, list_open_figures
+from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.reports import people
+from boucle.during.crisis.shelters import queries as shelters_queries
+from boucle.during.mutual_aid.models import Campaign, RegisteredPerson
+
+MAX_FIGURES = 4
+MAX_PREPARED_MESSAGES = 3
+MAX_PREPARED_SHELTERS = 4
+
+
+@dataclass(frozen=True)
+class FirstSteps:
+    messages: list[tuple[str, PresetMessage]]  # empty once an alert is written
+    registered_count: int  # vulnerable people to call; 0 once welfare calls begin
+    refuges: list[Refuge]  # not opened yet
+
+    def __bool__(self) -> bool:
+        return bool(self.messages or self.registered_count or self.refuges)
+
+
+def list_key_figures(room: Room) -> list[KeyFigure]:
+    """Return the gravest figures."""
+    roll_call = count_roll_call(list(Recipient.objects.filter(activation__situation=room.pk)))
+    tasks, people_page = reverse("crisis:tasks", args=[room.pk]), reverse("crisis:people", args=[room.pk])
+    safe, total, oldest_at = people_queries.count_registered(room.situation)
+    others = [
+        KeyFigure(safe, total, _("vulnerable people safe or taken care of"), people_page, format_age(oldest_at)),
+        KeyFigure(roll_call.available, roll_call.total, _("crisis team members available"), tasks),
+    ]
+    tally = people_queries.count_parties(room.situation)
+    # With only the register and the shelters on the list, their own figures say it all.
+    is_wider = tally.addresses or tally.open_people > total - safe or tally.count("hospital", "deceased")
+    figures = list_open_figures(room, tally) if is_wider else []
+    shelters = _list_shelter_figures(room)
+    return [*figures, *(each for each in others if each.total)][: MAX_FIGURES - len(shelters)] + shelters
+
+
+def _list_shelter_figures(room: Room) -> list[KeyFigure]:
+    shelters = list(shelters_queries.select_shelters(room).filter(Q(closed_at=None) | Q(occupancy__gt=0)))
+    capacities = [each.capacity or 0 for each in shelters if each.closed_at is None and each.room_id == room.pk]
+    present, url = people.count_sheltered(room, shelters), reverse("crisis:shelters", args=[room.pk])
+    if len(shelters) == 1:
+        url = reverse("crisis:shelter", args=[shelters[0].room_id, shelters[0].pk])
+    total = sum(capacities) if capacities and all(capacities) else None
+    return (
+        [KeyFigure(present.own, total, _("people checked in at shelters"), url, present.suffix.removeprefix(", "))]
+        if shelters
+        else []
+    )
+
+
+def get_first_steps(room: Room) -> FirstSteps:
+    messages = [] if PublicAlert.objects.filter(room=room).exists() else initial_data.list_preset_messages(room)
+    hazard = initial_data.find_hazard(room) if messages else ""
+    fitting = [(key, each) for key, each in messages if not hazard or each.hazard in (hazard, "")]
+    has_calls = is_exercise(room) or Campaign.objects.filter(situation=room.pk).exists()
+    registered = RegisteredPerson.objects.filter(territory=room.situation.territory_id)
+    refuges = [] if room.situation.is_closed else shelters_queries.list_unopened_refuges(room)[:MAX_PREPARED_SHELTERS]
+    return FirstSteps(fitting[:MAX_PREPARED_MESSAGES], 0 if has_calls else registered.count(), list(refuges))

@@ -1,0 +1,326 @@
+"""Build the dashboard's map: a room's zones, signals (grouped reports of one event), tasks, shelters and needs."""
+
+import math
+from dataclasses import dataclass, replace
+from typing import Any, NamedTuple
+
+import numpy as np
+import shapely
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.commons.maps.queries import background, streets
+from boucle.commons.maps.queries.background import Background, Point
+from boucle.commons.search.lists import clusters
+from boucle.during.crisis.enums import Topic, Urgency, VerificationLevel
+from boucle.during.crisis.models import Notice, Room, Signal, Zone
+from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.signals import queue
+from boucle.during.crisis.zones import address_base, engine
+from boucle.during.mutual_aid.board import queries as board_queries
+from boucle.foundation.core import tiles
+from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.basemap import tile_source
+from boucle.foundation.territories.engine import outlines
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import match_within
+
+WIDTH, HEIGHT = 480, 400
+MAX_HELP_POINTS = 300
+MAX_UNLOCATED, MAX_STREET_LABELS = 15, 12
+OVERLAP = 12  # in map units; a marker this close to another hides it
+BOX_STEP = 0.002  # degrees; a box changes in steps, so that its streets stay cached
+
+
+class Symbol(NamedTuple):
+    shape: str
+    label: Any
+    icon: str
+
+
+# Gravest first: the order of the list and of the legend, and from top to bottom on the map.
+SYMBOLS = {
+    symbol.shape: symbol
+    for symbol in (
+        Symbol("danger", gettext_lazy("Possible danger"), "triangle-alert"),
+        Symbol("evacuated", gettext_lazy("evacuated zone"), "log-out"),
+        Symbol("flood", gettext_lazy("flooded zone"), "waves-horizontal"),
+        Symbol("outage", gettext_lazy("service down"), "zap-off"),
+        Symbol("road", gettext_lazy("closed road"), "ban"),
+        Symbol("shelter", gettext_lazy("shelter"), "house"),
+        Symbol("signal", gettext_lazy("Signal"), "message-square"),
+        Symbol("need", gettext_lazy("Needs of a commune"), "hand-helping"),
+        Symbol("task", gettext_lazy("Task"), "list-checks"),
+    )
+}
+
+
+@dataclass(frozen=True)
+class Place:
+    """An item on the map. `shape` is a key of `SYMBOLS`."""
+
+    shape: str
+    what: Any
+    title: str
+    address: str
+    lat: float
+    lon: float
+    geometry: dict[str, Any] | None = None  # of a zone
+
+
+@dataclass(frozen=True)
+class UnlocatedItem:
+    what: Any
+    title: str
+    url: str
+
+
+@dataclass(frozen=True)
+class TracedStreets:
+    path: str = ""
+    labels: tuple[background.TownLabel, ...] = ()
+
+
+@dataclass(frozen=True)
+class Marker:
+    x: float
+    y: float
+    place: Place
+    count: int = 1  # with the markers that it hides
+
+
+@dataclass(frozen=True)
+class Map:
+    width: int
+    height: int
+    ground: Background
+    marks: list[Marker]  # in drawing order: the gravest is last
+    help: list[Point]
+    help_points: list[Point]  # the same, in degrees
+    view: str  # south, west, north, east
+    tiles: list[streets.StreetTile]
+    streets: TracedStreets
+    zones: list[tuple[str, str]]  # kind and SVG path
+    has_streets: bool
+
+    @property
+    def symbols(self) -> list[Symbol]:
+        shapes = {mark.place.shape for mark in self.marks}
+        return [symbol for shape, symbol in SYMBOLS.items() if shape in shapes]
+
+
+def list_places(room: Room, needs: list[board_queries.Shortage]) -> list[Place]:
+    """Return every located item, gravest first."""
+    zones = [_locate_zone(zone) for zone in _select_zones(room)]
+    places = [
+        *filter(None, zones),
+        *_list_signal_places(room),
+        *_list_task_places(room),
+        *_list_shelter_places(room),
+        *_list_need_places(room, needs),
+    ]
+    order = list(SYMBOLS)
+    return sorted(places, key=lambda place: order.index(place.shape))
+
+
+def _select_zones(room: Room) -> QuerySet[Zone]:
+    """Select the room's zones in force. For a real crisis, add the zones of the territory's other real crises."""
+    is_shared = Q(
+        match_within([room.situation.territory_id], "room__situation__territory"),
+        room__situation__nature__in=PUBLIC_NATURES,
+    )
+    is_shown = Q(room=room) if is_exercise(room) else is_shared
+    return Zone.objects.filter(is_shown, ended_at=None).select_related("service")
+
+
+def _locate_zone(zone: Zone) -> Place | None:
+    service = zone.service
+    if zone.geometry:
+        lat, lon = engine.find_centre(engine.load_shape(zone.geometry))
+    elif service and service.lat is not None and service.lon is not None and not service.must_be_private:
+        lat, lon = service.lat, service.lon
+    else:
+        return None
+    url = reverse("crisis:zone", args=[zone.room_id, zone.pk])
+    return Place(zone.kind, zone.get_kind_display(), zone.title, url, lat, lon, zone.geometry)
+
+
+def list_unlocated(room: Room) -> list[UnlocatedItem]:
+    """Return the items that have no coordinates. A long list of signals or tasks ends with a link to the rest."""
+    items = [
+        UnlocatedItem(zone.get_kind_display(), zone.title, reverse("crisis:zone", args=[room.pk, zone.pk]))
+        for zone in _select_zones(room)
+        if _locate_zone(zone) is None
+    ]
+    for shelter in room.shelters.filter(closed_at=None, lat=None):
+        items.append(UnlocatedItem(_("shelter"), shelter.name, reverse("crisis:shelters", args=[room.pk])))
+    signals = room.signals.filter(queue.OPEN, lat=None).order_by(*queue.build_order())
+    for signal in signals[:MAX_UNLOCATED]:
+        items.append(UnlocatedItem(_("Signal"), signal.title, reverse("crisis:signal", args=[room.pk, signal.pk])))
+    # Most tasks of a plan, such as signing an order, happen nowhere in particular.
+    has_place = ~Q(place="") | Exists(Signal.objects.filter(tasks=OuterRef("pk")))
+    tasks = _select_tasks(room).filter(has_place, point_lat=None)
+    for task in tasks[:MAX_UNLOCATED]:
+        items.append(UnlocatedItem(_("open task"), task.title, reverse("tasks:task", args=[task.uid])))
+    for rows, what, route in ((signals, _("Signals"), "crisis:signals"), (tasks, _("Tasks"), "crisis:tasks")):
+        if (more := rows.count() - MAX_UNLOCATED) > 0:
+            items.append(UnlocatedItem(what, f"+ {more}", reverse(route, args=[room.pk])))
+    return items
+
+
+def _list_signal_places(room: Room) -> list[Place]:
+    closed = Q(topic=Topic.ROAD, rung=VerificationLevel.CONFIRMED)
+    is_published = Exists(Notice.objects.published().filter(signal=OuterRef("pk")))
+    # A confirmed road closure stays on the map while its notice is public, even after its signal has ended.
+    waiting = room.signals.filter(Q(ended_at=None) | (closed & is_published), merged_into=None, lat__isnull=False)
+    shown = waiting.exclude(queue.DISMISSED).order_by(*queue.build_order())
+    places = []
+    for signal in shown.only("room", "title", "lat", "lon", "topic", "rung", "urgency", "ended_at"):
+        assert signal.lat is not None and signal.lon is not None
+        is_road = signal.topic == Topic.ROAD and signal.rung == VerificationLevel.CONFIRMED
+        is_danger = signal.urgency == Urgency.HIGH and signal.ended_at is None
+        shape = "danger" if is_danger else "road" if is_road else "signal"
+        what = f"{SYMBOLS[shape].label} · {signal.get_rung_display()}"
+        url = reverse("crisis:signal", args=[room.pk, signal.pk])
+        places.append(Place(shape, what, signal.title, url, signal.lat, signal.lon))
+    return places
+
+
+def _select_tasks(room: Room) -> QuerySet[Any]:
+    """Return the open tasks. A task without a position gets the position of its signal."""
+    signals = Signal.objects.filter(tasks=OuterRef("pk"), merged_into=None, lat__isnull=False).order_by("pk")
+    points = {f"point_{axis}": Coalesce(axis, Subquery(signals.values(axis)[:1])) for axis in ("lat", "lon")}
+    return Task.objects.open().filter(situation=room.situation).annotate(**points)
+
+
+def _list_task_places(room: Room) -> list[Place]:
+    located = _select_tasks(room).filter(point_lat__isnull=False)
+    rows = located.values_list("uid", "title", "point_lat", "point_lon")
+    return [
+        Place("task", _("open task"), title, reverse("tasks:task", args=[uid]), lat, lon)
+        for uid, title, lat, lon in rows
+        if lat is not None and lon is not None
+    ]
+
+
+def _list_shelter_places(room: Room) -> list[Place]:
+    url = reverse("crisis:shelters", args=[room.pk])
+    return [
+        Place("shelter", _("shelter"), shelter.name, url, shelter.lat, shelter.lon)
+        for shelter in room.shelters.filter(closed_at=None)
+        if shelter.lat is not None and shelter.lon is not None
+    ]
+
+
+def _list_need_places(room: Room, shortages: list[board_queries.Shortage]) -> list[Place]:
+    """Return the waiting needs by commune: exact locations must not appear on a wall display."""
+    names = {shortage.commune for shortage in shortages}
+    commune_by_name = {
+        each.name: each for each in Territory.objects.filter(name__in=names, outward__outside=room.situation.territory)
+    }
+    places = []
+    for shortage in shortages:
+        commune = commune_by_name.get(shortage.commune)
+        if commune is not None and commune.lat is not None and commune.lon is not None:
+            title = f"{shortage.theme}, {shortage.commune} ({shortage.needs})"
+            places.append(Place("need", _("needs"), title, shortage.address, commune.lat, commune.lon))
+    return places
+
+
+def list_published_coordinates(room: Room) -> list[Point]:
+    """Return the positions of the situation's published contributions, such as help points. Leave out notices."""
+    rows = Contribution.objects.filter(situation=room.situation, state=State.PUBLISHED, lat__isnull=False)
+    open_rows = rows.exclude(registry.match_hidden()).exclude(kind="notice").order_by(F("verified_at").desc(), "-pk")
+    points = open_rows.values_list("lat", "lon")[:MAX_HELP_POINTS]
+    return [(lat, lon) for lat, lon in points if lat is not None and lon is not None]
+
+
+def build_map(territory: Territory, places: list[Place], help_points: list[Point]) -> Map | None:
+    """Build a map that frames every item, or the territory if there is none; None if there is nothing to draw.
+
+    `help_points` are drawn small, under the markers.
+    """
+    if points := [*(point for place in places for point in _list_corners(place)), *help_points]:
+        return _draw_map(territory, _round_outwards(background.compute_padded_box(points)), places, help_points)
+    communes = background.list_largest_communes(territory)
+    box = territories_queries.get_outlines_box(communes) or clusters.find_territory_box(territory)
+    return _draw_map(territory, box, [], []) if box else None
+
+
+def _round_outwards(box: tiles.Box) -> tiles.Box:
+    south, west = (round(math.floor(side / BOX_STEP) * BOX_STEP, 3) for side in (box.south, box.west))
+    north, east = (round(math.ceil(side / BOX_STEP) * BOX_STEP, 3) for side in (box.north, box.east))
+    return tiles.Box(south, west, north, east)
+
+
+def build_zone_map(zone: Zone) -> Map | None:
+    """Build a close-up map of one zone. It shows no other item, so it can be public."""
+    place = _locate_zone(zone) if zone.geometry else None
+    if place is None:
+        return None
+    box = background.compute_padded_box(_list_corners(place))
+    return replace(_draw_map(zone.room.situation.territory, box, [place], []), marks=[])
+
+
+def _list_corners(place: Place) -> list[Point]:
+    if place.geometry is None:
+        return [(place.lat, place.lon)]
+    west, south, east, north = engine.load_shape(place.geometry).bounds
+    return [(south, west), (north, east)]
+
+
+def _draw_map(territory: Territory, box: tiles.Box, places: list[Place], help_points: list[Point]) -> Map:
+    view = outlines.fit_viewport(box, WIDTH, HEIGHT)
+    street_tiles, has_addresses = streets.place_tiles(view), geocoder.has_addresses(territory)
+    return Map(
+        WIDTH,
+        HEIGHT,
+        background.build_background(territory, box, WIDTH, HEIGHT),
+        _place_markers(view, places),
+        background.project_points(view, help_points),
+        help_points,
+        f"{box.south},{box.west},{box.north},{box.east}",
+        street_tiles,
+        _trace_streets(territory, box) if has_addresses and not street_tiles else TracedStreets(),
+        [
+            (place.shape, engine.format_path(shapely.transform(engine.load_shape(place.geometry), view.project)))
+            for place in places
+            if place.geometry
+        ],
+        has_addresses or bool(tile_source.get_tile_config()["tiles"]),
+    )
+
+
+@territories_queries.cache_by_revision
+def _trace_streets(territory: Territory, box: tiles.Box) -> TracedStreets:
+    view, reach = outlines.fit_viewport(box, WIDTH, HEIGHT), max(box.north - box.south, box.east - box.west) / 2
+    found = address_base.trace_streets(
+        territory, tiles.Box(box.south - reach, box.west - reach, box.north + reach, box.east + reach)
+    )
+    lines = shapely.MultiLineString([view.project(np.array(line)[:, ::-1]) for each in found for line in each.lines])
+    labels: list[background.TownLabel] = []
+    for street, (x, y) in zip(found, background.project_points(view, [(s.lat, s.lon) for s in found]), strict=True):
+        half = 3.5 * len(street.name)
+        is_free = all(abs(y - other.y) > 30 or abs(x - other.x) > half + 4 * len(other.name) for other in labels)
+        if is_free and half < x < WIDTH - half and 16 < y < HEIGHT and len(labels) < MAX_STREET_LABELS:
+            labels.append(background.TownLabel(street.name, x, y))
+    return TracedStreets(engine.format_path(lines), tuple(labels))
+
+
+def _place_markers(view: outlines.Viewport, places: list[Place]) -> list[Marker]:
+    """Put each marker where its place is. One that hides others carries their number."""
+    points = background.project_points(view, [(place.lat, place.lon) for place in places])
+    counts: dict[int, int] = {}  # by the index of each marker that stays visible
+    for index, point in enumerate(points):
+        top = next((other for other in counts if math.dist(point, points[other]) < OVERLAP), index)
+        counts[top] = counts.get(top, 0) + 1
+    return [Marker(*points[index], place, counts.get(index, 1)) for index, place in enumerate(places)][::-1]

@@ -1,0 +1,82 @@
+"""The room's wall dashboard."""
+
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import render
+from django.template.loader import render_to_string
+from django.views.decorators.http import require_safe
+
+from boucle.during.crisis import queries
+from boucle.during.crisis.board import key_figures, overview, places
+from boucle.during.crisis.log.handover import queries as handover_queries
+from boucle.during.crisis.models import Room
+from boucle.during.crisis.open_items import summary
+from boucle.during.crisis.open_items.queries import count_emergencies
+from boucle.during.crisis.open_items.ranking import rank_items
+from boucle.during.crisis.open_items.scope import ScopedCount
+from boucle.during.crisis.sources import coverage
+from boucle.during.crisis.sources import queries as sources_queries
+from boucle.during.crisis.sources.gauges import queries as gauges_queries
+from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core import clock, ids
+from boucle.foundation.live.summaries import Reader
+
+MAX_ITEMS = 5
+
+
+@require_safe
+@room_view
+def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Show a room's dashboard. With `?part`, return only the fragment that the browser reloads on a live update."""
+    ctx = get_room_context(request, number)
+    room, reader = ctx.room, Reader(request, ctx.room.channel, ctx.last_event_id)
+    groups = summary.list_shared_groups(reader, room.situation)
+    context = {
+        "room": room,
+        "is_exercise": queries.is_exercise(room),
+        "groups": groups,
+        "open_count": sum((group.scoped for group in groups), ScopedCount()),
+        "urgent_count": count_emergencies(groups),
+        "rows": rank_items(groups)[:MAX_ITEMS],
+        "picture": reader.get("picture", lambda: _render_picture(ctx), can_lag=True),
+        "state": reader.get("state", lambda: _render_state(room), version=room.last_line),
+        "shown_event": reader.shown_event,
+    }
+    if "part" in request.GET:
+        return render(request, "crisis/board/fragment.html", context)
+    role_seats = reader.get("role seats", lambda: handover_queries.list_role_seats(room))
+    shortcuts = {
+        "entry_key": ids.uuid7(),
+        "first_steps": reader.get("first steps", lambda: key_figures.get_first_steps(room)),
+        "seat_places": [each for each in role_seats if each.seats != [ctx.seat]],
+    }
+    return render_room(request, ctx, "crisis/board/board.html", context | shortcuts)
+
+
+def _render_picture(ctx: RoomContext) -> str:
+    """Render the figures, alerts, map and warnings. A room's members see every theme, so all get the same."""
+    room = ctx.room
+    territory = room.situation.territory
+    shown = places.list_places(room, queries.list_unmet_needs(room, ctx.user))
+    context = {
+        "room": room,
+        "page_date": clock.now(),
+        "is_exercise": queries.is_exercise(room),
+        "warnings": sources_queries.list_alerts_in_force(territory),
+        "gauges": gauges_queries.list_gauges(territory),
+        "coverage": coverage.get_coverage(territory),
+        "figures": key_figures.list_key_figures(room),
+        "alerts": overview.list_alerts_in_force(room),
+        "places": shown,
+        "map": places.build_map(territory, shown, places.list_published_coordinates(room)),
+    }
+    return render_to_string("crisis/board/picture.html", context)
+
+
+def _render_state(room: Room) -> str:
+    context = {
+        "seats": queries.list_seats(room),
+        "changes": overview.list_changes(room),
+        "lines": list(overview.list_latest_entries(room)),
+        "next_report": overview.get_next_report_time(room),
+    }
+    return render_to_string("crisis/board/state.html", context)

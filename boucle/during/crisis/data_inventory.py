@@ -1,0 +1,211 @@
+"""What this package stores about people, why and for how long."""
+
+from django.db.models import Q
+from django.utils.translation import gettext_lazy as _
+
+from boucle.before.plans.data_inventory import PLANS
+from boucle.during.crisis.closure.actions import erasure
+from boucle.during.crisis.people import engine as people_engine
+from boucle.during.crisis.signals.reporting import actions as reporting_actions
+from boucle.during.crisis.subscribers.actions import subscriptions
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.actions import contact
+from boucle.foundation.lifecycle.data_inventory import (
+    CONTRIBUTION_HOLDS,
+    build_author_role,
+)
+from boucle.foundation.personal_data.enums import Basis
+from boucle.foundation.personal_data.registry import (
+    Activity,
+    Hold,
+    Purge,
+    Role,
+    Table,
+    declare,
+    declare_impersonal,
+)
+from boucle.foundation.tasks.data_inventory import ARCHIVES
+
+MESSAGES = Activity(
+    name=_("Calls and reports"),
+    purpose=_("Check each report, send help and call back"),
+    people=_("Callers, authors of reports and public posts, the people they name"),
+    data=_("Name, contact details, place, words, photo"),
+    recipients=_("Crisis staff"),
+    basis=Basis.PUBLIC_TASK,
+    retention=_(
+        "%(closed)d days after the situation ends; %(open)d days if never dealt with. An open emergency is kept"
+    ),
+    periods={"closed": contact.RETENTION_AFTER_SITUATION, "open": erasure.UNRESOLVED_RETENTION},
+    has_health_data=True,
+)
+PEOPLE = Activity(
+    name=_("Shelters and evacuations"),
+    purpose=_("Know who is safe, and who must be warned or rescued"),
+    people=_("Sheltered, evacuated or missing people"),
+    data=_("Name, address, phone, needs, whereabouts"),
+    recipients=_("Crisis staff and their teams; access is logged"),
+    basis=Basis.PUBLIC_TASK,
+    retention=_(
+        "Shelter register: %(names)d days after leaving, or %(open)d with an unmet need. List of people: %(names)d "
+        "days after the crisis, unless an emergency is open"
+    ),
+    periods={"names": erasure.NAME_RETENTION, "open": erasure.UNRESOLVED_RETENTION},
+    has_health_data=True,
+)
+ALERTS = Activity(
+    name=_("Alerts to residents"),
+    purpose=_("Send you the alerts for your area"),
+    people=_("Alert subscribers"),
+    data=_("Phone, email or device; name, address and remarks if given"),
+    recipients=_("Crisis staff, and the provider that carries the message"),
+    basis=Basis.CONSENT,
+    retention=_("Until you unsubscribe. A hash then stops an import from adding you again, for %(hash)d days"),
+    periods={"hash": subscriptions.UNSUBSCRIPTION_RETENTION},
+)
+
+ROOM = "room__situation__territory"
+URGENT = Hold(lambda: erasure.match_emergency("signal"))
+IN_DANGER = Hold(lambda: Q(status__in=people_engine.EMERGENCIES))
+
+
+def _build_archive(model: str, text: str, room: str = "room", *holds: Hold, personal: str = "") -> Table:
+    return Table(f"watch.{model}", personal, text, f"{room}__situation__territory", f"{room}__situation", holds=holds)
+
+
+CONTRIBUTION_HOLDS.append(Hold(lambda: erasure.match_emergency("messages__signal")))
+declare(
+    ARCHIVES,
+    _build_archive("LogEntry", "text reason rests_on sender recipient", "room", URGENT),
+    _build_archive("Strike", "reason", "entry__room"),
+    _build_archive("LogFile", "name", "entry__room", personal="content"),
+    _build_archive("Check", "note", "signal__room"),
+    _build_archive("Signal", "title place outcome", "room", Hold(lambda: erasure.match_emergency("pk"))),
+    _build_archive("SituationReport", "sentences figures override_reason"),
+    _build_archive("RequestStep", "note", "request__room"),
+    _build_archive("Commitment", "place"),
+    _build_archive("Resource", "name"),
+    Table("watch.Shelter", text="phone access", territory=ROOM),
+    Table("watch.Notice", text="said seen", territory="contribution__territory"),
+    Table("watch.MunicipalOrder", "subject title text signatory"),  # a legal act, which is never altered
+)
+declare(
+    PLANS,
+    Role("field", _("Member of a field team"), "watch.FieldMember", ROOM, contact="contact"),
+    Role("reader", _("Recipient of situation reports"), "watch.Reader", "territory", contact="contact"),
+)
+declare(
+    PEOPLE,
+    Table("watch.Household", "name name_key phone address needs", "needs", f"shelter__{ROOM}"),
+    Table(
+        "watch.Party",
+        "key name name_key phones address street counts lat lon",
+        "remarks place",
+        "situation__territory",
+        holds=[IN_DANGER],
+    ),
+    Table("watch.StatusUpdate", "place note need", "place note", "party__situation__territory"),
+    Table("watch.DoorTeam", text="name", territory="situation__territory"),
+    Role(
+        "listed",
+        _("List of people to account for"),
+        "watch.Party",
+        "situation__territory",
+        name="name",
+        phone="phones",
+        address="address",
+        related={"watch.StatusUpdate": "party"},
+        erase=erasure.erase_parties,
+        holds=[IN_DANGER, Hold(lambda: Q(situation__closed_at=None), _("Needed until the crisis closes"))],
+        expired=erasure.match_expired_parties,
+        situation="situation",
+    ),
+    Role(
+        "sheltered",
+        _("Stay in a shelter"),
+        "watch.Household",
+        f"shelter__{ROOM}",
+        name="name",
+        phone="phone",
+        address="address",
+        erase=erasure.erase_households,
+        holds=[Hold(lambda: Q(left_at=None) & ~erasure.match_expired_households(), _("Still in the shelter"))],
+        expired=erasure.match_expired_households,
+        situation="shelter__room__situation",
+    ),
+    Purge("access logs of crises", erasure.purge_access_logs),
+)
+declare(
+    MESSAGES,
+    Table("watch.Message", "author address place photo lat lon", "text place", ROOM, holds=[URGENT]),
+    Table("watch.Reply", text="text", territory=f"message__{ROOM}"),
+    Table("watch.Observation", "photo"),
+    build_author_role(
+        "observation",
+        _("Report from a resident"),
+        {"watch.Observation": "contribution__contacts", "watch.Message": "contribution__contacts"},
+        holds=[Hold(lambda: erasure.match_emergency("contribution__messages__signal"))],
+        expired=lambda: Q(keep_until__lte=clock.today()),
+        has_own_purge=True,
+        situation="contribution__situation",
+    ),
+    Role(
+        "caller",
+        _("Call or message to the crisis room"),
+        "watch.Message",
+        ROOM,
+        contact="contact",
+        related={"watch.Reply": "message"},
+        erase=erasure.erase_messages,
+        holds=[URGENT],
+        expired=erasure.match_expired_messages,
+        situation="room__situation",
+    ),
+    Purge("photos of reports", reporting_actions.purge_photos),
+    Purge("words of withdrawn reports", erasure.purge_withdrawn_reports),
+)
+declare(
+    ALERTS,
+    Table("watch.AlertSubscriber", "destination push_keys name other_numbers address lat lon", "remarks", "territory"),
+    Table("watch.Unsubscription", "digest"),
+    Role(
+        "subscriber",
+        _("Subscription to alerts"),
+        "watch.AlertSubscriber",
+        "territory",
+        name="name",
+        phone="destination other_numbers",
+        email="destination",
+        address="address",
+        erase=subscriptions.unsubscribe,
+    ),
+    Purge("unconfirmed subscribers", subscriptions.purge_unconfirmed),
+)
+declare_impersonal(
+    "watch",
+    Escalation="key",
+    Room="roles join_key field_phone",
+    Seat="role",
+    FieldMember="role",
+    Source="name address query api_key etag modified cursor trouble rivers footprint_digest",
+    ExternalAlert="identifier sender status type texts area shape address codes phenomena periods version subject",
+    Proposal="cause reason decline_reason",
+    Worsening="cause reason",
+    Message="external_id",
+    Check="messages role",
+    LogEntry="asked_roles role",
+    Tick="role",
+    LogFile="type",
+    NeighbourSite="name url phone key datasets error",
+    ResourceRequest="name",
+    RequestStep="error",
+    MunicipalOrder="reference commune",
+    Shelter="name address link_key",
+    Reader="function",
+    PublicAlert="category event responses texts circle centre polygon streets exclusions override_reason",
+    AlertSubscriber="language",
+    Zone="title streets geometry",
+    StatusUpdate="team counts",
+    DoorTeam="streets link_key",
+    PartyAccess="team party_ids",
+)

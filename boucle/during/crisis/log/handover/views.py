@@ -1,0 +1,40 @@
+"""The shift handover page."""
+
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.during.crisis.log.handover import actions, briefing, exports, queries
+from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core.params import get_post_int
+from boucle.foundation.documents.responses import send_document
+from boucle.foundation.lifecycle.views import form_actions
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def handover_detail(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Show open items and who holds each role, and take over a role. `?pdf` returns two pages to print."""
+    ctx = get_room_context(request, number)
+    if request.method == "POST":
+        _take_over_role(request, ctx)
+        return redirect("crisis:board" if request.GET.get("back") == "overview" else "crisis:handover", number)
+    is_pdf = "pdf" in request.GET
+    handover = queries.load_handover(ctx.room, limit=exports.MAX_LINES) if is_pdf else queries.load_handover(ctx.room)
+    state = briefing.load_briefing(ctx.room, handover)
+    if is_pdf:
+        return send_document(exports.build_document(ctx.room, handover, state), "handover")
+    context = {"handover": handover, "briefing": state, "places": queries.list_role_seats(ctx.room)}
+    return render_room(request, ctx, "crisis/handover/handover.html", context)
+
+
+def _take_over_role(request: HttpRequest, ctx: RoomContext) -> None:
+    role = request.POST.get("place", "")
+    seat = ctx.room.seats.filter(pk=get_post_int(request, "seat")).first()
+    success_message = _("You have taken over the role. The handover is recorded in the log.")
+    form_actions.run_with_message(
+        request,
+        success_message,
+        lambda: actions.take_over_role(room=ctx.room, user=ctx.user, role=role, seat=seat),
+    )

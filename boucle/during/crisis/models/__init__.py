@@ -1,0 +1,69 @@
+"""Models of the watch app, one module per subject."""
+
+from boucle.during.crisis.models.escalation import Escalation
+from boucle.during.crisis.models.log import LogEntry, LogFile, Strike, Tick
+from boucle.during.crisis.models.neighbour_sites import NeighbourSite, RequestStep, ResourceRequest
+from boucle.during.crisis.models.orders import MunicipalOrder
+from boucle.during.crisis.models.people import DoorTeam, Party, PartyAccess, StatusUpdate
+from boucle.during.crisis.models.publications import PublicAlert, Reader, SituationReport
+from boucle.during.crisis.models.resources import Commitment, Resource
+from boucle.during.crisis.models.room import FieldMember, Room, Seat
+from boucle.during.crisis.models.shelters import Household, RegisterAccess, Shelter
+from boucle.during.crisis.models.signals import Check, Message, Notice, Observation, Reply, Signal, SimilarityKey
+from boucle.during.crisis.models.sources import ExternalAlert, GaugeReading, Proposal, ServiceQuota, Source, Worsening
+from boucle.during.crisis.models.subscribers import (
+    AlertCall,
+    AlertDispatch,
+    AlertPush,
+    AlertSubscriber,
+    ReplacedSubscriber,
+    Unsubscription,
+)
+from boucle.during.crisis.models.zones import Zone
+
+__all__ = [
+    "AlertCall",
+    "AlertDispatch",
+    "AlertPush",
+    "AlertSubscriber",
+    "Check",
+    "Commitment",
+    "DoorTeam",
+    "Escalation",
+    "ExternalAlert",
+    "FieldMember",
+    "GaugeReading",
+    "Household",
+    "LogEntry",
+    "LogFile",
+    "Message",
+    "MunicipalOrder",
+    "NeighbourSite",
+    "Notice",
+    "Observation",
+    "Party",
+    "PartyAccess",
+    "Proposal",
+    "PublicAlert",
+    "Reader",
+    "RegisterAccess",
+    "ReplacedSubscriber",
+    "Reply",
+    "RequestStep",
+    "Resource",
+    "ResourceRequest",
+    "Room",
+    "Seat",
+    "ServiceQuota",
+    "Shelter",
+    "Signal",
+    "SimilarityKey",
+    "SituationReport",
+    "Source",
+    "StatusUpdate",
+    "Strike",
+    "Tick",
+    "Unsubscription",
+    "Worsening",
+    "Zone",
+]

@@ -1,0 +1,227 @@
+"""Notify staff of unresolved items that nobody attends to.
+
+Danger to a person goes by SMS and email at once. Late work goes in an emailed digest. The rest stays on screen.
+"""
+
+import hashlib
+from collections import Counter, defaultdict
+from datetime import timedelta
+from functools import cache, partial
+from typing import Any
+
+from django.conf import settings
+from django.db import transaction
+from django.urls import reverse
+from django.utils import formats, timezone, translation
+from django.utils.translation import gettext as _
+
+from boucle.during.crisis.models import Escalation
+from boucle.during.crisis.open_items import duty, queries
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, sms
+from boucle.foundation.core.open_items import OpenItem
+from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.actions.notifier import list_mobiles
+from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.actions import enqueue as sms_enqueue
+from boucle.foundation.sms.enums import ErrorType
+from boucle.foundation.sms.models import OutgoingSms
+from boucle.foundation.territories.models import Territory
+
+# The delay before each successive reminder. The last delay repeats.
+DANGER_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (10, 20, 30, 60, 120, 240))
+DELAYS = tuple(timedelta(hours=hours) for hours in (1, 4, 12, 24))
+# The gap after a member's first, second and later digests of a shift.
+DIGEST_GAPS, SHIFT = tuple(timedelta(hours=hours) for hours in (1, 2, 4)), timedelta(hours=12)
+# After this many messages about danger within RUSH_WINDOW, a territory's next ones are grouped for RUSH_GAP.
+RUSH_COUNT, RUSH_WINDOW, RUSH_GAP = 5, timedelta(minutes=10), timedelta(minutes=1)
+DANGER_KEY, DIGEST_KEY = "urgent:", "late:"
+RETENTION = timedelta(days=30)
+MAX_SMS_SENTENCES = 4
+MAX_LINKS = 10
+
+DueItem = tuple[str, OpenItem, int]  # the label of its kind, the item, the number of this round
+
+
+def escalate_emergencies() -> int:
+    return escalate_items(urgent_only=True)
+
+
+def escalate_items(*, urgent_only: bool = False) -> int:
+    """Notify staff of the items that are due, with one message per member and level. Return the number of items."""
+    with translation.override(settings.LANGUAGE_CODE):
+        due = _list_due(urgent_only=urgent_only)
+        dangers = [each for each in due if each[1].wakes]
+        is_grouping = cache(_is_grouping)
+        count = _notify_staff([each for each in dangers if not is_grouping(each[1].territory_id)], wakes=True)
+        return count + _notify_staff([each for each in due if not each[1].wakes], wakes=False)
+
+
+def purge_escalations() -> int:
+    return Escalation.objects.filter(notified_at__lt=clock.now() - RETENTION).delete()[0]
+
+
+def _list_due(*, urgent_only: bool) -> list[DueItem]:
+    unattended = list(queries.list_unattended(urgent_only=urgent_only))
+    if not unattended:
+        return []
+    now = clock.now()
+    known = Escalation.objects.in_bulk([item.key for _source, item in unattended], field_name="key")
+    due = []
+    for source, item in unattended:
+        previous = known.get(item.key)
+        rounds = previous.rounds if previous and previous.still_applies_to(item) else 0
+        delays = DANGER_DELAYS if item.wakes else DELAYS
+        # Ignore a notification time in the future. It came from a wrong clock, and must not stop the reminders.
+        if previous and rounds and now - delays[min(rounds, len(delays)) - 1] < previous.notified_at <= now:
+            continue
+        # Reminders wait for the general pass, which groups those of the same minute.
+        if not urgent_only or (item.wakes and not rounds):
+            due.append((source.label, item, rounds + 1))
+    return sorted(due, key=lambda each: not each[1].is_urgent)
+
+
+def _is_grouping(territory_id: int) -> bool:
+    now = clock.now()
+    recent = Escalation.objects.filter(
+        territory=territory_id, is_urgent=True, notified_at__range=(now - RUSH_WINDOW, now)
+    )
+    times = set(recent.values_list("notified_at", flat=True))
+    return len(times) >= RUSH_COUNT and now - max(times) < RUSH_GAP
+
+
+def _is_ready_for_digest(user: User, is_urgent: bool) -> bool:
+    """An urgent item, such as an alert about to expire, waits only for the shortest gap."""
+    now = clock.now()
+    digests = OutgoingEmail.objects.filter(
+        user=user, dedupe__startswith=DIGEST_KEY, created_at__range=(now - SHIFT, now)
+    )
+    times = list(digests.values_list("created_at", flat=True))
+    return not times or now - max(times) >= DIGEST_GAPS[0 if is_urgent else min(len(times), len(DIGEST_GAPS)) - 1]
+
+
+def _notify_staff(due: list[DueItem], *, wakes: bool) -> int:
+    """Notify each item's recipients. An item waits while all of them have had a digest too recently."""
+    load_duty, is_ready = cache(duty.load_duty), cache(_is_ready_for_digest)
+    can_be_texted = cache(_can_be_texted)
+    by_user: dict[User, list[DueItem]] = defaultdict(list)
+    handled: list[tuple[DueItem, list[User]]] = []
+    for each in due:
+        _label, item, round_ = each
+        on_duty, can_ring = load_duty(item.territory_id), partial(can_be_texted, territory_id=item.territory_id)
+        users = on_duty.list_recipients(round_, wakes=wakes, on_call=on_duty.keep_on_duty(list(item.list_on_call())))
+        is_with_author = round_ == 1 and any(user.pk == item.author_id for user in users)
+        if wakes and not is_with_author and not any(map(can_ring, users)):
+            # An email wakes nobody, so go straight on to the nearest members whose phone can ring.
+            users = users + next(filter(None, ([*filter(can_ring, group)] for group in on_duty.list_groups())), [])
+        ready = [user for user in users if wakes or is_ready(user, item.is_urgent)]
+        if ready or not users:
+            handled.append((each, ready))
+        for user in ready:
+            if round_ > 1 or user.pk != item.author_id:
+                by_user[user].append(each)
+    if handled:
+        _send_and_record(by_user, handled, wakes=wakes)
+    return len(handled)
+
+
+def _can_be_texted(user: User, territory_id: int) -> bool:
+    prefix = sms_queries.get_reachable_prefix()
+    if prefix is None or not user.phone:
+        return False
+    return any(each.startswith(prefix) for each in list_mobiles(user.phone, Territory.objects.get(pk=territory_id)))
+
+
+@transaction.atomic
+def _send_and_record(
+    by_user: dict[User, list[DueItem]], handled: list[tuple[DueItem, list[User]]], *, wakes: bool
+) -> None:
+    sent, now = {user: _notify_member(user, items, wakes=wakes) for user, items in by_user.items()}, clock.now()
+    told = {
+        item.key: [user for user in users if round_ > 1 or user.pk != item.author_id]
+        for (_label, item, round_), users in handled
+    }
+    escalations = {
+        item.key: Escalation(
+            key=item.key,
+            territory_id=item.territory_id,
+            unattended_since=item.unattended_since or now,
+            is_urgent=item.wakes,
+            is_with_author=bool(users) and not told[item.key],
+            rounds=round_,
+            notified_at=now,
+        )
+        for (_label, item, round_), users in handled
+    }
+    # In bulk, because thousands of items fall due together after a rush, and forms wait for this transaction.
+    fields = ["territory", "unattended_since", "is_urgent", "is_with_author", "rounds", "notified_at"]
+    saved = Escalation.objects.bulk_create(
+        escalations.values(), update_conflicts=True, unique_fields=["key"], update_fields=fields
+    )
+    notices = [(each.pk, sent[user]) for each in saved for user in told[each.key]]
+    emails = {(pk, email.pk) for pk, notice in notices for email in notice.emails}
+    texts = {(pk, text.pk) for pk, notice in notices for text in notice.sms}
+    _replace_links(Escalation.emails.through, "outgoingemail_id", saved, emails)
+    _replace_links(Escalation.sms.through, "outgoingsms_id", saved, texts)
+    _cancel_replaced_messages()
+
+
+def _replace_links(link: Any, column: str, escalations: list[Escalation], pairs: set[tuple[int, int]]) -> None:
+    link.objects.filter(escalation__in=escalations).delete()
+    link.objects.bulk_create(link(escalation_id=pk, **{column: message}) for pk, message in sorted(pairs))
+
+
+def _cancel_replaced_messages() -> None:
+    """Cancel the queued reminders that are now outdated, so that they do not all arrive after an outage."""
+    current = Escalation.emails.through.objects.values("outgoingemail")
+    messages_actions.cancel_emails(OutgoingEmail.objects.filter(template=Template.OPEN_ITEMS).exclude(pk__in=current))
+    queued = OutgoingSms.objects.filter(next_at__isnull=False, batch__startswith=DANGER_KEY)
+    sms_enqueue.fail_queued(
+        queued.exclude(pk__in=Escalation.sms.through.objects.values("outgoingsms")), ErrorType.EXPIRED
+    )
+
+
+def _notify_member(user: User, due: list[DueItem], *, wakes: bool) -> messages_actions.Notified:
+    """Titles are left out of both messages, because they may contain names and addresses."""
+    # This key prevents a duplicate if two workers find the same items.
+    rounds = " ".join(f"{item.key}/{item.unattended_since}/{round_}" for _label, item, round_ in due)
+    context = {
+        "count": len(due),
+        # The email may arrive late after a mail outage.
+        "as_of": formats.date_format(timezone.localtime(clock.now()), "d/m H:i"),
+        "urgent_count": len(due) if wakes else 0,
+        "is_reminder": all(round_ > 1 for _label, _item, round_ in due),
+        "kinds": list(Counter(label for label, _item, _round in due).items()),
+        "items": [
+            {"label": label, "status": item.status, "is_urgent": item.is_urgent, "path": item.url}
+            for label, item, _round in due[:MAX_LINKS]
+        ],
+        "path": reverse("crisis:open_items"),
+    }
+    return messages_actions.notify(
+        to=[user],
+        key=(DANGER_KEY if wakes else DIGEST_KEY) + hashlib.sha256(rounds.encode()).hexdigest()[:40],
+        territory=Territory.objects.get(pk=due[0][1].territory_id),
+        text=sms.compose_message([_("URGENT"), *_summarize_items(due)]) if wakes else "",
+        path=due[0][1].url if len(due) == 1 else reverse("crisis:open_items"),
+        email=messages_actions.Email(template=Template.OPEN_ITEMS, context=context),
+        is_urgent=wakes,
+    )
+
+
+def _summarize_items(due: list[DueItem]) -> list[str]:
+    """Return one sentence per crisis and kind of item. Text written by residents is never included."""
+    crises = Situation.objects.in_bulk({item.situation_id for _label, item, _round in due} - {None})
+    places = Territory.objects.in_bulk({item.territory_id for _label, item, _round in due})
+    counts = Counter(
+        ((crises.get(item.situation_id) or places[item.territory_id]).name, label, item.summary)
+        for label, item, _round in due
+    )
+    template = _("%(where)s. %(kind)s awaiting action: %(count)s.")
+    return [
+        summary or template % {"where": where, "kind": label, "count": count}
+        for (where, label, summary), count in list(counts.items())[:MAX_SMS_SENTENCES]
+    ] + ["…"] * (len(counts) > MAX_SMS_SENTENCES)

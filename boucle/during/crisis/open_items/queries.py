@@ -1,0 +1,245 @@
+"""Query the open items (anything awaiting staff action) for the dashboard, handover, staff home and closing page."""
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+from itertools import compress
+from typing import Any
+from urllib.parse import urlencode
+
+from django.db.models import CharField, Count, Exists, OuterRef, Prefetch, Q, QuerySet, Value
+from django.db.models.functions import Cast, Concat
+from django.urls import reverse
+
+from boucle.before.plans.activation import open_items
+from boucle.during.crisis.alerts import open_items as alerts_open_items
+from boucle.during.crisis.closure import duplicates
+from boucle.during.crisis.models import Escalation
+from boucle.during.crisis.neighbour_sites import queries as neighbour_sites_queries
+from boucle.during.crisis.open_items import sources
+from boucle.during.crisis.open_items.scope import ScopedCount, match_other_situations
+from boucle.during.crisis.people import open_items as people_open_items
+from boucle.during.crisis.resources import queries as resources_queries
+from boucle.during.crisis.shelters import queries as shelters_queries
+from boucle.during.crisis.sources.proposals import queries as proposals_queries
+from boucle.during.crisis.subscribers import open_items as subscribers_open_items
+from boucle.during.initiatives.queries import open_items as initiatives_open_items
+from boucle.during.mutual_aid.queries import open_items as mutual_aid_open_items
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.core import clock
+from boucle.foundation.core.counts import exist_together
+from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import queries as territories_queries
+
+MAX_URGENT_SHOWN = 50  # emergencies may exceed their group's limit, up to this number
+NO_ROWS = Q(pk=None)
+SOURCE_PROVIDERS: list[Callable[[], list[ItemSource]]] = []  # registered by the packages above this one
+
+
+@dataclass(frozen=True)
+class ItemGroup:
+    kind: str
+    label: str
+    count: int
+    urgent_count: int
+    items: list[OpenItem]  # only the most pressing items
+    escalations: dict[str, Escalation]  # by item key
+    situation_id: int | None  # the situation whose items were listed
+    other_count: int  # how many of the counted items belong to another situation
+    other_urgent_count: int
+
+    @property
+    def scoped(self) -> ScopedCount:
+        return ScopedCount(self.count - self.other_count, self.other_count)
+
+    @property
+    def scoped_urgent(self) -> ScopedCount:
+        return ScopedCount(self.urgent_count - self.other_urgent_count, self.other_urgent_count)
+
+    @property
+    def url(self) -> str:
+        query = {"situation": self.situation_id} if self.situation_id else {}
+        return f"{reverse('crisis:open_items')}?{urlencode({**query, 'kind': self.kind})}"
+
+    @property
+    def urgent_rows(self) -> list[tuple[OpenItem, Escalation | None]]:
+        return self._list_rows(is_urgent=True)
+
+    @property
+    def other_rows(self) -> list[tuple[OpenItem, Escalation | None]]:
+        return self._list_rows(is_urgent=False)
+
+    def _list_rows(self, *, is_urgent: bool) -> list[tuple[OpenItem, Escalation | None]]:
+        """Pair each item with its escalation, or with None if no escalation still applies to the item."""
+        pairs = [(item, self.escalations.get(item.key)) for item in self.items if item.is_urgent == is_urgent]
+        return [(item, found if found and found.still_applies_to(item) else None) for item, found in pairs]
+
+    @property
+    def hidden_count(self) -> int:
+        return max(0, self.count - len(self.items))
+
+
+def _list_sources() -> list[ItemSource]:
+    signals, *rest = sources.list_item_sources()
+    return [
+        signals,
+        *proposals_queries.list_item_sources(),
+        *proposals_queries.list_worsening_item_sources(),
+        *people_open_items.list_item_sources(),
+        *map(people_open_items.without_parties_in_difficulty, mutual_aid_open_items.list_item_sources()),
+        *initiatives_open_items.list_report_sources(),
+        *alerts_open_items.list_item_sources(),
+        *subscribers_open_items.list_item_sources(),
+        *open_items.list_item_sources(),
+        *rest,
+        *duplicates.list_item_sources(),
+        *shelters_queries.list_item_sources(),
+        *resources_queries.list_item_sources(),
+        *neighbour_sites_queries.list_item_sources(),
+        *(source for provider in SOURCE_PROVIDERS for source in provider()),
+    ]
+
+
+def list_open_items(
+    *,
+    situation: Situation | None = None,
+    user: accounts_queries.AnyUser | None = None,
+    limit: int = 5,
+    kind: str = "",
+    offset: int = 0,
+) -> list[ItemGroup]:
+    """Return the open items grouped by kind. Groups that contain emergencies come first.
+
+    With `user`, keep only the territories in which that user can see all themes. `_select_rows` explains `situation`.
+    """
+    territory_ids = None if user is None else list_visible_territory_ids(user)
+    if territory_ids == []:
+        return []
+    chosen = _find_sources(kind) if kind else list_sources_with_items()
+    return list_groups(chosen, situation, territory_ids, limit=limit, offset=offset)
+
+
+def list_groups(
+    chosen: list[ItemSource],
+    situation: Situation | None,
+    territory_ids: list[int] | None = None,
+    *,
+    limit: int = 5,
+    offset: int = 0,
+) -> list[ItemGroup]:
+    found = []
+    for source in chosen:
+        rows = _select_rows(source, situation, territory_ids)
+        counts = _count_rows(rows, source, situation)
+        if counts["all"]:
+            shown = rows[offset : offset + max(limit, min(counts["urgent"], MAX_URGENT_SHOWN))]
+            found.append((source, counts, [source.build(row) for row in shown]))
+    escalations = _load_escalations([item for _source, _counts, items in found for item in items])
+    groups = [
+        ItemGroup(
+            kind=source.kind,
+            label=source.label,
+            count=counts["all"],
+            urgent_count=counts["urgent"],
+            items=items,
+            escalations=escalations,
+            situation_id=situation.pk if situation else None,
+            other_count=counts["other"],
+            other_urgent_count=counts["other_urgent"],
+        )
+        for source, counts, items in found
+    ]
+    return sorted(groups, key=lambda group: not group.urgent_count)
+
+
+def select_open(situation: Situation, kind: str) -> QuerySet[Any]:
+    return _select_rows(_find_sources(kind)[0], situation, None)
+
+
+def count_open(situation: Situation, kind: str, *conditions: Q) -> ScopedCount:
+    [source] = _find_sources(kind)
+    counts = _count_rows(_select_rows(source, situation, None).filter(*conditions), source, situation)
+    return ScopedCount(counts["all"] - counts["other"], counts["other"])
+
+
+def count_emergencies(groups: Iterable[ItemGroup]) -> ScopedCount:
+    """Count the emergencies. Urgent tasks are skipped, because their signals are already counted."""
+    return sum((group.scoped_urgent for group in groups if group.kind != "task"), ScopedCount())
+
+
+def _find_sources(kind: str) -> list[ItemSource]:
+    return [source for source in _list_sources() if source.kind == kind]
+
+
+def list_sources_with_items(*skipped_kinds: str) -> list[ItemSource]:
+    candidates = [source for source in _list_sources() if source.kind not in skipped_kinds]
+    return list(compress(candidates, exist_together([source.rows for source in candidates])))
+
+
+def _count_rows(rows: QuerySet[Any], source: ItemSource, situation: Situation | None) -> dict[str, int]:
+    is_urgent = source.urgent or NO_ROWS
+    is_other = match_other_situations(source.situation_field, situation) if situation else NO_ROWS
+    return rows.aggregate(
+        all=Count("pk"),
+        urgent=Count("pk", filter=is_urgent),
+        other=Count("pk", filter=is_other),
+        other_urgent=Count("pk", filter=is_other & is_urgent),
+    )
+
+
+def list_visible_territory_ids(user: accounts_queries.AnyUser) -> list[int]:
+    scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.SEE), theme=None)
+    return list(scopes.values_list("territory", flat=True))
+
+
+def list_unattended(*, urgent_only: bool = False) -> Iterator[tuple[ItemSource, OpenItem]]:
+    """Yield the unattended items of the whole site, except those of exercises."""
+    now = clock.now()
+    for source in _list_sources():
+        if source.unattended is None or (urgent_only and source.urgent is None):
+            continue
+        rows = _select_rows(source, None, None).filter(source.unattended)
+        if urgent_only and source.attention_field:
+            key = Concat(Value(f"{source.kind}:"), Cast(OuterRef("pk"), CharField()))
+            notified = Escalation.objects.filter(key=key, is_urgent=True)
+            rows = rows.exclude(Exists(notified.filter(unattended_since__gte=OuterRef(source.attention_field))))
+        for row in rows.filter(source.urgent) if urgent_only else rows:
+            item = source.build(row)
+            if item.unattended_since is not None and item.unattended_since <= now:
+                yield source, item
+
+
+def _select_rows(source: ItemSource, situation: Situation | None, territory_ids: list[int] | None) -> QuerySet[Any]:
+    """Select the rows of `source` that staff should see while working on `situation`.
+
+    - No situation: every row, except those of exercises.
+    - An exercise or a closed situation: only that situation's rows.
+    - An ongoing real crisis: the crisis's rows, plus some other rows from the same territory. These are emergencies,
+      rows that match `source.shared`, and rows left without an ongoing situation. Rows of exercises are never added.
+    """
+    path = source.situation_field
+    has_none = Q(**{f"{path}__isnull": True})
+    is_real = Q(**{f"{path}__nature__in": PUBLIC_NATURES})
+    rows = (
+        source.rows
+        if territory_ids is None
+        else source.rows.filter(territories_queries.match_within(territory_ids, source.territory_field))
+    )
+    if situation is None:
+        return rows.filter(has_none | is_real)
+    is_own = Q(**{path: situation.pk})
+    if situation.is_closed or situation.nature not in PUBLIC_NATURES:
+        return rows.filter(is_own)
+    is_inside = Q(territories_queries.match_within([situation.territory_id], source.territory_field))
+    is_left_over = is_real & Q(**{f"{path}__closed_at__isnull": False})
+    is_shared = is_real & ((source.urgent or NO_ROWS) | (source.shared or NO_ROWS))
+    return rows.filter(is_own | (is_inside & (has_none | is_left_over | is_shared)))
+
+
+def _load_escalations(items: list[OpenItem]) -> dict[str, Escalation]:
+    keys = [item.key for item in items if item.is_urgent or item.unattended_since]
+    emails = Prefetch("emails", OutgoingEmail.objects.select_related("user").defer("context", "once"))
+    return {found.key: found for found in Escalation.objects.filter(key__in=keys).prefetch_related(emails, "sms")}

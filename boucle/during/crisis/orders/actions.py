@@ -1,0 +1,89 @@
+"""Issue a municipal order."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from uuid import UUID, uuid5
+
+from django.db import transaction
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from boucle.during.crisis import actions, rules
+from boucle.during.crisis.enums import EntryKind, OrderKind
+from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.log.handover import queries as handover_queries
+from boucle.during.crisis.models import MunicipalOrder, Room
+from boucle.during.crisis.orders import wording
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, formatting
+from boucle.foundation.core.languages import site_language
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+
+@dataclass(frozen=True)
+class OrderDraft:
+    form_key: UUID
+    kind: OrderKind
+    commune: str
+    subject: str
+    reason: str
+    text: str
+    signatory: str
+    reference: str = ""  # "": the year, the crisis's number and the order's
+    ends_at: datetime | None = None
+    repeals: MunicipalOrder | None = None
+
+
+@transaction.atomic
+def issue_order(*, room: Room, user: User, role: str, draft: OrderDraft) -> MunicipalOrder:
+    """Number an order and log it as a decision, which stays open until staff settle it or the order is lifted.
+
+    An order may be issued or lifted after the crisis is closed.
+    """
+    rules.check_publish(room, user)
+    room, uid = actions.lock_room(room), uuid5(draft.form_key, f"{room.pk} {draft.text}")
+    if existing := room.orders.filter(uid=uid).first():
+        return existing
+    if draft.repeals is not None and draft.repeals.repealed_by.exists():
+        raise NotAllowedError(_("This order has already been lifted."))
+    last, now = room.orders.first(), clock.now()
+    number = last.number + 1 if last else 1
+    reference = draft.reference or f"{timezone.localtime(now).year}-C{room.pk}-{number}"
+    if room.orders.filter(reference=reference).exists():
+        raise NotAllowedError(_("Another order has this number."))
+    order = room.orders.create(
+        uid=uid,
+        number=number,
+        reference=reference,
+        title=wording.format_title(draft.kind, draft.repeals),
+        issued_by=user,
+        issued_at=now,
+        **{
+            name: getattr(draft, name)
+            for name in ("kind", "commune", "subject", "text", "signatory", "ends_at", "repeals")
+        },
+    )
+    _log_order(order, user, role, draft.reason)
+    return order
+
+
+@site_language()
+def _log_order(order: MunicipalOrder, user: User, role: str, reason: str) -> None:
+    text = _("Order no. %(reference)s issued for signature. %(kind)s: %(subject)s.")
+    text %= {"reference": order.reference, "kind": order.get_kind_display(), "subject": order.subject.rstrip(".")}
+    if order.ends_at:
+        text += " " + _("Ends on %(when)s.") % {"when": formatting.format_datetime(order.ends_at)}
+    settled = None
+    if order.repeals is not None:
+        text += " " + _("It lifts order no. %(reference)s.") % {"reference": order.repeals.reference}
+        settled = handover_queries.select_open_entries(order.room).filter(uid=order.repeals.uid).first()
+    draft = entries.EntryDraft(
+        text,
+        uid=order.uid,
+        kind=EntryKind.DECISION,
+        sender=wording.format_authority(order.room.situation.territory),
+        reason=reason,
+        settles=settled,
+        is_follow_up=True,
+    )
+    entries.create_entry(room=order.room, draft=draft, user=user, role=role)

@@ -1,0 +1,103 @@
+"""List, write and print a room's municipal orders."""
+
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.during.crisis import rules
+from boucle.during.crisis.enums import OrderKind
+from boucle.during.crisis.models import MunicipalOrder, Room
+from boucle.during.crisis.orders import actions, exports, queries, wording
+from boucle.during.crisis.orders.forms import OrderForm, OrderTextForm
+from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core.params import parse_int
+from boucle.foundation.lifecycle.views import form_actions
+
+
+@require_safe
+@room_view
+def order_list(request: HttpRequest, number: int) -> HttpResponse:
+    """List the municipal orders of a crisis, and the plan's private resources that can be requisitioned."""
+    ctx = get_room_context(request, number)
+    in_force = list(queries.select_in_force(ctx.room))
+    context = {
+        "in_force": in_force,
+        "earlier": [each for each in ctx.room.orders.all() if each not in in_force],
+        "can_issue": rules.can_publish(ctx.room, ctx.user),
+        "requisitionable": queries.select_requisitionable(ctx.room),
+    }
+    return render_room(request, ctx, "crisis/orders/list.html", context)
+
+
+@require_safe
+@room_view
+def order_detail(request: HttpRequest, number: int, pk: int) -> HttpResponse:
+    """Show a municipal order. `?pdf` returns it as a PDF to sign."""
+    ctx = get_room_context(request, number)
+    order = get_object_or_404(ctx.room.orders, pk=pk)
+    if "pdf" in request.GET:
+        return HttpResponse(exports.render_order_pdf(order), content_type="application/pdf")
+    context = {
+        "order": order,
+        "paragraphs": exports.split_paragraphs(order),
+        "repeal": order.repealed_by.first(),
+        "is_in_force": queries.select_in_force(ctx.room).filter(pk=pk).exists(),
+        "can_issue": rules.can_publish(ctx.room, ctx.user),
+    }
+    return render_room(request, ctx, "crisis/orders/order.html", context)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def create_order(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Write a municipal order: `?kind=` gives its kind, `?means=` what it requisitions, `?lifts=` what it lifts."""
+    ctx = get_room_context(request, number)
+    rules.check_publish(ctx.room, ctx.user)
+    kind, repeals = _parse_kind(request, ctx.room)
+    initial = _build_initial(request, ctx.room, kind, repeals)
+    form = OrderForm(form_actions.get_post_data(request), kind=kind, initial=initial)
+    review, status = None, form_actions.get_form_status(form) if form.errors else 200
+    if form.is_valid() and "back" not in request.POST:
+        text = wording.build_text(ctx.room.situation.territory, kind, form.cleaned_data, repeals)
+        review = OrderTextForm(request.POST if "text" in request.POST else None, initial={"text": text})
+        issued: list[MunicipalOrder] = []
+        data = form.cleaned_data
+        if form_actions.run_form_action(review, lambda: issued.append(_issue(ctx, kind, repeals, data, review))):
+            return redirect("crisis:order", number, issued[0].pk)
+        status = form_actions.get_form_status(review)
+    context = {"form": form, "review": review, "kind": kind.label, "repeals": repeals, "step": 2 if review else 1}
+    return render_room(request, ctx, "crisis/orders/form.html", context, status=status)
+
+
+def _parse_kind(request: HttpRequest, room: Room) -> tuple[OrderKind, MunicipalOrder | None]:
+    if "lifts" in request.GET:
+        return OrderKind.RETURN, get_object_or_404(room.orders, pk=parse_int(request.GET["lifts"], 0), repeals=None)
+    kind = request.GET.get("kind", OrderKind.EVACUATION)
+    if kind not in OrderKind.values or kind == OrderKind.RETURN:
+        raise Http404
+    return OrderKind(kind), None
+
+
+def _build_initial(request: HttpRequest, room: Room, kind: OrderKind, repeals: MunicipalOrder | None) -> dict[str, Any]:
+    initial = queries.build_initial(room, kind)
+    if repeals is not None:
+        return initial | {"subject": repeals.subject, "commune": repeals.commune, "reason": ""}
+    if means := queries.select_requisitionable(room).filter(pk=parse_int(request.GET.get("means", ""), 0)).first():
+        subject = f"{means.name} ({means.quantity})" if means.quantity else means.name
+        return initial | {"subject": subject, "holder": means.holder}
+    return initial
+
+
+def _issue(
+    ctx: RoomContext, kind: OrderKind, repeals: MunicipalOrder | None, data: dict[str, Any], review: OrderTextForm
+) -> MunicipalOrder:
+    draft = actions.OrderDraft(
+        kind=kind,
+        repeals=repeals,
+        text=review.cleaned_data["text"],
+        ends_at=data.get("ends_at"),
+        **{name: data[name] for name in ("form_key", "commune", "subject", "reason", "signatory", "reference")},
+    )
+    return actions.issue_order(room=ctx.room, user=ctx.user, role=ctx.role, draft=draft)

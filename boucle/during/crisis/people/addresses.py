@@ -1,0 +1,61 @@
+"""Place parties in the streets of an evacuated zone."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable
+
+from django.db.models import QuerySet
+
+from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.models import Party, Zone
+from boucle.during.crisis.subscribers import streets
+from boucle.during.crisis.zones.impact import Impact
+from boucle.foundation.core import text
+from boucle.foundation.privacy import addresses as privacy_addresses
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import match_containing, match_within
+
+HOUSE_NUMBER = re.compile(r"^\s*(\d{1,5})|\s(\d{1,3})\w?\s*(?:,|$)")  # Belgians write it after the street
+
+
+class StreetIndex:
+    """Finds which of the listed streets a written address names, so that one team gets all its doors."""
+
+    def __init__(self, names: Iterable[str]) -> None:
+        self.by_word: dict[str, list[str]] = defaultdict(list)
+        for name in sorted(set(names)):
+            self.by_word["".join(streets.list_key_words(name.partition(" (")[0])[-1:])].append(name)
+
+    @classmethod
+    def load(cls, situation: Situation) -> "StreetIndex":
+        return cls(situation.parties.exclude(street="").order_by().values_list("street", flat=True).distinct())
+
+    def place(self, party: Party) -> None:
+        words = text.tokenize(party.address)
+        names = [name for word in words for name in self.by_word.get(word, ())]
+        if not names:  # perhaps misspelt
+            names = [name for key in self.by_word if streets.is_in_street(words, [key]) for name in self.by_word[key]]
+        best = max(names, key=lambda name: len(set(text.tokenize(name)) & set(words)), default="")
+        party.street = best or privacy_addresses.strip_house_number(party.address)
+        match = HOUSE_NUMBER.search(party.address)
+        party.number = int(match[1] or match[2]) if match else 0
+
+
+def select_evacuated_zones(situation: Situation) -> QuerySet[Zone]:
+    zones = Zone.objects.filter(room=situation.pk, kind=ZoneKind.EVACUATED, ended_at=None)
+    return zones.select_related("room__situation__territory")
+
+
+def find_evacuated_zone(situation: Situation, address: str) -> Zone | None:
+    zones = select_evacuated_zones(situation) if address else ()
+    return next((zone for zone in zones if Impact(zone).contains_address(address, situation.territory)), None)
+
+
+def find_evacuating_situation(territory: Territory, address: str) -> Situation | None:
+    """Return the real crisis that evacuates this address or, failing that, the latest one that evacuates any."""
+    is_related = match_within([territory.pk], "territory") | match_containing(territory.pk, "territory")
+    zones = Zone.objects.filter(kind=ZoneKind.EVACUATED, ended_at=None).values("room")
+    found = list(Situation.objects.public().filter(is_related, closed_at=None, pk__in=zones).order_by("-pk"))
+    holders = (each for each in found if found[1:] and find_evacuated_zone(each, address))
+    return next(holders, found[0] if found else None)

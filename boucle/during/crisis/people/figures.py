@@ -1,0 +1,55 @@
+"""The figures of the list of people, as its page and the overview show them."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any
+
+from django.urls import reverse
+from django.utils.timesince import timesince
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.during.crisis.models import Room
+from boucle.during.crisis.people import engine
+from boucle.during.crisis.people.queries import Tally
+from boucle.foundation.core import clock
+
+
+@dataclass(frozen=True)
+class KeyFigure:
+    count: int
+    total: int | None  # None: unknown
+    label: Any
+    url: str
+    note: str = ""
+    tone: str = ""
+
+
+def describe_safe(tally: Tally) -> str:
+    """Say how many people are safe, and how far that can be trusted."""
+    count = tally.self_declared
+    declared = ngettext("%(count)d self-declared", "%(count)d self-declared", count) % {"count": count}
+    parts = [_("Safe: %(count)d") % {"count": tally.safe}, declared if count else "", format_age(tally.oldest_at)]
+    return " · ".join(filter(None, parts)) if tally.safe else ""
+
+
+def list_open_figures(room: Room, tally: Tally) -> list[KeyFigure]:
+    """Return who is not accounted for, the doors that are left, and the casualties."""
+    url, grave = reverse("crisis:people", args=[room.pk]), tally.count(*engine.GRAVE)
+    figures = []
+    if tally.total:
+        parts = ((_("in difficulty: %(count)d"), grave), (_("to tell of the return: %(count)d"), tally.to_tell))
+        note = " · ".join(label % {"count": count} for label, count in parts if count) or format_age(tally.oldest_at)
+        tone = "danger" if grave else "warning" if tally.open_people else ""
+        figures.append(KeyFigure(tally.open_people, tally.total, _("people not accounted for"), url, note, tone))
+    if tally.addresses:
+        doors, tone = reverse("crisis:door_streets", args=[room.pk]), "warning" * bool(tally.open_addresses)
+        figures.append(KeyFigure(tally.open_addresses, tally.addresses, _("addresses to clear"), doors, tone=tone))
+    if count := tally.count(*engine.CASUALTIES):
+        note = _("deceased: %(count)d") % {"count": tally.count("deceased")} if tally.count("deceased") else ""
+        figures.append(KeyFigure(count, None, _("casualties"), f"{url}?show=casualties", note))
+    return figures
+
+
+def format_age(oldest_at: datetime | None) -> str:
+    return _("oldest news: %(age)s") % {"age": timesince(oldest_at, clock.now(), depth=1)} if oldest_at else ""

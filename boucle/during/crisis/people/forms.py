@@ -1,0 +1,213 @@
+"""Forms of the list of people: a status, a site's counts, a new entry, a round, a team, and a resident's own word."""
+
+import re
+from collections.abc import Sequence
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy, pgettext_lazy
+
+from boucle.during.crisis.enums import PartyKind, PartyStatus, StatusSource
+from boucle.during.crisis.people import engine
+from boucle.during.crisis.people.actions.reports import PartyDraft, Report
+from boucle.during.crisis.people.display import UNANSWERED
+from boucle.during.crisis.workspace.forms import KeyedForm
+from boucle.during.mutual_aid.calls.views import CampaignForm
+from boucle.foundation.core.fields import LineField, TextField, UncheckedPhoneField, textarea
+from boucle.foundation.guard.forms import HelpRequestForm
+
+MAX_PEOPLE = 100_000
+MAX_HOUSEHOLD = 50
+MAX_NOTE_LENGTH = 2000
+STAFF_SOURCES = (StatusSource.CALL, StatusSource.DOOR, StatusSource.STAFF)
+
+
+class SeenField(forms.DateTimeField):
+    """The date of the status that the page showed. An unreadable one counts as not seen, which is the safe side."""
+
+    widget = forms.HiddenInput
+
+    def clean(self, value: Any) -> Any:
+        try:
+            return super().clean(value) if value else None
+        except forms.ValidationError:
+            return None
+
+
+class StatusForm(forms.Form):
+    """Long texts are cut, not refused, so that they never stop an emergency from being recorded."""
+
+    status = forms.ChoiceField(choices=[*PartyStatus.choices, (UNANSWERED, "")], required=False)
+    seen_at = SeenField(required=False)
+    place = LineField(
+        label=gettext_lazy("Where they are, or are going"),
+        required=False,
+        widget=forms.TextInput(attrs={"list": "places", "maxlength": 200}),
+    )
+    note = TextField(label=gettext_lazy("Observations to pass on"), required=False, widget=textarea(2))
+    source = forms.TypedChoiceField(
+        label=gettext_lazy("Source"),
+        coerce=StatusSource,
+        choices=[(each.value, each.label) for each in STAFF_SOURCES],
+        required=False,
+    )
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if data.get("status") == PartyStatus.ARRIVED and not data["place"]:
+            self.add_error("place", _("Say where they have arrived."))
+        elif data.get("status") == "" and not (data["note"] or data["place"]):
+            self.add_error("note", _("Choose a status, or write a note."))
+        return data
+
+    def build_report(self, **author: Any) -> Report:
+        data = self.cleaned_data
+        is_unanswered = data["status"] == UNANSWERED
+        return Report(
+            status="" if is_unanswered else data["status"],
+            is_unanswered=is_unanswered,
+            seen_at=data["seen_at"],
+            # The field is prefilled with the last known place, which says nothing of somebody who is missing.
+            place=data["place"][:200] if "place" in self.changed_data or data["status"] in engine.OUT else "",
+            note=data["note"][:MAX_NOTE_LENGTH],
+            **{"source": data["source"] or StatusSource.STAFF, **author},
+        )
+
+
+class CountsForm(forms.Form):
+    seen_at = SeenField(required=False)
+    expected = forms.IntegerField(label=gettext_lazy("Expected"), min_value=1, max_value=MAX_PEOPLE)
+    left = forms.IntegerField(label=gettext_lazy("Have left"), min_value=0, max_value=MAX_PEOPLE)
+    arrived = forms.IntegerField(label=gettext_lazy("Of these, arrived"), min_value=0, max_value=MAX_PEOPLE)
+    missing = forms.IntegerField(label=gettext_lazy("Missing people"), min_value=0, max_value=MAX_PEOPLE)
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if self.errors:
+            return data
+        if data["arrived"] > data["left"]:
+            self.add_error("arrived", _("More people cannot have arrived than have left."))
+        elif data["left"] + data["missing"] > data["expected"]:
+            self.add_error("expected", _("This is fewer than the people who left and those who are missing."))
+        return data
+
+
+class PartyForm(KeyedForm):
+    name = LineField(label=pgettext_lazy("party", "Name"), max_length=160)
+    kind = forms.TypedChoiceField(
+        label=gettext_lazy("Who"),
+        coerce=PartyKind,
+        choices=[(each.value, each.label) for each in (PartyKind.PERSON, PartyKind.HOUSEHOLD, PartyKind.SITE)],
+    )
+    size = forms.IntegerField(label=gettext_lazy("Number of people"), min_value=1, max_value=MAX_PEOPLE, initial=1)
+    status = forms.ChoiceField(label=gettext_lazy("Status"), choices=PartyStatus.choices, initial=PartyStatus.TO_WARN)
+    address = LineField(label=gettext_lazy("Home address"), max_length=200, required=False)
+    phone = UncheckedPhoneField(label=gettext_lazy("Phone"), required=False)
+    place = LineField(label=gettext_lazy("Where they are, or are going"), max_length=200, required=False)
+    note = TextField(
+        label=gettext_lazy("Observations to pass on"), max_length=MAX_NOTE_LENGTH, required=False, widget=textarea(2)
+    )
+
+
+class RoundForm(forms.Form):
+    is_for_all = forms.TypedChoiceField(
+        label=gettext_lazy("Whom to ask for news"),
+        coerce=lambda value: value == "all",
+        choices=[
+            ("", gettext_lazy("The vulnerable people")),
+            ("all", gettext_lazy("Everybody on the list, doors and sites included")),
+        ],
+        required=False,
+        widget=forms.RadioSelect,
+        initial="",
+    )
+    hours = forms.TypedChoiceField(
+        label=gettext_lazy("Ask again"),
+        help_text=gettext_lazy("Twice as often for people on life support."),
+        coerce=int,
+        empty_value=None,
+        choices=[
+            (6, gettext_lazy("every 6 hours")),
+            (12, gettext_lazy("every 12 hours")),
+            (24, gettext_lazy("every day")),
+            (72, gettext_lazy("every 3 days")),
+        ],
+        required=False,
+    )
+
+    @staticmethod
+    def get_script() -> str:
+        return str(CampaignForm.base_fields["script"].initial)
+
+
+class TeamForm(forms.Form):
+    name = LineField(
+        label=gettext_lazy("Give the ticked streets to the team"),
+        max_length=60,
+        widget=forms.TextInput(attrs={"list": "teams"}),
+    )
+    streets = forms.MultipleChoiceField(
+        label=gettext_lazy("Streets"), error_messages={"required": gettext_lazy("Tick at least one street.")}
+    )
+
+    def __init__(self, *args: Any, streets: Sequence[str], **options: Any) -> None:
+        super().__init__(*args, **options)
+        field = self.fields["streets"]
+        assert isinstance(field, forms.MultipleChoiceField)
+        field.choices = [(each, each) for each in streets]
+
+
+class DeclarationForm(HelpRequestForm):
+    status = forms.ChoiceField(
+        label=gettext_lazy("Your situation"),
+        choices=[
+            (PartyStatus.LEFT.value, gettext_lazy("We have left")),
+            (PartyStatus.TRANSPORT.value, gettext_lazy("We need transport")),
+            (PartyStatus.REFUSES.value, gettext_lazy("We are staying")),
+        ],
+        widget=forms.RadioSelect,
+        error_messages={"required": gettext_lazy("Choose one of these answers.")},
+    )
+    address = LineField(
+        label=gettext_lazy("Home address"),
+        error_messages={"required": gettext_lazy("Give your address or your number, so that you can be found.")},
+        widget=forms.TextInput(attrs={"autocomplete": "street-address"}),
+    )
+    name = LineField(
+        label=gettext_lazy("Your name"), required=False, widget=forms.TextInput(attrs={"autocomplete": "name"})
+    )
+    phone = UncheckedPhoneField(label=gettext_lazy("Your telephone"), required=False)
+    size = LineField(
+        label=gettext_lazy("Number of people"), required=False, widget=forms.TextInput(attrs={"inputmode": "numeric"})
+    )
+    place = LineField(label=gettext_lazy("Where you are going"), required=False)
+    note = TextField(label=gettext_lazy("A problem, or somebody left behind?"), required=False, widget=textarea(2))
+
+    def clean(self) -> dict[str, Any]:
+        data = super().clean()
+        # A call for help is accepted with anything that may lead to its author.
+        for name, fallbacks in (("address", ("phone", "name")), ("status", ("note",))):
+            if name in self.errors and any(map(data.get, fallbacks)):
+                del self.errors[name]
+                data[name] = ""
+        return data
+
+    def build_draft(self) -> PartyDraft:
+        data = self.cleaned_data
+        size = sum(map(int, re.findall(r"\d{1,3}", data["size"])))  # "2 adults and 3 children"
+        return PartyDraft(
+            kind=PartyKind.HOUSEHOLD,
+            name=data["name"],
+            size=min(max(size, 1), MAX_HOUSEHOLD),
+            phone=data["phone"][:60],
+            address=data["address"][:200],
+        )
+
+    def build_report(self) -> Report:
+        data = self.cleaned_data
+        # Somebody who only wrote a note must be read by a person.
+        status = data["status"] or PartyStatus.HELP
+        size = "" if data["size"].isdecimal() else data["size"]  # such as "2 adults and a baby"
+        note = f"{data['note']} {size}".strip()[:MAX_NOTE_LENGTH]
+        return Report(source=StatusSource.SELF, status=status, place=data["place"][:200], note=note)

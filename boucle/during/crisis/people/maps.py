@@ -1,0 +1,39 @@
+"""The map of an evacuated zone's doors."""
+
+from dataclasses import dataclass, replace
+
+from boucle.commons.maps.queries import background
+from boucle.during.crisis.board import places
+from boucle.during.crisis.models import Zone
+from boucle.during.crisis.people import engine, queries
+from boucle.foundation.core import tiles
+from boucle.foundation.territories.engine import outlines
+
+GRID = 3  # in map units; one dot stands for the doors of a cell, and shows the gravest
+TONES = ("success", "warning", "danger")  # in drawing order
+
+
+@dataclass(frozen=True)
+class DoorMap:
+    title: str
+    drawing: places.Map
+    dots: list[tuple[str, str]]  # tone and SVG path
+
+
+def build_door_map(zone: Zone) -> DoorMap | None:
+    doors = queries.select_parties(zone.room.situation).filter(zone=zone).exclude(lat=None)
+    rows = list(doors.values_list("lat", "lon", "status", "instruction"))
+    drawing = places.build_zone_map(zone) if rows else None
+    if drawing is None:
+        return None
+    view = outlines.fit_viewport(tiles.Box(*map(float, drawing.view.split(","))), drawing.width, drawing.height)
+    points = background.project_points(view, [(lat or 0, lon or 0) for lat, lon, _status, _instruction in rows])
+    cells: dict[tuple[int, int], int] = {}
+    for (x, y), (_lat, _lon, status, instruction) in zip(points, rows, strict=True):
+        cell = (round(x / GRID) * GRID, round(y / GRID) * GRID)
+        cells[cell] = max(cells.get(cell, 0), 2 if status in engine.GRAVE else queries.is_open(status, instruction))
+    dots = [
+        (tone, "".join(f"M{x} {y}h0" for (x, y), found in cells.items() if found == level))
+        for level, tone in enumerate(TONES)
+    ]
+    return DoorMap(zone.title, drawing if zone.is_drawn else replace(drawing, zones=[]), dots)

@@ -1,0 +1,156 @@
+"""The list of people to account for, its rounds of calls, and its access log."""
+
+from http import HTTPStatus
+from typing import Any
+
+from django.contrib import messages
+from django.core.paginator import Paginator
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext_lazy
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from boucle.during.crisis.alerts import evacuations
+from boucle.during.crisis.alerts import queries as alerts_queries
+from boucle.during.crisis.enums import PartyStatus, StatusSource
+from boucle.during.crisis.models import Party, Zone
+from boucle.during.crisis.people import addresses, figures, queries
+from boucle.during.crisis.people.actions import calls, listing, orders, reports
+from boucle.during.crisis.people.display import Row
+from boucle.during.crisis.people.forms import PartyForm, RoundForm
+from boucle.during.crisis.shelters.forms import SearchForm
+from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.lifecycle.views import form_actions
+
+PAGE_SIZE = 30
+FORM_METHODS = ["GET", "HEAD", "POST"]
+TAB_LABELS = {
+    "open": pgettext_lazy("list of people", "To follow up"),
+    "known": pgettext_lazy("list of people", "Accounted for"),
+    "return": pgettext_lazy("list of people", "Not home yet"),
+    "casualties": pgettext_lazy("list of people", "Casualties"),
+    "similar": pgettext_lazy("list of people", "Listed twice?"),
+}
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List who is not accounted for, gravest first. A search is posted, so that no name appears in a URL."""
+    ctx = get_room_context(request, number)
+    situation, search = ctx.room.situation, SearchForm(form_actions.get_post_data(request))
+    tally = queries.count_parties(situation)
+    context: dict[str, Any] = {"tally": tally, "search": search, "safe": figures.describe_safe(tally)}
+    context["unannounced"] = _list_unannounced(ctx)
+    context["figures"] = figures.list_open_figures(ctx.room, tally)
+    if search.is_valid():
+        found = [
+            party
+            for each in queries.list_searched_situations(situation)
+            for party in queries.search(each, search.cleaned_data["query"]).select_related("situation")[:PAGE_SIZE]
+        ]
+    else:
+        context |= _build_page(request, ctx, tally)
+        found = list(context["page"])
+    for each in {party.situation_id for party in found}:
+        shown = [party for party in found if party.situation_id == each]
+        listing.log_access(situation=situation if each == number else shown[0].situation, parties=shown, user=ctx.user)
+    context["tabs"] = [
+        (label, f"?show={name}", tally.rows[name], name == context.get("tab"))
+        for name, label in TAB_LABELS.items()
+        if tally.rows[name] or name in ("open", context.get("tab"))
+    ]
+    context |= {"rows": list(map(Row, found)), "has_calls": queries.select_to_call(situation).exists()}
+    return render_room(request, ctx, "crisis/people/list.html", context)
+
+
+def _list_unannounced(ctx: RoomContext) -> list[Zone]:
+    zones = [] if ctx.room.situation.is_closed else list(addresses.select_evacuated_zones(ctx.room.situation))
+    alerts = list(filter(alerts_queries.is_shown, alerts_queries.list_room_alerts(ctx.room))) if zones else []
+    return [zone for zone in zones if not evacuations.is_announced(zone, alerts)]
+
+
+def _build_page(request: HttpRequest, ctx: RoomContext, tally: queries.Tally) -> dict[str, Any]:
+    tab, street = request.GET.get("show", ""), request.GET.get("street", "").replace("\x00", "")
+    tab = tab if tab in queries.TABS else "open" if tally.rows["open"] else "known"
+    parties = queries.select_parties(ctx.room.situation)
+    parties = parties.filter(street=street) if street else parties.filter(queries.TABS[tab])
+    paginator = Paginator(parties, PAGE_SIZE)
+    if not street:
+        paginator.count = tally.rows[tab]  # already counted
+    page = paginator.get_page(request.GET.get("page"))
+    page.object_list = queries.list_ranked(ctx.room.situation, parties, (page.number - 1) * PAGE_SIZE, page.end_index())
+    return {"tab": "" if street else tab, "street": street, "page": page}
+
+
+@require_POST
+@room_view
+def next_call(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Reserve the next person to phone, and show their page."""
+    return redirect_to_next_call(request, get_room_context(request, number))
+
+
+def redirect_to_next_call(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
+    if party := calls.claim_next_call(room=ctx.room, user=ctx.user):
+        return redirect(f"{reverse('crisis:party', args=[ctx.room.pk, party.pk])}?calling=1")
+    messages.info(request, _("No call is due right now. Check the list below for visits and later calls."))
+    return redirect("crisis:people", ctx.room.pk)
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def add_party(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Add a person, a household or a site to the list, such as somebody whom a relative is looking for."""
+    ctx = get_room_context(request, number)
+
+    def save(data: dict[str, Any]) -> Party:
+        draft = reports.PartyDraft(**{name: data[name] for name in ("kind", "name", "size", "phone", "address")})
+        said = {name: data[name] for name in ("status", "place", "note")}
+        report = reports.Report(source=StatusSource.STAFF, user=ctx.user, **said)
+        return reports.add_party(situation=ctx.room.situation, draft=draft, report=report, form_key=data["form_key"])
+
+    return form_actions.form_page(
+        request,
+        PartyForm,
+        title=_("Add to the list of people"),
+        save=save,
+        next_url=lambda party: reverse("crisis:party", args=[number, party.pk]),
+        form_options={"initial": {"status": PartyStatus.MISSING} if "missing" in request.GET else {}},
+        submit_label=_("Add"),
+        cancel_url=reverse("crisis:people", args=[number]),
+    )
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def start_round(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Start a round of calls and visits, and set how often it repeats."""
+    ctx, url = get_room_context(request, number), reverse("crisis:people", args=[number])
+    response = form_actions.form_page(
+        request,
+        RoundForm,
+        title=_("New round of calls"),
+        lede=_("Earlier good news stops counting. Emergencies and people in shelters keep their status."),
+        save=lambda data: orders.start_round(room=ctx.room, user=ctx.user, script=RoundForm.get_script(), **data),
+        next_url=url,
+        form_options={"initial": {"hours": ctx.room.round_hours}},
+        submit_label=_("Start the calls"),
+        cancel_url=url,
+    )
+    is_calling = response.status_code == HTTPStatus.FOUND and "at_once" in request.POST
+    return redirect_to_next_call(request, ctx) if is_calling else response
+
+
+@require_safe
+@room_view
+def access_log(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Show who has read names from the list of people."""
+    ctx = get_room_context(request, number)
+    situation = ctx.room.situation
+    accounts_rules.check_right(ctx.user, Right.DECIDE, territory_id=situation.territory_id, theme_id=None)
+    page = Paginator(situation.party_accesses.select_related("user"), PAGE_SIZE).get_page(request.GET.get("page"))
+    return render_room(request, ctx, "crisis/people/accesses.html", {"page": page})

@@ -1,0 +1,404 @@
+"""Compute, store and compare a situation report's figures. Each figure links to a page that lists what it counts."""
+
+import math
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import asdict, dataclass, field, replace
+from datetime import datetime, timedelta
+from typing import Any
+from urllib.parse import urlencode
+
+from django.conf import settings
+from django.db.models import Count, Q, QuerySet
+from django.urls import reverse
+from django.utils import formats, timezone, translation
+from django.utils.text import format_lazy
+from django.utils.translation import gettext, pgettext
+from django.utils.translation import gettext_lazy as _
+
+from boucle.during.crisis import queries
+from boucle.during.crisis.enums import EntryKind, MessageCategory, Priority, Topic, VerificationLevel
+from boucle.during.crisis.log.handover import queries as handover_queries
+from boucle.during.crisis.models import Room, SituationReport
+from boucle.during.crisis.open_items.queries import count_emergencies, count_open, list_open_items
+from boucle.during.crisis.open_items.scope import ScopedCount, format_other_crises
+from boucle.during.crisis.people import queries as people_queries
+from boucle.during.crisis.reports import engine, people
+from boucle.during.crisis.signals import queue
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.tasks import queries as tasks_queries
+from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
+
+PEOPLE = "people"  # the group of figures shown separately at the top of a report
+PRINTED_PREFIXES = ("people.", "open.", "needs.", "tasks.late")
+GROUP_TITLES = {
+    "open": _("Open items"),
+    "log": _("Log"),
+    "tasks": _("Tasks"),
+    "fiches": _("Fiches"),
+    "needs": _("Needs of neighbours"),
+    "signals": _("Signals"),
+    "topics": _("Signals, by subject (estimated automatically, unless corrected by staff)"),
+    "more": _("In more detail"),
+}
+VERIFICATION_LABELS = {
+    VerificationLevel.REPORTED: _("Signals not yet verified"),
+    VerificationLevel.CHECKING: _("Signals being verified"),
+    VerificationLevel.CONFIRMED: _("Confirmed signals"),
+    VerificationLevel.DENIED: _("Denied signals"),
+}
+# "Recorded", because the town may not know of every casualty.
+CASUALTY_LABELS = {
+    "deceased": _("Deaths recorded"),
+    "hospital": _("Injured people recorded"),
+    "missing": _("Missing people recorded"),
+}
+MAX_HIGHLIGHTS = 5  # figures quoted in the email
+
+Translations = dict[str, str]  # by language code
+
+
+@dataclass(frozen=True)
+class Figure:
+    name: str  # stable across reports
+    group: str  # PEOPLE or a key of GROUP_TITLES
+    label: Translations
+    value: float | None  # None: not known
+    address: str  # path of the page that lists its rows
+    unit: Translations = field(default_factory=dict)
+    other: int = 0  # the count for other crises, which is not part of `value`
+    # Measures the use of the software, so it is not printed. Stored, so that a signed report keeps what it printed.
+    is_counter: bool = False
+
+
+@dataclass(frozen=True)
+class ComparedFigure:
+    """A figure and its change since the last report. `difference` is None if the two cannot be compared."""
+
+    figure: Figure
+    difference: float | None
+
+    @property
+    def label(self) -> str:
+        return pick_translation(self.figure.label)
+
+    @property
+    def full_label(self) -> str:
+        if self.figure.group != "topics":
+            return self.label
+        return gettext("%(subject)s (automatic estimate)") % {"subject": self.label}
+
+    @property
+    def value(self) -> str:
+        other = format_other_crises(self.figure.other)
+        if self.figure.value is None:
+            return pgettext("figure", "not known") + other
+        unit = pick_translation(self.figure.unit)
+        return f"{format_number(self.figure.value)} {unit}".strip() + other
+
+    @property
+    def change(self) -> str:
+        if not self.difference:
+            return ""
+        return f"{'+' if self.difference > 0 else '−'}{format_number(abs(self.difference))}"
+
+
+def _translate_all(text: Any) -> Translations:
+    """Evaluate a lazy string in every site language, so that a report reads the same years later."""
+    translations: Translations = {}
+    for code, _name in settings.LANGUAGES:
+        with translation.override(code):
+            translations[code] = str(text)
+    return translations
+
+
+def pick_translation(text: Translations) -> str:
+    return text.get((translation.get_language() or "")[:2], text.get(settings.LANGUAGE_CODE[:2], ""))
+
+
+def format_number(value: float) -> str:
+    return formats.number_format(value, 0 if value == int(value) else 1, force_grouping=True)
+
+
+def compute_figures(
+    room: Room, user: User, since: datetime, now: datetime, evacuated: int | None = None
+) -> list[Figure]:
+    """Compute the current figures, for a user who may see everything in the room."""
+    counts: list[Callable[[], Iterable[Figure]]] = [
+        lambda: build_people_figures(room, evacuated),
+        lambda: build_open_item_figures(room),
+        lambda: _build_log_figures(room, since, now),
+        lambda: _build_task_figures(room, since, now),
+        lambda: build_fiche_figures(room),
+        lambda: _build_need_figures(room, user),
+        lambda: _build_signal_figures(room),
+        lambda: _build_fact_figures(room),
+    ]
+    figures = [
+        replace(figure, is_counter=not figure.name.startswith(PRINTED_PREFIXES))
+        for count in counts
+        for figure in count()
+    ]
+    at_top = [pick_translation(figure.label) for figure in figures if figure.group == PEOPLE]
+    return [each for each in figures if each.group != "more" or pick_translation(each.label) not in at_top]
+
+
+def _build_figure(
+    name: str, label: Any, value: float | None, address: str, unit: Any = "", *, other: int = 0
+) -> Figure:
+    """Build a figure. The part of `name` before the dot is the figure's group, as in `people.evacuated`."""
+    return Figure(
+        name=name,
+        group=name.partition(".")[0],
+        label=_translate_all(label),
+        value=value,
+        address=address,
+        unit=_translate_all(unit) if unit else {},
+        other=other,
+    )
+
+
+def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
+    """Build the "People evacuated" figure. `declared` is the number entered by the report's writer.
+
+    If `declared` is None, use the number of people known to have left, marked as a lower bound.
+    """
+    page = reverse("crisis:people", args=[room.pk])
+    if declared is not None:
+        return _build_figure("people.evacuated", _("People evacuated"), declared, page)
+    count = people.count_evacuated(room, people_queries.count_parties(room.situation))
+    return _build_figure("people.evacuated", _("People evacuated"), count, page, _("or more"))
+
+
+def _build_tally_figures(room: Room) -> Iterator[Figure]:
+    """Yield the casualties, who is not accounted for, and how old the good news is."""
+    tally, page = people_queries.count_parties(room.situation), reverse("crisis:people", args=[room.pk])
+    for name, label in CASUALTY_LABELS.items():
+        address = page if name == "missing" else f"{page}?show=casualties"
+        yield _build_figure(f"people.{name}", label, tally.count(name) if tally.rows.total() else None, address)
+    if tally.total:
+        yield _build_figure("people.unaccounted", _("Listed people not accounted for"), tally.open_people, page)
+    if tally.to_tell:
+        yield _build_figure("people.to_tell", _("Evacuees to be told that they may go home"), tally.to_tell, page)
+    if tally.addresses:
+        yield _build_figure("people.addresses", _("Addresses still to clear"), tally.open_addresses, page)
+    if tally.self_declared:
+        yield _build_figure("people.declared", _("Safe by their own word only"), tally.self_declared, page)
+    if tally.oldest_at:
+        hours = math.ceil(((room.situation.closed_at or clock.now()) - tally.oldest_at) / timedelta(hours=1))
+        yield _build_figure("people.age", _("Age of the oldest good news, at most"), max(hours, 1), page, "h")
+
+
+def build_people_figures(room: Room, evacuated: int | None) -> Iterator[Figure]:
+    counts, shelters = people.count_people(room), reverse("crisis:shelters", args=[room.pk])
+    items = f"{reverse('crisis:open_items')}?situation={room.pk}"
+    calls = reverse("crisis:people", args=[room.pk])
+    yield build_evacuated_figure(room, evacuated)
+    yield from _build_tally_figures(room)
+    yield _build_figure(
+        "people.sheltered", _("People in shelters"), counts.sheltered, shelters, other=counts.other_sheltered
+    )
+    yield _build_figure("people.reached", _("Vulnerable people reached and safe"), counts.reached, calls)
+    label = _("Vulnerable people not reached or not yet safe")
+    yield _build_figure("people.not_reached", label, counts.not_reached, calls, other=counts.other_not_reached)
+    if counts.maybe_sheltered:
+        label = _("Of these, perhaps in a shelter (same name or phone number)")
+        yield _build_figure("people.maybe_sheltered", label, counts.maybe_sheltered, calls)
+    label = _("Unmet needs (open requests)")
+    yield _build_figure("people.unmet", label, counts.unmet_needs, items, other=counts.other_unmet_needs)
+    if counts.unsorted_requests or counts.other_unsorted_requests:
+        label = _("Unsorted messages that may also be requests")
+        yield _build_figure(
+            "people.unsorted", label, counts.unsorted_requests, items, other=counts.other_unsorted_requests
+        )
+
+
+def build_open_item_figures(room: Room) -> Iterator[Figure]:
+    """Yield the counts of open emergencies, requests for help and welfare calls, as the dashboard counts them."""
+    groups = {group.kind: group for group in list_open_items(situation=room.situation, limit=0)}
+    page = f"{reverse('crisis:open_items')}?situation={room.pk}"
+    # Log entries and alerts are responses to an emergency, so counting them would count that emergency twice.
+    urgent = count_emergencies(group for kind, group in groups.items() if kind not in ("log_entry", "alert"))
+    label = _("Urgent reports and requests (one person may have several)")
+    yield _build_figure("open.urgent", label, urgent.own, page, other=urgent.other)
+    requests = count_open(room.situation, "signal", Q(reading=MessageCategory.REQUEST))
+    signals = f"{reverse('crisis:signals', args=[room.pk])}?reading={MessageCategory.REQUEST.value}"
+    label = _("Open signals that may ask for help (sorted or not)")
+    yield _build_figure("open.request", label, requests.own, signals, other=requests.other)
+    calls = _("Calls left to make in the welfare campaigns started")
+    for kind, label in (("welfare_call", calls), ("need", _("Open mutual aid requests"))):
+        count = groups[kind].scoped if kind in groups else ScopedCount()
+        yield _build_figure(f"open.{kind}", label, count.own, f"{page}&kind={kind}", other=count.other)
+
+
+def _build_log_figures(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:
+    counts = room.entries.filter(happened_at__range=(since, now)).aggregate(
+        lines=Count("pk"),
+        urgent=Count("pk", filter=Q(priority=Priority.URGENT)),
+        decisions=Count("pk", filter=Q(kind=EntryKind.DECISION)),
+    )
+    waiting = handover_queries.select_open_entries(room).count()
+    page = reverse("crisis:log", args=[room.pk])
+    period = {"since": _format_filter_datetime(since), "until": _format_filter_datetime(now)}
+    urgent, decisions = {**period, "urgent": "on"}, {**period, "kind": EntryKind.DECISION.value}
+    yield _build_figure("log.lines", _("New log entries"), counts["lines"], f"{page}?{urlencode(period)}")
+    yield _build_figure("log.urgent", _("Urgent entries"), counts["urgent"], f"{page}?{urlencode(urgent)}")
+    yield _build_figure("log.decisions", _("Decisions taken"), counts["decisions"], f"{page}?{urlencode(decisions)}")
+    yield _build_figure(
+        "log.open", _("Decisions, promises and questions that are still open"), waiting, f"{page}?open=on"
+    )
+
+
+def _format_filter_datetime(at: datetime) -> str:
+    """Format a time for the log's filter. The UTC offset is added only for the hour that repeats when DST ends."""
+    local = timezone.localtime(at)
+    is_ambiguous = local.utcoffset() != local.replace(fold=1 - local.fold).utcoffset()
+    return local.isoformat() if is_ambiguous else local.replace(tzinfo=None).isoformat()
+
+
+def _build_task_figures(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:
+    is_open = Q(standing__in=OPEN_STATUSES)
+    counts = tasks_queries.list_situation_tasks(room.situation).aggregate(
+        open=Count("pk", filter=is_open),
+        late=Count("pk", filter=Q(pk__in=tasks_queries.list_overdue_tasks(now).values("pk"))),
+        unowned=Count("pk", filter=Q(standing=TaskStatus.TO_DO, owner=None)),
+        done=Count("pk", filter=Q(standing=TaskStatus.DONE, ended_at__gt=since)),
+    )
+    page = reverse("crisis:report_tasks", args=[room.pk])
+    done = urlencode({"show": "done", "since": since.isoformat()})
+    other = count_open(room.situation, "task").other
+    yield _build_figure("tasks.open", _("Tasks to do, or under way"), counts["open"], f"{page}?show=open", other=other)
+    yield _build_figure("tasks.late", _("Late tasks"), counts["late"], f"{page}?show=late")
+    yield _build_figure(
+        "tasks.unowned", _("Tasks not started, given only to a role"), counts["unowned"], f"{page}?show=unowned"
+    )
+    yield _build_figure("tasks.done", _("Tasks newly done"), counts["done"], f"{page}?{done}")
+
+
+def select_fiches(room: Room) -> QuerySet[Contribution]:
+    """Select the situation's fiches (contributions with a public page), except notices, reports and needs.
+
+    Residents' reports and needs are left out because other figures count them.
+    """
+    return room.situation.contributions.exclude(registry.match_hidden()).exclude(kind="notice")
+
+
+def build_fiche_figures(room: Room) -> Iterator[Figure]:
+    counts = select_fiches(room).aggregate(
+        published=Count("pk", filter=Q(state=State.PUBLISHED)),
+        waiting=Count("pk", filter=Q(state=State.PROPOSED)),
+    )
+    page = reverse("crisis:report_fiches", args=[room.pk])
+    yield _build_figure(
+        "fiches.published", _("Published fiches, apart from shelters"), counts["published"], f"{page}?show=published"
+    )
+    yield _build_figure("fiches.waiting", _("Fiches awaiting a decision"), counts["waiting"], f"{page}?show=proposed")
+
+
+def _build_need_figures(room: Room, user: User) -> Iterator[Figure]:
+    gaps = queries.list_unmet_needs(room, user)
+    if gaps:
+        unmatched = sum(gap.needs for gap in gaps if not gap.offers)
+        yield _build_figure("needs.alone", _("Needs where no help is offered"), unmatched, gaps[0].address)
+
+
+def _build_signal_figures(room: Room) -> Iterator[Figure]:
+    found = room.signals.filter(merged_into=None, ended_at=None).order_by().values_list("rung", "topic")
+    counts = list(found.annotate(Count("pk"), unheld=Count("pk", filter=queue.match_unclaimed())))
+    page = reverse("crisis:signals", args=[room.pk])
+    for level, label in VERIFICATION_LABELS.items():
+        number = sum(row[2] for row in counts if row[0] == level)
+        yield _build_figure(f"signals.{level.value}", label, number, f"{page}?rung={level.value}")
+    unclaimed = sum(row[3] for row in counts)
+    yield _build_figure("signals.unheld", _("Signals with no verifier"), unclaimed, f"{page}?held=nobody")
+    for topic, label in Topic.choices:
+        number = sum(row[2] for row in counts if row[1] == topic)
+        yield _build_figure(
+            f"topics.{topic}", format_lazy(_("Signals about: {topic}"), topic=label), number, f"{page}?topic={topic}"
+        )
+
+
+def _build_fact_figures(room: Room) -> Iterator[Figure]:
+    """Yield the other packages' statistics. They are read once in each language, because not all labels are lazy."""
+    found = {}
+    for code, _name in settings.LANGUAGES:
+        with translation.override(code):
+            facts = registry.list_facts(room.situation)
+            found[code] = [replace(each, what=str(each.what), unit=str(each.unit)) for each in facts]
+    main = found[settings.LANGUAGE_CODE[:2]]
+    # If a statistic appeared between two readings, their labels no longer line up.
+    found = {code: facts if len(facts) == len(main) else main for code, facts in found.items()}
+    for at, fact in enumerate(main):
+        if fact.figure is not None:
+            label = {code: facts[at].what for code, facts in found.items()}
+            unit = {code: facts[at].unit for code, facts in found.items() if fact.unit}
+            yield Figure(f"more.{label['en']}"[:120], "more", label, fact.figure, fact.address, unit)
+
+
+def load_figures(report: SituationReport) -> list[Figure]:
+    return [Figure(**each) for each in report.figures]
+
+
+def serialize_figures(figures: Iterable[Figure]) -> list[dict[str, Any]]:
+    return [asdict(figure) for figure in figures]
+
+
+def compare_figures(report: SituationReport, last: SituationReport | None) -> list[ComparedFigure]:
+    before = {figure.name: figure for figure in load_figures(last)} if last else {}
+    rows = [
+        ComparedFigure(figure, _subtract(figure, _find_earlier(figure, before)) if last else None)
+        for figure in load_figures(report)
+    ]
+    return [row for row in rows if row.figure.value or row.difference or row.figure.group != "topics"]
+
+
+def _find_earlier(figure: Figure, before: dict[str, Figure]) -> Figure | None:
+    """Reports of earlier releases name some statistics by their French label."""
+    return before.get(figure.name) or before.get(f"{figure.group}.{figure.label.get('fr')}"[:120])
+
+
+def _subtract(figure: Figure, before: Figure | None) -> float | None:
+    """Return a figure's change since the last report, or None if the two values cannot be compared.
+
+    If the figure was not in the last report (`before` is None), compare with zero. For a number of people, return None
+    instead.
+    """
+    if before is None:
+        return None if figure.group == PEOPLE else figure.value
+    if figure.value is None or before.value is None or (figure.group == PEOPLE and figure.unit != before.unit):
+        return None
+    return figure.value - before.value
+
+
+def list_people_figures(rows: Iterable[ComparedFigure]) -> list[ComparedFigure]:
+    return [row for row in rows if row.figure.group == PEOPLE]
+
+
+def list_highlights(rows: Iterable[ComparedFigure], limit: int = MAX_HIGHLIGHTS) -> list[ComparedFigure]:
+    """Return the figures that changed most since the last report or, if none changed, the first non-zero ones."""
+    known = {row.figure.name: row for row in rows if row.figure.group not in ("more", "topics", PEOPLE)}
+    if (new := known.get("signals.reported")) and new.value == known["signals.unheld"].value:
+        del known["signals.unheld"]  # redundant
+    now = {name: row.figure.value or 0 for name, row in known.items()}
+    before = {name: now[name] - row.difference for name, row in known.items() if row.difference is not None}
+    changed = engine.rank_changes(before, now)
+    return [known[name] for name in changed[:limit]] or [row for row in known.values() if row.figure.value][:limit]
+
+
+@dataclass(frozen=True)
+class FigureGroup:
+    title: Any  # lazy
+    rows: list[ComparedFigure]
+    is_detail: bool  # secondary information
+
+
+def group_figures(rows: Iterable[ComparedFigure]) -> list[FigureGroup]:
+    found = list(rows)
+    groups = (
+        FigureGroup(title, [row for row in found if row.figure.group == name], name == "more")
+        for name, title in GROUP_TITLES.items()
+    )
+    return [group for group in groups if group.rows]

@@ -1,0 +1,122 @@
+"""Decide which of a crisis room's texts may be copied to people outside it."""
+
+import re
+from collections.abc import Iterable, Iterator
+
+from django.db.models import Q
+
+from boucle.during.crisis.enums import Channel, Direction, MessageCategory, Origin, Urgency
+from boucle.during.crisis.models import Household, LogEntry, Room, Signal, StatusUpdate
+from boucle.during.crisis.reports.sections import CITATION
+from boucle.during.crisis.shelters.queries import build_name_key, select_real_shelters
+from boucle.during.mutual_aid.models import Callee, Need, RegisteredPerson
+from boucle.foundation.core.text import fold
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.privacy import addresses as privacy_addresses
+from boucle.foundation.privacy import detector
+from boucle.foundation.territories.queries import match_within
+
+RUN_LENGTH = 7  # in words; shorter phrases, such as "de la cellule de crise", recur by chance
+MIN_TEXT_LENGTH = 4  # in words; a shorter text may be repeated by chance
+PUBLIC_ORIGINS = (Origin.WATCHED, Origin.INJECT)
+STAFF_ORIGINS = (Origin.FIELD, Origin.LOG)
+PRIVATE_DETAILS = re.compile(
+    r"\b(?:digicode|code (?:de la |de |d.)?(?:porte|entree|portail|acces|immeuble)|(?:door|entry) code"
+    r"|code\W{1,3}[a-z]?\d"
+    r"|oxygen|dialys|diabet|insulin|alzheimer|cancer|chimio|epilep|cardiaque|respirateur|grabataire|est enceinte)"
+)
+IS_PUBLICATION = Q(channel=Channel.WEB) & ~Q(direction=Direction.IN)
+
+Words = tuple[str, ...]
+
+
+def find_private_details(text: str) -> list[str]:
+    """Return the names, addresses, contact details, door codes and illnesses that the text seems to hold."""
+    return [*detector.list_texts(text), *dict.fromkeys(PRIVATE_DETAILS.findall(fold(text)))]
+
+
+def find_listed_names(room: Room, text: str) -> list[str]:
+    """Return the names in the text that appear in a register, or on the crisis's list of people."""
+    territory = room.situation.territory
+    registered = RegisteredPerson.objects.filter(match_within([territory.pk], "territory"))
+    stays = Household.objects.filter(Q(shelter__room=room) | Q(shelter__in=select_real_shelters(territory)))
+    names = [*registered.values_list("contact__name", flat=True), *stays.values_list("name", flat=True)]
+    names += room.situation.parties.filter(kind__in=("person", "household")).values_list("name", flat=True)
+    keys = {build_name_key(name) for name in names if name}
+    words = re.findall(r"\w+", text)
+    lengths = sorted({len(key.split()) for key in keys})
+    runs = (" ".join(words[start : start + length]) for length in lengths for start in range(len(words) - length + 1))
+    # A one-word name, such as Petit, is often a common word too.
+    return list(dict.fromkeys(run for run in runs if build_name_key(run) in keys and (" " in run or run[0].isupper())))
+
+
+def is_publication(entry: LogEntry) -> bool:
+    return entry.channel == Channel.WEB and entry.direction != Direction.IN
+
+
+def can_share_title(signal: Signal, origins: Iterable[str] = PUBLIC_ORIGINS) -> bool:
+    """Return whether the title of a signal (a group of messages about one event) may be shown outside the room.
+
+    All of these must be true:
+    - The signal is not a request for help.
+    - The title holds no personal data.
+    - Every message of the signal comes from one of `origins`.
+    """
+    is_personal = signal.reading == MessageCategory.REQUEST or find_private_details(signal.title)
+    return not is_personal and not signal.messages.exclude(origin__in=origins).exists()
+
+
+def get_shareable_street(signal: Signal) -> str:
+    """Return the signal's street without its number, or "" if it could lead to a person in danger."""
+    street = privacy_addresses.strip_house_number(signal.place)
+    return "" if signal.urgency == Urgency.HIGH or find_private_details(street) else street
+
+
+def list_copied_lines(room: Room, text: str) -> list[str]:
+    """Return the lines of the text that cite the log or repeat one of the room's private texts."""
+    lines = {line: _split(line) for line in text.splitlines() if line.strip()}
+    written = {run for words in lines.values() for run in _iter_all_runs(words)}
+    copied = {run for source in _iter_private_texts(room) for run in _iter_runs(_split(source)) if run in written}
+    public = {_split(source) for source in _iter_public_texts(room)}
+    copied -= {run for words in public for run in _iter_all_runs(words)}
+    return [
+        line
+        for line, words in lines.items()
+        if CITATION.search(line) or (words not in public and copied.intersection(_iter_all_runs(words)))
+    ]
+
+
+def _iter_private_texts(room: Room) -> Iterator[str]:
+    yield from room.messages.exclude(origin__in=PUBLIC_ORIGINS).values_list("text", flat=True).iterator()
+    yield from room.entries.exclude(IS_PUBLICATION).values_list("text", flat=True).iterator()
+    for rows in (
+        room.situation.tasks.values_list("title", "detail", "evidence", "reason"),
+        room.signals.values_list("checks__note"),
+        Need.objects.filter(contribution__situation=room.pk).values_list("contribution__text"),
+        Callee.objects.filter(campaign__situation=room.pk).values_list("known", "heard"),
+        Household.objects.filter(shelter__room=room).values_list("needs"),
+        StatusUpdate.objects.filter(party__situation=room.pk).exclude(note="").values_list("note"),
+    ):
+        yield from (text for row in rows for text in row if text)
+
+
+def _iter_public_texts(room: Room) -> Iterator[str]:
+    """Yield the texts that are already public: the room's publications, and tasks copied from a published plan."""
+    yield from room.entries.filter(IS_PUBLICATION).values_list("text", flat=True)
+    measures = room.situation.tasks.filter(origin__state=State.PUBLISHED, origin__kind="section")
+    yield from (f"{title} ({role})" for title, role in measures.values_list("title", "role"))
+
+
+def _split(text: str) -> Words:
+    return tuple(re.findall(r"\w+", fold(text)))
+
+
+def _iter_runs(words: Words, length: int = RUN_LENGTH) -> Iterator[Words]:
+    """Yield each run of `length` consecutive words, or the whole text if it is shorter."""
+    if len(words) >= MIN_TEXT_LENGTH:
+        yield from (words[start : start + length] for start in range(max(1, len(words) - length + 1)))
+
+
+def _iter_all_runs(words: Words) -> Iterator[Words]:
+    for length in range(MIN_TEXT_LENGTH, RUN_LENGTH + 1):
+        yield from _iter_runs(words, length)

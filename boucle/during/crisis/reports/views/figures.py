@@ -1,0 +1,78 @@
+"""Pages that list the tasks and the fiches (contributions) behind a number in a situation report."""
+
+from datetime import datetime
+
+from django.db.models import Q
+from django.http import HttpRequest, HttpResponseBase
+from django.urls import reverse
+from django.utils.dateparse import parse_datetime
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+from django.views.decorators.http import require_safe
+
+from boucle.during.crisis.reports import figures
+from boucle.during.crisis.views import get_room_context, render_room, room_view
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.tasks import queries as tasks_queries
+from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
+
+MAX_ROWS = 300
+TASK_FILTERS = {
+    "open": _("To do, or under way"),
+    "late": pgettext_lazy("tasks", "Late"),
+    "unowned": _("Not started, given only to a role"),
+    "done": pgettext_lazy("tasks", "Done"),
+}
+FICHE_FILTERS = {
+    State.PUBLISHED.value: pgettext_lazy("column", "Published"),
+    State.PROPOSED.value: _("Waiting for a decision"),
+}
+
+
+@require_safe
+@room_view
+def task_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List the situation's tasks behind a report figure."""
+    ctx = get_room_context(request, number)
+    chosen = request.GET.get("show", "")
+    chosen = chosen if chosen in TASK_FILTERS else "open"
+    conditions = {
+        "open": Q(standing__in=OPEN_STATUSES),
+        "late": Q(pk__in=tasks_queries.list_overdue_tasks().values("pk")),
+        "unowned": Q(standing=TaskStatus.TO_DO, owner=None),
+        "done": Q(standing=TaskStatus.DONE, ended_at__gt=_parse_since(request, ctx.room.situation.activated_at)),
+    }
+    found = tasks_queries.list_situation_tasks(ctx.room.situation).filter(conditions[chosen])[:MAX_ROWS]
+    context = {"tasks": found, "filters": TASK_FILTERS, "chosen": chosen, "now": clock.now()}
+    return render_room(request, ctx, "crisis/reports/tasks.html", context)
+
+
+def _parse_since(request: HttpRequest, default: datetime) -> datetime:
+    try:
+        found = parse_datetime(request.GET.get("since", ""))
+    except ValueError:  # e.g. 31 April
+        found = None
+    return found if found and found.tzinfo else default
+
+
+@require_safe
+@room_view
+def fiche_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List the situation's published or pending fiches behind a report figure."""
+    ctx = get_room_context(request, number)
+    chosen = request.GET.get("show", "")
+    chosen = chosen if chosen in FICHE_FILTERS else State.PUBLISHED.value
+    rows = figures.select_fiches(ctx.room).filter(state=chosen).select_related("territory", "theme")
+    fiches = [(row, _get_fiche_url(row)) for row in rows.order_by("-created_at", "-pk")[:MAX_ROWS]]
+    context = {"fiches": fiches, "filters": FICHE_FILTERS, "chosen": chosen}
+    return render_room(request, ctx, "crisis/reports/fiches.html", context)
+
+
+def _get_fiche_url(row: Contribution) -> str:
+    if row.state != State.PUBLISHED:
+        return reverse("moderation:item", args=[row.reference])
+    name = registry.get_kind(row.kind).url_name
+    return reverse(name, args=[row.reference]) if name else ""

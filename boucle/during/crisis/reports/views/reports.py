@@ -1,0 +1,231 @@
+"""Staff views of a room's situation reports: list, edit, sign, send and download."""
+
+from typing import Any
+from uuid import UUID
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from boucle.commons.moderation import engine as moderation_engine
+from boucle.during.crisis import rules
+from boucle.during.crisis.alerts import approvers
+from boucle.during.crisis.enums import CapCertainty, CapSeverity
+from boucle.during.crisis.models import SituationReport
+from boucle.during.crisis.reports import citations, figures, privacy, queries, sections
+from boucle.during.crisis.reports.actions import drafts, emails, signatures
+from boucle.during.crisis.reports.exports import edxl, pdf
+from boucle.during.crisis.reports.forms import CONFIDENCES, SEVERITIES, ReportForm
+from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core import downloads, page_cache
+from boucle.foundation.core.params import get_post_int
+from boucle.foundation.lifecycle.actions import contact
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.messages.enums import DeliveryState
+
+EXPORTERS = {
+    "pdf": (pdf.export_pdf, "application/pdf"),
+    "json": (edxl.export_json, "application/json"),
+    "xml": (edxl.export_xml, "application/xml"),
+}
+
+
+def _get_report_or_404(ctx: RoomContext, uid: UUID) -> SituationReport:
+    report = queries.find_report(ctx.room, uid)
+    if report is None:
+        raise Http404
+    report.room = ctx.room
+    return report
+
+
+@require_safe
+@room_view
+def report_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List the room's situation reports: the draft and who must act on it, then the signed ones."""
+    ctx = get_room_context(request, number)
+    draft = queries.find_draft(ctx.room)
+    reports = list(queries.select_reports(ctx.room).exclude(signed_at=None).order_by("-number"))
+    context = {
+        "draft": draft,
+        "pending_step": queries.get_pending_step(draft) if draft else None,
+        "reports": reports,
+        "rows": list(zip(reports, emails.count_delivery_states(reports), strict=True)),
+    }
+    return render_room(request, ctx, "crisis/reports/list.html", context)
+
+
+@require_POST
+@room_view
+def create_report(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Start a draft situation report, or open the existing one."""
+    ctx = get_room_context(request, number)
+    try:
+        draft = drafts.get_or_create_draft(room=ctx.room, user=ctx.user)
+    except NotAllowedError as error:
+        messages.error(request, str(error))
+        return redirect("crisis:reports", number)
+    return redirect("crisis:write_report", number, draft.uid)
+
+
+@require_safe
+@room_view
+def report_detail(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
+    """Show a situation report as its readers get it, with the changes since the previous one."""
+    ctx = get_room_context(request, number)
+    report = _get_report_or_404(ctx, uid)
+    is_signed = report.signed_at is not None
+    if not is_signed and not ctx.room.situation.is_closed:
+        drafts.recount(report, ctx.user)  # signing recomputes the figures, so show the signer the current ones
+    context = {
+        **build_report_context(report),
+        "pending_step": None if is_signed else queries.get_pending_step(report),
+        "can_sign": not is_signed and not ctx.room.situation.is_closed and rules.can_publish(ctx.room, ctx.user),
+        "private_details": privacy.find_private_details(
+            "\n".join(each.text for each in sections.load_texts(report).values())
+        ),
+        "is_mine": report.written_by_id == ctx.user.pk,
+        "recipients": len(emails.list_unsent_readers(report)),
+        "has_unreviewed_text": any(each.is_taken for each in sections.load_texts(report).values()),
+    }
+    if is_signed:
+        context["deliveries"] = deliveries = emails.list_deliveries(report)
+        to_call = [each.reader.contact for each in deliveries if each.email.delivery_state == DeliveryState.FAILED]
+        contact.log_contact_access(contacts=[contact for contact in to_call if contact.phone], reader=ctx.user)
+    elif report.ready_at:
+        context["approvers"] = approvers.list_approvers(ctx.room, uid=report.uid, writer_id=report.written_by_id)
+        context["is_approver"] = any(each.user == ctx.user for each in context["approvers"])
+    return render_room(request, ctx, "crisis/reports/report.html", context)
+
+
+def build_report_context(report: SituationReport) -> dict[str, Any]:
+    last = queries.find_last_signed(report.room, report)
+    before = sections.load_texts(last) if last else {}
+    section_texts = citations.load_marked_texts(report)
+    rows = figures.compare_figures(report, last)
+    shown = [
+        {
+            "section": section,
+            "content": section_texts[section.name],
+            "pieces": _diff_texts(before[section.name].text, section_texts[section.name].text) if last else (),
+        }
+        for section in sections.SECTIONS
+        if section_texts[section.name].text or (last and before[section.name].text and not section.starts_empty)
+    ]
+    signer = (
+        report.signed_by and report.signed_at and queries.format_member(report.room, report.signed_by, report.signed_at)
+    )
+    return {
+        "report": report,
+        "last": last,
+        "shown": shown,
+        "people": figures.list_people_figures(rows),
+        "highlights": figures.list_highlights(rows),
+        "groups": figures.group_figures(rows),
+        "writer": queries.format_member(report.room, report.written_by, report.written_at),
+        "signer": signer,
+        "severity": dict(SEVERITIES).get(CapSeverity(report.severity))
+        if report.severity != CapSeverity.UNKNOWN
+        else "",
+        "confidence": dict(CONFIDENCES).get(CapCertainty(report.confidence))
+        if report.confidence != CapCertainty.UNKNOWN
+        else "",
+        "formats": EXPORTERS,
+    }
+
+
+def _diff_texts(before: str, after: str) -> list[moderation_engine.DiffChunk]:
+    return moderation_engine.diff_texts(before, after) if before and before != after else []
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
+    """Edit the draft situation report. The text is saved whichever button is pressed."""
+    ctx = get_room_context(request, number)
+    report = _get_report_or_404(ctx, uid)
+    if report.signed_at is not None and request.method != "POST":
+        return redirect("crisis:report", number, uid)
+    form = ReportForm(
+        form_actions.get_post_data(request), report=report, last=queries.find_last_signed(ctx.room, report)
+    )
+    conflicts: list[str] = []
+
+    def write() -> None:
+        conflicts.extend(drafts.update_draft(report=report, user=ctx.user, draft=form.build_draft(request.POST)))
+        if request.POST.get("do") == "figures":
+            drafts.refresh_figures(report=report, user=ctx.user)
+
+    if form_actions.run_form_action(form, write):
+        for name in conflicts:
+            title = sections.BY_NAME[name].title
+            message = _("Someone else edited “%(title)s” at the same time. Both texts are shown: keep what is correct.")
+            messages.warning(request, message % {"title": title})
+        is_submitted = request.POST.get("do") == "ready" and not conflicts
+        page = reverse("crisis:report" if is_submitted else "crisis:write_report", args=[number, uid])
+        # Tells the browser to drop its local copy.
+        return redirect(f"{page}?kept" if request.POST.get("kept") else page)
+    rows = figures.compare_figures(report, form.last_report)
+    context = {
+        "report": report,
+        "form": form,
+        "parts": list(form.list_editors(queries.list_suggested_entries(report))),
+        "people": figures.list_people_figures(rows),
+        "groups": figures.group_figures(rows),
+        "has_unreviewed_text": any(each.is_taken for each in form.current.values()),
+    }
+    return render_room(request, ctx, "crisis/reports/write.html", context, status=form_actions.get_form_status(form))
+
+
+@require_POST
+@room_view
+def sign_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
+    """Sign a situation report. It is then emailed to its readers, unless the user unticked that option."""
+    ctx = get_room_context(request, number)
+    report, version = _get_report_or_404(ctx, uid), get_post_int(request, "version")
+    signed: list[SituationReport] = []
+
+    def sign() -> None:
+        reason = request.POST.get("override_reason", "")
+        signed.append(
+            signatures.sign_report(report=report, user=ctx.user, version=version, role=ctx.role, override_reason=reason)
+        )
+
+    if form_actions.run_with_message(request, _("The report is signed."), sign) and "send" in request.POST:
+        _flash_queued_count(request, emails.send_report(report=signed[0], user=ctx.user))
+    return redirect("crisis:report", number, uid)
+
+
+@require_POST
+@room_view
+def send_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
+    """Email a signed report to the readers who have not had it yet."""
+    ctx = get_room_context(request, number)
+    _flash_queued_count(request, emails.send_report(report=_get_report_or_404(ctx, uid), user=ctx.user))
+    return redirect("crisis:report", number, uid)
+
+
+def _flash_queued_count(request: HttpRequest, count: int) -> None:
+    message = ngettext("One email is queued.", "%(count)d emails are queued.", count) % {"count": count}
+    messages.success(request, message if count else _("No new recipients."))
+
+
+@require_safe
+@room_view
+def download_report(request: HttpRequest, number: int, uid: UUID, form: str) -> HttpResponseBase:
+    """Download a situation report as PDF, JSON or XML."""
+    return build_file_response(_get_report_or_404(get_room_context(request, number), uid), form)
+
+
+def build_file_response(report: SituationReport, extension: str) -> HttpResponse:
+    """Serve a report as a download; a draft is available as PDF only."""
+    if extension not in EXPORTERS or (report.signed_at is None and extension != "pdf"):
+        raise Http404
+    export, content_type = EXPORTERS[extension]
+    response = HttpResponse(export(report), content_type=content_type)
+    name = f"{report.room.situation.slug}-{report.number or 'draft'}.{extension}"
+    return page_cache.mark_private(downloads.as_file(response, name))

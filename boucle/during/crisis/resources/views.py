@@ -1,0 +1,99 @@
+"""The page of a room's resources."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.during.crisis.resources import actions, queries
+from boucle.during.crisis.resources.forms import CommitmentForm, ResourceForm
+from boucle.during.crisis.resources.queries import Stock
+from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core.params import get_post_int
+from boucle.foundation.lifecycle.views import form_actions
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def resource_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List, add, commit and release equipment and teams. `?resource=<key>` shows the form to commit a resource."""
+    ctx = get_room_context(request, number)
+    room, post, stocks = ctx.room, request.POST, queries.list_stocks(ctx.room)
+    if "release" in post or "broken" in post:
+        _release(request, ctx, stocks)
+        return redirect("crisis:resources", number)
+    if "repaired" in post:
+        _repair(request, ctx, stocks)
+        return redirect("crisis:resources", number)
+    chosen = next((each for each in stocks if each.key == request.GET.get("resource")), None)
+    if "resource" in request.GET and chosen is None:
+        messages.error(request, _("This resource is no longer listed."))
+        return redirect("crisis:resources", number)
+    adding = ResourceForm(post if "name" in post else None, auto_id="new_%s")
+    initial = {"quantity": chosen.available or 1} if chosen and chosen.is_team else {}
+    form = CommitmentForm(post if chosen and post and not adding.is_bound else None, room=room, initial=initial)
+    if form_actions.run_form_action(
+        adding, lambda: actions.add_resource(room=room, user=ctx.user, **adding.cleaned_data)
+    ):
+        return redirect("crisis:resources", number)
+    if chosen and form_actions.run_form_action(form, lambda: _commit(request, ctx, chosen, form)):
+        return redirect("crisis:resources", number)
+    rows = [_build_row(each, ctx) for each in stocks]
+    context = {
+        "form": form,
+        "adding": adding,
+        "chosen": chosen,
+        "idle": queries.select_idle_commitments(room.pk),
+        "groups": [
+            (title, listed)
+            for title, is_team in ((_("Equipment and vehicles"), False), (_("Teams and volunteers"), True))
+            if (listed := [row for row in rows if row["stock"].is_team == is_team])
+        ],
+    }
+    status = form_actions.get_form_status(adding if adding.is_bound else form)
+    return render_room(request, ctx, "crisis/resources/list.html", context, status=status)
+
+
+def _build_row(stock: Stock, ctx: RoomContext) -> dict[str, Any]:
+    uses = [
+        (each, queries.describe(each, ctx.room), actions.can_release(each, ctx.room, ctx.user))
+        for each in stock.commitments
+    ]
+    return {"stock": stock, "uses": uses}
+
+
+def _commit(request: HttpRequest, ctx: RoomContext, stock: Stock, form: CommitmentForm) -> None:
+    draft = actions.CommitmentDraft(**form.cleaned_data, is_out_of_service="out_of_service" in request.POST)
+    repeated = actions.commit(room=ctx.room, user=ctx.user, stock=stock, draft=draft)
+    messages.success(request, _("“%(name)s” is updated.") % {"name": stock.source.name})
+    if repeated:
+        earlier = " ; ".join(queries.describe(each, ctx.room) for each in repeated)
+        messages.warning(
+            request, _("Check that it is not counted twice. Already recorded: %(uses)s.") % {"uses": earlier}
+        )
+
+
+def _release(request: HttpRequest, ctx: RoomContext, stocks: list[Stock]) -> None:
+    is_broken = "broken" in request.POST
+    pk = get_post_int(request, "broken" if is_broken else "release")
+    if found := next((each for stock in stocks for each in stock.commitments if each.pk == pk), None):
+        form_actions.run_with_message(
+            request,
+            _("“%(name)s” is updated.") % {"name": found.resource.name},
+            lambda: actions.release(room=ctx.room, user=ctx.user, commitment=found, is_broken=is_broken),
+        )
+    else:
+        messages.warning(request, _("This resource was already released."))
+
+
+def _repair(request: HttpRequest, ctx: RoomContext, stocks: list[Stock]) -> None:
+    if stock := next((each for each in stocks if each.key == request.POST["repaired"]), None):
+        updated = _("“%(name)s” is updated.") % {"name": stock.source.name}
+        form_actions.run_with_message(
+            request, updated, lambda: actions.repair(room=ctx.room, user=ctx.user, stock=stock)
+        )
+    else:
+        messages.error(request, _("This resource is no longer listed."))

@@ -1,0 +1,24 @@
+"""Permissions in a crisis room."""
+
+from boucle.during.crisis.models import Room
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+
+
+def check_operate(room: Room, user: accounts_queries.AnyUser) -> None:
+    """Raise PermissionDenied unless the user may write in the room."""
+    accounts_rules.check_right(user, Right.OPERATE, territory_id=room.situation.territory_id, theme_id=None)
+
+
+def can_enter(room: Room, user: accounts_queries.AnyUser) -> bool:
+    return accounts_rules.can(user, Right.SEE, territory_id=room.situation.territory_id, theme_id=None)
+
+
+def can_publish(room: Room, user: accounts_queries.AnyUser) -> bool:
+    """Return whether the user may publish, sign and approve, which needs the right to decide on all themes."""
+    return accounts_rules.can(user, Right.DECIDE, territory_id=room.situation.territory_id, theme_id=None)
+
+
+def check_publish(room: Room, user: accounts_queries.AnyUser) -> None:
+    accounts_rules.check_right(user, Right.DECIDE, territory_id=room.situation.territory_id, theme_id=None)

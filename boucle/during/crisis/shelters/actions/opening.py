@@ -1,0 +1,223 @@
+"""Open, edit and close shelters, and manage the check-in link used by staff without an account."""
+
+from dataclasses import dataclass
+from uuid import UUID
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.models import Refuge
+from boucle.during.crisis import actions, rules
+from boucle.during.crisis.alerts.actions import outdated
+from boucle.during.crisis.models import Household, Room, Shelter
+from boucle.during.crisis.people.actions import orders
+from boucle.during.crisis.people.actions import sources as people_sources
+from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.shelters import queries
+from boucle.during.crisis.shelters.actions import publication, register
+from boucle.during.crisis.workspace.actions import evidence
+from boucle.during.crisis.workspace.engine import Act
+from boucle.during.mutual_aid.policy.queries import find_help_phone
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, ids
+from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.core.text import tokenize
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.enums import Level
+
+
+@dataclass(frozen=True)
+class ShelterDraft:
+    name: str
+    address: str = ""
+    phone: str = ""
+    access: str = ""
+    capacity: int | None = None
+    is_declared_full: bool = False
+
+
+@transaction.atomic
+def open_refuge(*, room: Room, user: User, refuge: Refuge) -> tuple[Shelter, bool]:
+    """Open a `Refuge` (a shelter listed in a plan), and return (shelter, created).
+
+    `created` is False if the shelter is already open, in this crisis or in an overlapping one.
+    """
+    rules.check_publish(room, user)
+    room = actions.lock_room(room)
+    refuge = Refuge.objects.select_for_update().get(pk=refuge.pk)  # two crises may open it at once
+    existing = [each for each in queries.select_shelters(room) if queries.is_same_place(each, refuge)]
+    if shelter := next((each for each in existing if each.closed_at is None), None):
+        return shelter, False
+    if existing:
+        return reopen_shelter(shelter=existing[0], user=user), True
+    owner, territory = refuge.section.plan.territory, room.situation.territory
+    shelter = Shelter(
+        room=room,
+        territory=owner if territories_queries.is_within(owner.pk, territory.pk) else territory,
+        refuge=refuge,
+        name=refuge.name,
+        address=refuge.address,
+        lat=refuge.lat,
+        lon=refuge.lon,
+        access=refuge.access,
+        capacity=max(refuge.seats or 0, refuge.beds or 0) or None,
+    )
+    return _save_and_publish(shelter, user), True
+
+
+@transaction.atomic
+def open_shelter(*, room: Room, user: User, draft: ShelterDraft, form_key: UUID) -> tuple[Shelter, bool]:
+    """Open a shelter that no plan lists, and return (shelter, created).
+
+    `created` is False if a shelter with this name and address is already open.
+    """
+    rules.check_publish(room, user)
+    room = actions.lock_room(room)
+    if replay := room.shelters.filter(form_key=form_key).first():
+        return replay, False
+    wanted = queries.build_name_key(f"{draft.name} {draft.address}")
+    for shelter in queries.select_shelters(room).filter(closed_at=None):
+        if queries.build_name_key(f"{shelter.name} {shelter.address}") == wanted:
+            return shelter, False
+    return _save_and_publish(
+        Shelter(room=room, territory=room.situation.territory, form_key=form_key, **vars(draft)), user
+    ), True
+
+
+def _save_and_publish(shelter: Shelter, user: User) -> Shelter:
+    if shelter.room.situation.is_closed:
+        raise NotAllowedError(_("This situation is closed."))
+    if shelter.lat is None:
+        _geocode_address(shelter)
+    _assign_commune(shelter)
+    shelter.phone = shelter.phone or find_help_phone(shelter.territory)[:30]
+    shelter.opened_at = clock.now()
+    shelter.save()
+    orders.place_shelter(shelter=shelter, user=user)
+    opened = site_gettext("Shelter opened.")
+    _publish_and_log(shelter, opened, user)
+    evidence.add_task_evidence(
+        situation_id=shelter.room_id, act=Act.SHELTER, text=f"{shelter.name} – {opened}", name=shelter.name
+    )
+    return shelter
+
+
+def _geocode_address(shelter: Shelter) -> None:
+    point = geocoder.find_point(shelter.address, inside=shelter.territory) if shelter.address else None
+    shelter.lat, shelter.lon = point or (None, None)
+
+
+def _assign_commune(shelter: Shelter) -> None:
+    """Set the shelter's territory to the commune that it is in, so that it appears in that commune's public list."""
+    if shelter.territory.level == Level.COMMUNE:
+        return
+    if shelter.lat is not None and shelter.lon is not None:
+        found = territories_queries.find_commune_at(shelter.lat, shelter.lon, inside=shelter.territory)
+    else:
+        address = ["", *tokenize(shelter.address)]
+        communes = territories_queries.list_communes(shelter.territory)
+        named = [each for each in communes if " ".join(address).endswith(" ".join(["", *tokenize(each.name)]))]
+        found = max(named, key=lambda each: len(each.name), default=None)
+    shelter.territory = found or shelter.territory
+
+
+def _publish_and_log(shelter: Shelter, text: str, user: User) -> None:
+    publication.sync_fiche(shelter)
+    register.log(shelter, text, user, is_published=not is_exercise(shelter.room))
+    outdated.review_after_shelter_change(shelter)
+
+
+@transaction.atomic
+def update_shelter(*, shelter: Shelter, user: User, draft: ShelterDraft, point: tuple[float, float] | None) -> None:
+    """Save the shelter's details. If `point` is None, geocode the address."""
+    rules.check_publish(shelter.room, user)
+    locked = register.lock_shelter(shelter)
+    before = dict(vars(locked))
+    for name, value in vars(draft).items():
+        setattr(locked, name, value)
+    has_moved = locked.address != before["address"] and point == (locked.lat, locked.lon)
+    if point is None or has_moved:
+        _geocode_address(locked)
+    else:
+        locked.lat, locked.lon = point
+    if any(getattr(locked, name) != before[name] for name in (*vars(draft), "lat", "lon")):
+        _assign_commune(locked)
+        locked.save()
+        if any(getattr(locked, name) != before[name] for name in ("address", "lat", "lon")):
+            orders.place_shelter(shelter=locked, user=user)
+        _publish_and_log(
+            locked,
+            site_gettext("Details updated.") + (f" {site_gettext('Shelter full')}." if locked.is_full else ""),
+            user,
+        )
+
+
+@transaction.atomic
+def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destination: Shelter | None = None) -> None:
+    """Close the shelter and transfer its occupants to `destination`.
+
+    Without a destination, check the occupants out. The user must then confirm their number: raise NotAllowedError
+    unless `departing` equals the number of occupants.
+    """
+    rules.check_publish(shelter.room, user)
+    for each in sorted(filter(None, [shelter, destination]), key=lambda each: each.room_id):
+        actions.lock_room(each.room)  # lock the rooms in a fixed order, to avoid deadlocks
+    locked = register.lock_shelter(shelter)
+    if locked.closed_at is not None and not locked.occupancy:
+        return
+    present, sentences = locked.households.filter(left_at=None), [site_gettext("Shelter closed") + "."]
+    moved = list(present.values_list("pk", flat=True))
+    if locked.occupancy and destination is not None:
+        target = register.lock_shelter(destination)
+        if target.closed_at is not None:
+            raise NotAllowedError(_("The other shelter has just closed: choose again."))
+        present.update(shelter=target)
+        values = {"count": locked.occupancy, "from": locked.name, "to": target.name}
+        sentences.append(site_gettext("People transferred from %(from)s to %(to)s: %(count)d.") % values)
+        register.recount(target, sentences[-1], user)
+    elif locked.occupancy:
+        if departing != locked.occupancy:
+            raise NotAllowedError(_("The register still lists people here: say where they went."))
+        present.update(left_at=clock.now())
+        sentences.append(site_gettext("People who left: %(count)d.") % {"count": departing})
+    stays = Household.objects.filter(pk__in=moved).select_related("shelter")
+    people_sources.sync_stays(situation=locked.room.situation, stays=list(stays), user=user)
+    people_sources.close_shelter(shelter=locked, user=user)
+    locked.closed_at, locked.occupancy = locked.closed_at or clock.now(), 0
+    locked.save()
+    _publish_and_log(locked, " ".join(sentences), user)
+
+
+@transaction.atomic
+def reopen_shelter(*, shelter: Shelter, user: User) -> Shelter:
+    rules.check_publish(shelter.room, user)
+    locked = register.lock_shelter(shelter)
+    if locked.closed_at is None:
+        return locked
+    refuge = Refuge.objects.select_for_update().filter(pk=locked.refuge_id or 0).first()
+    if refuge and queries.select_shelters(locked.room).filter(refuge=refuge, closed_at=None).exists():
+        raise NotAllowedError(_("This shelter is already open."))
+    if not register.has_valid_link(locked):
+        locked.link_key = ""
+    locked.closed_at, locked.is_declared_full = None, False
+    locked.save()
+    orders.place_shelter(shelter=locked, user=user)
+    _publish_and_log(locked, site_gettext("Shelter opened."), user)
+    return locked
+
+
+@transaction.atomic
+def set_check_in_link(*, shelter: Shelter, user: User, is_enabled: bool) -> None:
+    """Create or revoke the check-in link for staff without an account. A revoked link never works again."""
+    rules.check_publish(shelter.room, user)
+    locked = register.lock_shelter(shelter)
+    if bool(locked.link_key) != is_enabled:
+        locked.link_key = ids.generate_secret() if is_enabled else ""
+        locked.save(update_fields=["link_key"])
+        register.log(
+            locked,
+            site_gettext("Check-in link created.") if is_enabled else site_gettext("Check-in link disabled."),
+            user,
+        )

@@ -1,0 +1,257 @@
+"""Check households in and out of shelters. A check-in is never refused.
+
+In these functions, `user` is None for staff who use the shelter's check-in link.
+"""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from datetime import timedelta
+from uuid import NAMESPACE_URL, UUID, uuid5
+
+from django.db import transaction
+from django.db.models import Sum
+from django.utils.translation import gettext as _
+
+from boucle.during.crisis import actions
+from boucle.during.crisis.alerts.actions import outdated
+from boucle.during.crisis.closure.actions import erasure
+from boucle.during.crisis.enums import Channel, Direction, Origin
+from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.models import Household, RegisterAccess, Shelter
+from boucle.during.crisis.people.actions import sources as people_sources
+from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.shelters import queries
+from boucle.during.crisis.shelters.actions import publication
+from boucle.during.crisis.signals.actions import ingest, triage
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_gettext, site_language
+from boucle.foundation.danger import detector
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.enums import Purpose
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.actions.situation import invalidate_pages
+
+LINK_GRACE = timedelta(days=1)  # the link still works this long after closing, for late check-ins
+
+
+@dataclass(frozen=True)
+class HouseholdDraft:
+    name: str
+    size: int
+    phone: str = ""
+    address: str = ""
+    needs: str = ""
+    is_urgent: bool = False  # True if staff declared an emergency, regardless of the detector
+
+    @property
+    def may_be_in_danger(self) -> bool:
+        return self.is_urgent or bool(self.needs and detector.may_be_in_danger(self.needs))
+
+
+def lock_shelter(shelter: Shelter) -> Shelter:
+    """Lock the shelter's room and reload the shelter. The room's lock protects all its shelters and registers."""
+    room = actions.lock_room(shelter.room)
+    locked = Shelter.objects.get(pk=shelter.pk)
+    locked.room = room
+    return locked
+
+
+def has_valid_link(shelter: Shelter) -> bool:
+    return bool(shelter.link_key) and (shelter.closed_at is None or clock.now() < shelter.closed_at + LINK_GRACE)
+
+
+def log(shelter: Shelter, text: str, user: User | None, *, is_published: bool = False) -> None:
+    """Write an entry about the shelter to its room's log.
+
+    The user is recorded as the sender rather than the author, because they may belong to another room.
+    """
+    draft = entries.EntryDraft(f"{shelter.name} – {text}", sender=str(user or ""), is_follow_up=True)
+    if is_published:
+        draft = replace(draft, direction=Direction.OUT, channel=Channel.WEB)
+    entries.create_entry(room=shelter.room, draft=draft)
+
+
+@site_language()
+def recount(shelter: Shelter, text: str, user: User | None) -> None:
+    """Update a locked shelter's occupancy and public pages, and log `text` with the new occupancy."""
+    was_full = shelter.is_full
+    shelter.occupancy = shelter.households.filter(left_at=None).aggregate(n=Sum("size"))["n"] or 0
+    shelter.peak = max(shelter.peak, shelter.occupancy)
+    shelter.save(update_fields=["occupancy", "peak"])
+    full = f" {_('Shelter full')}." if shelter.is_full else ""
+    log(shelter, f"{text} {queries.format_occupancy(shelter)}.{full}", user)
+    if shelter.is_full != was_full:
+        publication.sync_fiche(shelter)
+        outdated.review_after_shelter_change(shelter)
+    elif not is_exercise(shelter.room):
+        invalidate_pages(shelter.room.situation)
+
+
+@transaction.atomic
+def check_in(
+    *, shelter: Shelter, user: User | None, drafts: Sequence[HouseholdDraft], form_key: UUID, has_left: bool = False
+) -> Shelter:
+    """Save the households, even if the shelter is full or closed, and mark those that may be registered twice."""
+    locked, now, saved = lock_shelter(shelter), clock.acted_at(), []
+    for number, draft in enumerate(drafts):
+        # Include the content in the key. A form reused with the Back button then still saves the next household.
+        key = uuid5(form_key, f"{shelter.pk} {number} {draft}")
+        if Household.objects.filter(form_key=key).exists():
+            continue
+        household = Household(shelter=locked, arrived_at=now, left_at=now if has_left else None, form_key=key)
+        _copy_draft_fields(household, draft)
+        household.similar_to = queries.find_similar_stay(household)
+        household.save()
+        _report_danger(household, draft)
+        saved.append(household)
+    if count := sum(household.size for household in saved):
+        people_sources.sync_stays(situation=locked.room.situation, stays=saved, user=user)
+        recount(locked, site_gettext("People checked in: %(count)d.") % {"count": count}, user)
+    return locked
+
+
+def _copy_draft_fields(household: Household, draft: HouseholdDraft) -> None:
+    if draft.needs != household.needs:
+        household.needs_met_at = None
+    household.name, household.name_key, household.size = draft.name, queries.build_name_key(draft.name), draft.size
+    household.phone, household.address, household.needs = draft.phone, draft.address, draft.needs
+
+
+def _report_danger(household: Household, draft: HouseholdDraft) -> None:
+    if draft.may_be_in_danger:
+        _send_emergency(household.shelter, draft, uuid5(household.form_key, draft.needs))
+
+
+@transaction.atomic
+def report_unsaved_danger(*, shelter: Shelter, drafts: Sequence[HouseholdDraft]) -> bool:
+    """Alert the room about households in danger whose check-in form was invalid.
+
+    Return whether any household was reported.
+    """
+    alarming = [draft for draft in drafts if draft.may_be_in_danger]
+    for draft in alarming:
+        _send_emergency(shelter, draft, uuid5(NAMESPACE_URL, f"{shelter.pk} {draft}"))
+    return bool(alarming)
+
+
+def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID) -> None:
+    """Send a check-in note to the crisis room as an urgent message, with the household's contact details."""
+    details = lifecycle_actions.ContactDetails(name=draft.name[:80], phone=draft.phone[:30], street=draft.address[:200])
+    contact = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
+    if contact is not None:
+        contact.keep_until = max(shelter.room.situation.end_review_on, clock.today()) + erasure.NAME_RETENTION
+        contact.save(update_fields=["keep_until"])
+    message = ingest.MessageDraft(
+        text=f"{draft.needs or site_gettext('Somebody may be in danger.')}\n({shelter.name})",
+        origin=Origin.FIELD,
+        external_id=queries.build_message_id(key),
+        place=draft.address[:200],
+        contact=contact,
+        is_urgent=True,
+    )
+    ingest.ingest_messages(room=shelter.room, drafts=[message])
+
+
+def _lock_household(household: Household) -> Household:
+    shelter = lock_shelter(household.shelter)
+    locked = shelter.households.filter(pk=household.pk, is_superseded=False).exclude(name="").first()
+    if locked is None:
+        raise NotAllowedError(_("This household is no longer in this register."))
+    return locked
+
+
+@transaction.atomic
+def update_household(*, household: Household, user: User | None, draft: HouseholdDraft) -> None:
+    locked = _lock_household(household)
+    if draft.is_urgent or draft.needs != locked.needs:
+        _report_danger(locked, draft)
+    _copy_draft_fields(locked, draft)
+    locked.save()
+    people_sources.sync_stays(situation=locked.shelter.room.situation, stays=[locked], user=user)
+    recount(locked.shelter, site_gettext("Register corrected."), user)
+
+
+@transaction.atomic
+def set_presence(*, household: Household, user: User | None, is_present: bool) -> None:
+    """Check a household out, or back in."""
+    locked = _lock_household(household)
+    if (locked.left_at is None) != is_present:
+        locked.left_at = None if is_present else max(clock.acted_at(), locked.arrived_at)
+        locked.save(update_fields=["left_at"])
+        people_sources.sync_stays(situation=locked.shelter.room.situation, stays=[locked], user=user)
+        text = (
+            site_gettext("People checked in: %(count)d.") if is_present else site_gettext("People who left: %(count)d.")
+        )
+        recount(locked.shelter, text % {"count": locked.size}, user)
+
+
+@transaction.atomic
+def mark_needs_met(*, household: Household, user: User | None) -> None:
+    locked = _lock_household(household)
+    if locked.needs_met_at is None:
+        locked.needs_met_at = clock.now()
+        locked.save(update_fields=["needs_met_at"])
+        log(locked.shelter, site_gettext("The needs of a household are met."), user)
+        if user is not None:  # only a member of the crisis cell may end an emergency
+            _end_signal(locked, user)
+
+
+def _end_signal(household: Household, user: User) -> None:
+    """End the signal (the reported emergency) that was created from the household's note.
+
+    Do nothing if the signal has other messages or an open task.
+    """
+    signals = household.shelter.room.signals.filter(messages__external_id=queries.build_note_message_id(household))
+    signal = signals.first()
+    if signal is not None and signal.messages.count() == 1 and not signal.tasks.open().exists():
+        triage.end_signal(signal=signal, user=user, outcome=site_gettext("The needs of a household are met."))
+
+
+@transaction.atomic
+def resolve_duplicate(*, household: Household, user: User | None, is_same: bool) -> None:
+    """Record whether a household is the same as its suspected duplicate (`similar_to`). If it is, merge the two."""
+    stays = filter(None, [household, household.similar_to])
+    for each in sorted(stays, key=lambda each: each.shelter.room_id):
+        actions.lock_room(each.shelter.room)  # lock the rooms in a fixed order, to avoid deadlocks
+    locked = _lock_household(household)
+    earlier, locked.similar_to = locked.similar_to, None
+    if earlier is None:
+        return
+    if not is_same:
+        locked.save()
+        log(locked.shelter, site_gettext("Two similar entries are different households."), user)
+        return
+    text = site_gettext("A household registered twice now counts once.")
+    # A past stay was entered from paper after the current one.
+    if locked.left_at is not None and earlier.left_at is None:
+        locked, earlier = earlier, locked
+    _merge_households(locked, earlier)
+    for shelter_id in dict.fromkeys([earlier.shelter_id, locked.shelter_id]):
+        recount(lock_shelter(Shelter.objects.get(pk=shelter_id)), text, user)
+
+
+def _merge_households(kept: Household, other: Household) -> None:
+    kept.phone, kept.address = kept.phone or other.phone, kept.address or other.address
+    if other.needs and other.needs_met_at is None and other.needs not in kept.needs:
+        kept.needs, kept.needs_met_at = f"{kept.needs}\n{other.needs}".strip(), None
+    kept.save()
+    other.is_superseded, other.similar_to, other.left_at = True, None, other.left_at or clock.now()
+    other.save()
+    Household.objects.filter(similar_to=other).update(similar_to=kept)
+    people_sources.merge_stays(kept=kept, other=other)
+
+
+def log_access(*, households: Sequence[Household], user: User | None, is_search: bool = False) -> None:
+    shelter_ids = [household.shelter_id for household in households]
+    RegisterAccess.objects.bulk_create(
+        RegisterAccess(
+            shelter_id=pk,
+            user=user,
+            is_by_link=user is None,
+            is_search=is_search,
+            count=shelter_ids.count(pk),
+            at=clock.now(),
+        )
+        for pk in set(shelter_ids)
+    )

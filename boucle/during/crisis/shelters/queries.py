@@ -1,0 +1,293 @@
+"""Query shelters and their registers."""
+
+import re
+from collections.abc import Collection
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Any
+from uuid import UUID, uuid5
+
+from django.db.models import (
+    BooleanField,
+    CharField,
+    Exists,
+    ExpressionWrapper,
+    F,
+    OuterRef,
+    Q,
+    QuerySet,
+    Sum,
+    Value,
+)
+from django.db.models.functions import Cast, Concat, Replace
+from django.urls import reverse
+from django.utils.text import Truncator
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+
+from boucle.before.plans.entries import presets
+from boucle.before.plans.models import Refuge
+from boucle.during.crisis.enums import Instruction
+from boucle.during.crisis.models import Household, Party, Room, Shelter, Signal
+from boucle.during.crisis.queries import is_exercise
+from boucle.foundation.core import clock, text
+from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import cache_by_revision, match_containing, match_within
+
+MIN_PHONE_DIGITS = 6
+# Not `core.honorifics`: name keys are stored, so this list cannot change without a migration.
+TITLES = frozenset({"famille", "family", "m", "mr", "mrs", "mme", "mlle", "monsieur", "madame", "et"})
+MESSAGE_PREFIX = "shelter:"
+# This includes households that have left, because they may still need help, for example to find a relative.
+HAS_UNMET_NEEDS = Q(needs_met_at=None, is_superseded=False) & ~Q(needs="")
+NEED_DEADLINE = timedelta(minutes=30)
+
+
+@dataclass(frozen=True)
+class PublicShelter:
+    name: str
+    address: str
+    point: tuple[float, float] | None  # latitude, longitude
+    phone: str
+    occupancy: int
+    free_places: int | None  # None: unknown
+    is_full: bool
+    url: str  # of its fiche
+
+
+def select_real_shelters(territory: Territory) -> QuerySet[Shelter]:
+    """Select the shelters, open or closed, of the real situations that overlap the territory."""
+    path = "room__situation__territory"
+    overlaps = match_containing(territory.pk, path) | match_within([territory.pk], path)
+    return Shelter.objects.filter(Q(room__situation__nature__in=PUBLIC_NATURES), overlaps)
+
+
+def list_public_shelters(territory: Territory) -> list[PublicShelter]:
+    """Return the open shelters, even if their crisis is closed, except those inside an evacuated zone.
+
+    Full shelters come last. Otherwise, the territory's own shelters come before those of other territories.
+    """
+    shelters = select_real_shelters(territory).filter(~match_evacuated(), closed_at=None).select_related("fiche")
+    return [
+        PublicShelter(
+            name=each.name,
+            address=each.address,
+            point=(each.lat, each.lon) if each.lat is not None and each.lon is not None else None,
+            phone=each.phone,
+            occupancy=each.occupancy,
+            free_places=each.free_places,
+            is_full=each.is_full,
+            url=reverse("initiatives:fiche", args=[each.fiche.reference]) if each.fiche else "",
+        )
+        for each in sorted(shelters, key=lambda each: (each.is_full, each.territory_id != territory.pk))
+    ]
+
+
+@cache_by_revision
+def list_real_shelters(territory: Territory) -> tuple[Shelter, ...]:
+    return tuple(with_evacuation(select_real_shelters(territory)))
+
+
+def select_shelters(room: Room) -> QuerySet[Shelter]:
+    """Select the room's shelters. For a real crisis, add the open shelters of overlapping crises."""
+    if is_exercise(room):
+        return room.shelters.select_related("room__situation")
+    nearby = select_real_shelters(room.situation.territory)
+    return nearby.filter(Q(room=room) | Q(closed_at=None)).select_related("room__situation")
+
+
+def list_available(room: Room) -> list[Shelter]:
+    """Return the shelters to which people may be sent."""
+    return [each for each in select_shelters(room).filter(~match_evacuated(), closed_at=None) if not each.is_full]
+
+
+def with_evacuation(shelters: QuerySet[Shelter]) -> QuerySet[Shelter]:
+    annotations = {"is_evacuated": match_evacuated()}
+    return shelters.annotate(**annotations)
+
+
+def is_evacuated(shelter: Shelter) -> bool:
+    return Shelter.objects.filter(match_evacuated(), pk=shelter.pk).exists()
+
+
+def match_evacuated() -> Exists:
+    key = Concat(Value("shelter:"), Cast(OuterRef("pk"), CharField()))
+    running = Situation.objects.filter(closed_at=None)
+    return Exists(Party.objects.filter(situation__in=running, key=key, instruction=Instruction.LEAVE))
+
+
+def list_unopened_refuges(room: Room) -> list[Refuge]:
+    """Return the shelters that are listed in the plans and have not been opened for this room, without duplicates.
+
+    Each is annotated with `is_public`.
+    """
+    refuges = presets.select_usable_entries(Refuge, room.situation.territory).select_related("section__plan")
+    candidates = list(refuges.annotate(is_public=ExpressionWrapper(presets.IS_PUBLIC, BooleanField())))
+    shelters = list(select_shelters(room).select_related("refuge__section")) if candidates else []
+    first_plan_ids: dict[tuple[str, int], int] = {}  # by name and town
+    unique = [
+        each
+        for each in candidates
+        if first_plan_ids.setdefault((build_name_key(each.name), each.section.plan.territory_id), each.section.plan_id)
+        == each.section.plan_id
+    ]
+    return [refuge for refuge in unique if not any(is_same_place(shelter, refuge) for shelter in shelters)]
+
+
+def is_same_place(shelter: Shelter, refuge: Refuge) -> bool:
+    """Return whether the shelter is the place that a plan entry describes.
+
+    Two plans of a town may list the same place, so entries of different plans are compared by name.
+    """
+    if shelter.refuge is not None and shelter.refuge.section.plan_id == refuge.section.plan_id:
+        return shelter.refuge_id == refuge.pk  # one plan may list two halls with the same name
+    is_same_town = shelter.territory_id == refuge.section.plan.territory_id
+    return is_same_town and build_name_key(shelter.name) == build_name_key(refuge.name)
+
+
+def list_alternatives(shelter: Shelter) -> list[Shelter]:
+    """Return the other open shelters outside evacuated zones, starting with those that have free places."""
+    others = select_shelters(shelter.room).filter(~match_evacuated(), closed_at=None).exclude(pk=shelter.pk)
+    return sorted(others, key=lambda each: each.is_full)
+
+
+def build_name_key(name: str) -> str:
+    """Return a comparison key that ignores case, accents, titles and word order (“Mme Léa MARTIN”, “martin lea”)."""
+    words = re.findall(r"\w+", text.fold(name))
+    return " ".join(sorted([word for word in words if word not in TITLES] or words)) or name
+
+
+def find_duplicate_shelter(shelter: Shelter) -> Shelter | None:
+    """Return another open shelter that seems to be the same place.
+
+    Two shelters match if they come from the same plan entry, or have the same name and commune and no conflicting
+    address.
+    """
+    for other in select_shelters(shelter.room).filter(closed_at=None).exclude(pk=shelter.pk):
+        addresses = {build_name_key(each.address) for each in (shelter, other) if each.address}
+        is_namesake = build_name_key(other.name) == build_name_key(shelter.name) and len(addresses) < 2
+        if (shelter.refuge_id and shelter.refuge_id == other.refuge_id) or (
+            is_namesake and other.territory_id == shelter.territory_id
+        ):
+            return other
+    return None
+
+
+def find_similar_stay(household: Household, excluded: Collection[int] = ()) -> Household | None:
+    """Return a stay with the household's name or phone number, in any of the room's shelters.
+
+    A current stay is preferred, then the stay that ended last.
+    """
+    is_same = Q(name_key=household.name_key)
+    if household.phone:
+        is_same |= Q(phone=household.phone)
+    stays = Household.objects.filter(is_same, shelter__in=select_shelters(household.shelter.room), is_superseded=False)
+    return stays.exclude(pk__in=excluded).order_by(F("left_at").desc(nulls_first=True), "-id").first()
+
+
+def search_households(shelters: list[Shelter], query: str) -> QuerySet[Household]:
+    """Select the stays that match the query, by all the words of the name or by the digits of the phone number."""
+    matches = Q(*(Q(name_key__contains=word) for word in build_name_key(query).split()))
+    digits = "".join(filter(str.isdecimal, query)).lstrip("0")[-9:]
+    if len(digits) >= MIN_PHONE_DIGITS:
+        matches |= Q(digits__contains=digits)
+    stays = Household.objects.alias(digits=Replace("phone", Value(" ")))
+    found = stays.filter(matches, shelter__in=shelters, is_superseded=False).exclude(name="")
+    return found.select_related("shelter").order_by(F("left_at").desc(nulls_first=True), "name_key", "id")
+
+
+def build_message_id(key: UUID) -> str:
+    """Return the `external_id` of the message that alerts the room to an alarming check-in note."""
+    return f"{MESSAGE_PREFIX}{key}"
+
+
+def build_note_message_id(household: Household) -> str:
+    """Return the `external_id` of the message sent for the household's current note, if it was alarming."""
+    return build_message_id(uuid5(household.form_key, household.needs))
+
+
+def list_signal_households(signal: Signal) -> list[Household]:
+    """Return the households whose alarming check-in note is a message of this signal (a reported event)."""
+    ids = set(signal.messages.filter(external_id__startswith=MESSAGE_PREFIX).values_list("external_id", flat=True))
+    needy = Household.objects.filter(shelter__room=signal.room_id).exclude(needs="")
+    return [each for each in needy if build_note_message_id(each) in ids] if ids else []
+
+
+def count_received(room: Room) -> int | None:
+    """Return how many people the room's shelters have received; None if no register has an entry."""
+    total: int | None = Household.objects.filter(shelter__room=room, is_superseded=False).aggregate(n=Sum("size"))["n"]
+    return total
+
+
+def format_occupancy(shelter: Shelter) -> str:
+    return ngettext("%(count)d person present", "%(count)d people present", shelter.occupancy) % {
+        "count": shelter.occupancy
+    }
+
+
+def list_item_sources() -> list[ItemSource]:
+    shelters = Shelter.objects.filter(Q(closed_at=None) | Q(occupancy__gt=0))
+    needy = Household.objects.filter(HAS_UNMET_NEEDS, shelter=OuterRef("pk"))
+    doubtful = Household.objects.filter(shelter=OuterRef("pk"), is_superseded=False, similar_to__isnull=False)
+    return [
+        ItemSource(
+            kind="shelter",
+            label=_("Shelters in use"),
+            rows=shelters.annotate(has_needs=Exists(needy), has_doubts=Exists(doubtful))
+            .select_related("room__situation")
+            .order_by(F("closed_at").asc(nulls_last=True), "id"),
+            build=_build_item,
+            urgent=Q(closed_at__isnull=False),
+            unattended=Q(closed_at__isnull=False),
+            territory_field="room__situation__territory",
+            situation_field="room__situation",
+        ),
+        ItemSource(
+            kind="shelter_need",
+            label=_("Needs noted in shelters"),
+            rows=Household.objects.filter(HAS_UNMET_NEEDS).select_related("shelter__room__situation").order_by("id"),
+            build=_build_need_item,
+            territory_field="shelter__room__situation__territory",
+            situation_field="shelter__room__situation",
+            shared=HAS_UNMET_NEEDS,
+            unattended=Q(arrived_at__lte=clock.now() - NEED_DEADLINE),
+        ),
+    ]
+
+
+def _build_need_item(household: Household) -> OpenItem:
+    shelter, due_at = household.shelter, household.arrived_at + NEED_DEADLINE
+    return OpenItem(
+        key=f"shelter_need:{household.pk}",
+        title=Truncator(household.needs).chars(200),
+        status=_("unmet, and the household has left") if household.left_at else _("unmet needs"),
+        url=reverse("crisis:shelter", args=[shelter.room_id, shelter.pk]),
+        territory_id=shelter.room.situation.territory_id,
+        situation_id=shelter.room_id,
+        since=household.arrived_at,
+        due_at=due_at,
+        owner=shelter.name,
+        unattended_since=if_past(due_at),
+    )
+
+
+def _build_item(shelter: Any) -> OpenItem:
+    state = _("Shelter closed") if shelter.closed_at else _("Shelter full") if shelter.is_full else ""
+    question = _("reopen it, or record that they left?") if shelter.closed_at else ""
+    needs = _("unmet needs") if shelter.has_needs else ""
+    doubts = _("a household may be counted twice") if shelter.has_doubts else ""
+    return OpenItem(
+        key=f"shelter:{shelter.pk}",
+        title=shelter.name,
+        status=", ".join(filter(None, [state, format_occupancy(shelter), needs, doubts, question])),
+        is_urgent=shelter.closed_at is not None,
+        is_danger=False,
+        unattended_since=shelter.closed_at,
+        url=reverse("crisis:shelter", args=[shelter.room_id, shelter.pk]),
+        territory_id=shelter.room.situation.territory_id,
+        situation_id=shelter.room_id,
+        since=shelter.opened_at,
+    )

@@ -1,0 +1,206 @@
+"""A shelter's register of households, for members and for staff who use its secret check-in link."""
+
+from collections.abc import Callable
+from typing import Any
+
+from django.contrib import messages
+from django.core.paginator import Paginator
+from django.db.models import Case, F, When
+from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
+from django.shortcuts import redirect, render
+from django.utils.crypto import constant_time_compare
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+from django.views.decorators.csrf import csrf_exempt
+from django.views.decorators.http import require_http_methods
+
+from boucle.during.crisis.models import Household, Shelter
+from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.shelters import exports, queries, vulnerable
+from boucle.during.crisis.shelters.actions import register
+from boucle.during.crisis.shelters.forms import MAX_NOTE_LENGTH, HouseholdForm, PaperForm, SearchForm
+from boucle.during.crisis.shelters.registry import find_shelter
+from boucle.during.crisis.views import get_room_context, render_room, room_view
+from boucle.during.mutual_aid.models import RegisteredPerson
+from boucle.during.mutual_aid.register import actions as register_actions
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import page_cache, text
+from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.documents.responses import send_document
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories.queries import match_within
+
+PAGE_SIZE = 30
+MAX_SUGGESTED_NAMES = 500
+
+Renderer = Callable[[dict[str, Any], int], HttpResponse]
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def shelter_register(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+    """Check households in and out. `?paper` returns the blank register as PDF. Reading names is logged."""
+    ctx = get_room_context(request, number)
+
+    def render_page(context: dict[str, Any], status: int) -> HttpResponse:
+        return render_room(request, ctx, "crisis/shelters/register.html", context, status=status)
+
+    # Its twin may be in another crisis of the territory.
+    nearby = Shelter.objects.filter(room__situation__territory=ctx.room.situation.territory_id).exclude(pk=pk)
+    shelter = or_404(ctx.room.shelters.filter(pk=pk).first() or find_shelter(nearby, pk))
+    return _serve_register(request, shelter, ctx.user, render_page)
+
+
+@csrf_exempt  # the secret URL authenticates the user, whose browser may not keep cookies
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def shelter_link(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
+    """Check households in and out without an account.
+
+    The link stops working when it is revoked, or a day after the shelter closes.
+    """
+    shelter = find_shelter(Shelter.objects.select_related("room__situation__territory"), pk)
+    if shelter is None or not register.has_valid_link(shelter) or not constant_time_compare(shelter.link_key, key):
+        unsaved = [request.POST.get(name) for name in ("name", "size", "phone", "address", "needs", "lines")]
+        context = {"unsaved": [value for value in unsaved if value]}
+        return page_cache.mark_private(render(request, "crisis/shelters/link_closed.html", context, status=404))
+    layout.set_page_context(request, shelter.room.situation.territory, shelter.room.situation)
+
+    def render_page(context: dict[str, Any], status: int) -> HttpResponse:
+        return page_cache.mark_private(render(request, "crisis/shelters/link.html", context, status=status))
+
+    return _serve_register(request, shelter, None, render_page)
+
+
+def _serve_register(
+    request: HttpRequest, shelter: Shelter, user: User | None, render_page: Renderer
+) -> HttpResponseBase:
+    if "paper" in request.GET:
+        return send_document(exports.build_register(shelter), "register")
+    post, country = request.POST, shelter.territory.country
+    stays = shelter.households.filter(is_superseded=False).exclude(name="")
+    household = stays.filter(pk=get_post_int(request, "household")).first()
+    if post.get("do") not in (None, "edit"):
+        _run_household_command(request, household, user)
+        return redirect(request.path)
+    form = HouseholdForm(post if "name" in post else None, country=country, initial=household and vars(household))
+    paper = PaperForm(post if "lines" in post else None, country=country, auto_id="paper_%s")
+    if form_actions.run_form_action(form, lambda: _save_household(request, shelter, household, user, form)):
+        return redirect(request.path)
+    if paper.is_checked and form_actions.run_form_action(paper, lambda: _save_paper(request, shelter, user, paper)):
+        return redirect(request.path)
+    unsaved = [*([_build_unvalidated_draft(post)] if form.is_bound else []), *paper.list_unsaved_drafts()]
+    if unsaved and register.report_unsaved_danger(shelter=shelter, drafts=unsaved):
+        _flash_danger(request)
+    context = {"shelter": shelter, "form": form, "paper": paper, "edited": household}
+    if paper.is_bound:
+        return render_page(
+            context | _build_preview(paper), form_actions.get_form_status(paper) if paper.errors else 200
+        )
+    return render_page(context | _build_listing(request, shelter, user), form_actions.get_form_status(form))
+
+
+def _build_unvalidated_draft(post: QueryDict) -> register.HouseholdDraft:
+    """Build a draft from the raw input of an invalid form, so that its note can still be checked for danger."""
+    raw = {name: text.clean(post.get(name, ""))[:MAX_NOTE_LENGTH] for name in ("name", "phone", "address", "needs")}
+    return register.HouseholdDraft(raw["name"], 0, raw["phone"], raw["address"], raw["needs"], "is_urgent" in post)
+
+
+def _build_preview(paper: PaperForm) -> dict[str, Any]:
+    drafts = paper.cleaned_data["lines"] if paper.is_valid() else []
+    return {"understood": drafts, "total": sum(draft.size for draft in drafts)}
+
+
+def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) -> dict[str, Any]:
+    stays = shelter.households.filter(is_superseded=False).exclude(name="")
+    search = SearchForm(request.POST if "query" in request.POST else None)
+    if search.is_valid():
+        listed = queries.search_households([shelter], search.cleaned_data["query"])
+    else:
+        needs_first = Case(When(queries.HAS_UNMET_NEEDS, then=0), default=1)
+        listed = stays.order_by(needs_first, F("left_at").desc(nulls_first=True), "-id")
+    page = Paginator(listed, PAGE_SIZE).get_page(request.POST.get("page"))
+    doubts = list(stays.exclude(similar_to=None).select_related("similar_to__shelter")[:PAGE_SIZE])
+    register.log_access(households=list({*page, *doubts}), user=user, is_search=search.is_bound)
+    people = _list_registered_people(shelter, user)
+    return {
+        "registered": vulnerable.match_stays(people, page, shelter.territory.country),
+        "expected": _suggest_names(people, user),
+        "search": search,
+        "page": page,
+        "doubts": doubts,
+        "is_evacuated": (is_evacuated := not shelter.closed_at and queries.is_evacuated(shelter)),
+        "alternatives": queries.list_alternatives(shelter)
+        if is_evacuated or shelter.is_full or shelter.closed_at
+        else [],
+    }
+
+
+def _list_registered_people(shelter: Shelter, user: User | None) -> list[RegisteredPerson]:
+    """Return the vulnerable people of the shelter's territory, for coordinators in a real crisis only."""
+    territory = shelter.room.situation.territory
+    if user is None or is_exercise(shelter.room) or not accounts_rules.can_coordinate(user, territory.pk):
+        return []
+    people = RegisteredPerson.objects.filter(match_within([territory.pk], "territory"))
+    return list(people.select_related("contact", "territory"))
+
+
+def _suggest_names(people: list[RegisteredPerson], user: User | None) -> list[str]:
+    """Return the names to autocomplete in the check-in form, and log that the user saw them.
+
+    No names are returned if there are more than `MAX_SUGGESTED_NAMES`.
+    """
+    if len(people) > MAX_SUGGESTED_NAMES:
+        return []
+    register_actions.log_view(people=people, user=user)
+    return sorted(person.contact.name for person in people)
+
+
+def _save_household(
+    request: HttpRequest, shelter: Shelter, edited: Household | None, user: User | None, form: HouseholdForm
+) -> None:
+    draft = form.build_draft()
+    if edited is None:
+        register.check_in(shelter=shelter, user=user, drafts=[draft], form_key=form.cleaned_data["form_key"])
+        _flash_check_in(request, [draft])
+        return
+    register.update_household(household=edited, user=user, draft=draft)
+    messages.success(request, _("Register corrected."))
+    if draft.may_be_in_danger:
+        _flash_danger(request)
+
+
+def _save_paper(request: HttpRequest, shelter: Shelter, user: User | None, form: PaperForm) -> None:
+    data = form.cleaned_data
+    register.check_in(
+        shelter=shelter, user=user, drafts=data["lines"], form_key=data["form_key"], has_left=data["has_left"]
+    )
+    _flash_check_in(request, data["lines"])
+
+
+def _flash_check_in(request: HttpRequest, drafts: list[register.HouseholdDraft]) -> None:
+    messages.success(request, _("People checked in: %(count)d.") % {"count": sum(draft.size for draft in drafts)})
+    if any(draft.may_be_in_danger for draft in drafts):
+        _flash_danger(request)
+
+
+def _flash_danger(request: HttpRequest) -> None:
+    messages.warning(request, _("The note went to the crisis team as urgent. If a life is in danger, call 112 now."))
+
+
+def _run_household_command(request: HttpRequest, household: Household | None, user: User | None) -> None:
+    target: dict[str, Any] = {"household": household, "user": user}
+    commands: dict[str, Callable[[], object]] = {
+        "leave": lambda: register.set_presence(**target, is_present=False),
+        "return": lambda: register.set_presence(**target, is_present=True),
+        "met": lambda: register.mark_needs_met(**target),
+        "same": lambda: register.resolve_duplicate(**target, is_same=True),
+        "different": lambda: register.resolve_duplicate(**target, is_same=False),
+    }
+    if household is None or request.POST["do"] not in commands:
+        messages.error(request, _("This household is no longer in this register."))
+    else:
+        form_actions.run_with_message(request, _("Register updated."), commands[request.POST["do"]])

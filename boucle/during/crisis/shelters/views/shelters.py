@@ -1,0 +1,135 @@
+"""The list of shelters, and a shelter's settings."""
+
+from collections.abc import Callable
+from typing import Any
+from uuid import uuid5
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.before.plans.entries import presets
+from boucle.before.plans.models import Refuge
+from boucle.during.crisis import rules
+from boucle.during.crisis.models import Shelter
+from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.shelters import queries
+from boucle.during.crisis.shelters.actions import opening, register
+from boucle.during.crisis.shelters.forms import EditShelterForm, SearchForm, ShelterForm
+from boucle.during.crisis.shelters.registry import find_shelter
+from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.shortcuts import build_shared_url, or_404
+from boucle.foundation.lifecycle.views import form_actions
+
+MAX_RESULTS = 50
+MAX_ACCESSES = 50
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def shelter_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List the shelters, open one, or search their registers. A search is a POST, so that no name is in a URL."""
+    ctx = get_room_context(request, number)
+    room, post = ctx.room, request.POST
+    if "refuge" in post:
+        refuges = presets.select_usable_entries(Refuge, room.situation.territory)
+        refuge = get_object_or_404(refuges, pk=get_post_int(request, "refuge"))
+        form_actions.run_with_message(
+            request, "", lambda: _flash_opening(request, *opening.open_refuge(room=room, user=ctx.user, refuge=refuge))
+        )
+        return redirect("crisis:board" if "overview" in post else "crisis:shelters", number)
+    form = ShelterForm(post if "name" in post else None, country=room.situation.territory.country)
+
+    def open_from_form() -> None:
+        draft = form.build_draft()
+        key = uuid5(form.cleaned_data["form_key"], f"{number} {draft}")
+        _flash_opening(request, *opening.open_shelter(room=room, user=ctx.user, draft=draft, form_key=key))
+
+    if form_actions.run_form_action(form, open_from_form):
+        return redirect("crisis:shelters", number)
+    shelters = sorted(queries.select_shelters(room), key=lambda each: each.closed_at is not None)
+    readable = [each for each in shelters if each.room_id == room.pk or rules.can_enter(each.room, ctx.user)]
+    context = {
+        "form": form,
+        "shelters": shelters,
+        "readable": readable,
+        "refuges": queries.list_unopened_refuges(room),
+        **_search(SearchForm(post if "query" in post else None), readable, ctx),
+    }
+    return render_room(request, ctx, "crisis/shelters/list.html", context, status=form_actions.get_form_status(form))
+
+
+def _flash_opening(request: HttpRequest, shelter: Shelter, is_new: bool) -> None:
+    if queries.is_evacuated(shelter):
+        messages.warning(request, _("“%(name)s” is inside an evacuated zone, so it is not published.") % vars(shelter))
+        return
+    if not is_new:
+        text = _("“%(name)s” was already open.")
+    elif is_exercise(shelter.room):
+        text = _("“%(name)s” is open for the exercise. Nothing is published.")
+    else:
+        text = _("“%(name)s” is open and published. The next alert will mention it.")
+    messages.success(request, text % {"name": shelter.name})
+
+
+def _search(form: SearchForm, shelters: list[Shelter], ctx: RoomContext) -> dict[str, Any]:
+    if not form.is_valid():
+        return {"search": form}
+    matches = queries.search_households(shelters, form.cleaned_data["query"])
+    found = list(matches[:MAX_RESULTS])
+    register.log_access(households=found, user=ctx.user, is_search=True)
+    return {"search": form, "found": found, "found_count": matches.count(), "has_searched": True}
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def shelter_settings(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+    """Edit, close or reopen a shelter; create or revoke its check-in link; read its access log."""
+    ctx = get_room_context(request, number)
+    shelter = or_404(find_shelter(ctx.room.shelters.all(), pk))
+    destinations = [each for each in queries.list_alternatives(shelter) if rules.can_enter(each.room, ctx.user)]
+    if command := _find_command(request, shelter, ctx, destinations):
+        form_actions.run_with_message(request, *command)
+        return redirect("crisis:board", number) if "overview" in request.POST else redirect(request.path)
+    form = EditShelterForm(form_actions.get_post_data(request), shelter=shelter)
+
+    def save() -> None:
+        point = form.cleaned_data["point"]
+        opening.update_shelter(shelter=shelter, user=ctx.user, draft=form.build_draft(), point=point)
+
+    if form_actions.run_form_action(form, save):
+        messages.success(request, _("Details updated."))
+        return redirect("crisis:shelters", number)
+    has_link = register.has_valid_link(shelter) and rules.can_publish(ctx.room, ctx.user)
+    context = {
+        "shelter": shelter,
+        "form": form,
+        "destinations": destinations,
+        "link": has_link and build_shared_url(request, reverse("crisis:shelter_link", args=[pk, shelter.link_key])),
+        "accesses": shelter.accesses.select_related("user")[:MAX_ACCESSES],
+    }
+    return render_room(
+        request, ctx, "crisis/shelters/settings.html", context, status=form_actions.get_form_status(form)
+    )
+
+
+def _find_command(
+    request: HttpRequest, shelter: Shelter, ctx: RoomContext, destinations: list[Shelter]
+) -> tuple[str, Callable[[], object]] | None:
+    """Return the success message and the action for the button that the user pressed."""
+    target: dict[str, Any] = {"shelter": shelter, "user": ctx.user}
+    destination = next((each for each in destinations if each.pk == get_post_int(request, "to")), None)
+    departing = get_post_int(request, "departing") or 0
+    closed = _("Shelter closed. If an alert names it, update the alert. Unmet needs stay in the open items.")
+    commands: dict[str, tuple[str, Callable[[], object]]] = {
+        "link": (_("Check-in link created."), lambda: opening.set_check_in_link(**target, is_enabled=True)),
+        "unlink": (_("Check-in link disabled."), lambda: opening.set_check_in_link(**target, is_enabled=False)),
+        "reopen": (_("Shelter opened."), lambda: opening.reopen_shelter(**target)),
+        "departing": (closed, lambda: opening.close_shelter(**target, departing=departing)),
+        "to": (closed, lambda: opening.close_shelter(**target, destination=destination)),
+    }
+    return next((command for name, command in commands.items() if name in request.POST), None)

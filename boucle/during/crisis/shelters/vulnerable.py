@@ -1,0 +1,36 @@
+"""Match the register of vulnerable people with shelter registers.
+
+A match on a name or phone number is only a hint: it never marks anybody as safe.
+"""
+
+from collections.abc import Iterable
+from typing import TypeVar
+
+from boucle.during.crisis.models import Household
+from boucle.during.crisis.shelters.queries import build_name_key, select_real_shelters
+from boucle.during.mutual_aid.models import Callee, RegisteredPerson
+from boucle.foundation.core import phones
+from boucle.foundation.territories.models import Territory
+
+Person = TypeVar("Person", bound=Callee | RegisteredPerson)
+
+
+def match_stays(people: Iterable[Person], stays: Iterable[Household], country: str) -> dict[Person, Household]:
+    """Map each person to a stay with the same name or phone number. People without one are left out."""
+    index: dict[str, Household] = {}
+    for stay in stays:
+        index |= dict.fromkeys(filter(None, [stay.name_key, *phones.list_numbers(stay.phone, country)]), stay)
+    if not index:
+        return {}
+    matches = {}
+    for person in people:
+        keys = [build_name_key(person.contact.name), *(phones.to_e164(each, country) for each in person.phones)]
+        if known := [key for key in keys if key in index]:
+            matches[person] = index[known[0]]
+    return matches
+
+
+def find_current_stays(people: Iterable[Person], territory: Territory) -> dict[Person, Household]:
+    """Map each person who seems to be in a real shelter to their stay there."""
+    stays = Household.objects.filter(shelter__in=select_real_shelters(territory), left_at=None, is_superseded=False)
+    return match_stays(people, stays.select_related("shelter"), territory.country)

@@ -1,0 +1,91 @@
+"""Create tasks from a signal (a reported event), and pass information between the signal and the assignees."""
+
+from datetime import timedelta
+from typing import Any
+from uuid import uuid5
+
+from django.utils.translation import gettext as _
+
+from boucle.during.crisis import actions
+from boucle.during.crisis.enums import Origin, Priority, Urgency
+from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.models import Signal
+from boucle.during.crisis.signals.actions import ingest
+from boucle.during.crisis.workspace.actions import tasks as workspace_tasks
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.enums import TaskStatus
+from boucle.foundation.tasks.models import Task
+
+URGENT_DELAY, DELAY = timedelta(minutes=30), timedelta(hours=4)
+
+
+def build_task_draft(signal: Signal, title: str, role: str) -> tasks_actions.TaskDraft:
+    is_rescue = signal.urgency == Urgency.HIGH
+    due_at = clock.now() + (URGENT_DELAY if is_rescue else DELAY)
+    return tasks_actions.TaskDraft(title=title, role=role, detail=signal.place, due_at=due_at, is_rescue=is_rescue)
+
+
+def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
+    """Create a task from a signal. Email a link to the people who hold the task's role in a plan's directory."""
+    situation, draft = signal.room.situation, build_task_draft(signal, title, role)
+    task = tasks_actions.create_task(territory=situation.territory, draft=draft, by=user, situation=situation)
+    signal.tasks.add(task)
+    workspace_tasks.notify_role(room=signal.room, task=task)
+    return task
+
+
+def notify_address_change(*, signal: Signal, former: str) -> None:
+    """Send a signal's corrected address to the assignees of its open tasks. `former` is the old address.
+
+    A team may already be on its way there.
+    """
+    if not signal.place or signal.place == former:
+        return
+    text = _("Address corrected: %(new)s (before: %(old)s).") % {"new": signal.place, "old": former or "?"}
+    for task in signal.tasks.open():
+        entry = entries.create_entry(
+            room=signal.room,
+            draft=entries.EntryDraft(
+                f"{task.title}. {text}", recipient=task.role, priority=Priority.URGENT, signal=signal
+            ),
+        )
+        task.detail = text
+        task.save(update_fields=["detail"])
+        workspace_tasks.notify_assignees(task=task, text=entry.text, update=str(entry.number))
+
+
+def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:
+    """Ingest a task note that reports danger as an urgent message, even if the situation is closed.
+
+    The message is added to the task's open signal, if there is one.
+    """
+    assert task.situation is not None
+    own = task.signals.filter(room=task.situation.pk, ended_at=None, merged_into=None)
+    draft = ingest.MessageDraft(
+        text=f"{note}\n({task.title}, {task.owner or task.role})",
+        origin=Origin.FIELD,
+        external_id=f"task:{uuid5(task.uid, note)}",  # a phone on a bad network may send the same note twice
+        place=task.signals.values_list("place", flat=True).first() or "",
+        is_urgent=True,
+        signal_id=own.values_list("pk", flat=True).first(),
+    )
+    ingest.ingest_messages(room=actions.get_or_create_room(task.situation), drafts=[draft])
+
+
+def ingest_rescue_outcome(*, task: Task, user: User | None, note: str, **kwargs: Any) -> None:
+    """Add a field team's closing note on a rescue task to the task's signals, as an unread message.
+
+    Staff must read the note, because "done" may mean that nobody was found.
+    """
+    if not (task.is_rescue and task.standing == TaskStatus.DONE and note and user is None):
+        return
+    for signal in task.signals.filter(ended_at=None, merged_into=None).select_related("room__situation__territory"):
+        draft = ingest.MessageDraft(
+            text=f"{note}\n({task.role})",
+            origin=Origin.FIELD,
+            external_id=f"task:{uuid5(task.uid, note)}",  # as in `ingest_task_note`, so that it is stored once
+            signal_id=signal.pk,
+        )
+        ingest.ingest_messages(room=signal.room, drafts=[draft])

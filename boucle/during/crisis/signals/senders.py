@@ -1,0 +1,32 @@
+"""Find the territory that already knows the phone number of an SMS's sender."""
+
+from collections.abc import Iterator
+
+from boucle.before.plans.models import Person
+from boucle.during.crisis.models import AlertSubscriber
+from boucle.during.mutual_aid.models import RegisteredPerson
+from boucle.foundation.core import phones
+from boucle.foundation.territories.models import Territory
+
+
+def find_territory(number: str) -> Territory | None:
+    """Return the territory that knows this number as a subscriber, a vulnerable person or a plan contact."""
+    subscribers = AlertSubscriber.objects.filter(destination=number, confirmed_at__isnull=False)
+    if subscriber := subscribers.select_related("territory").last():
+        return subscriber.territory
+    candidates = _list_candidates(phones.get_index_key(number))
+    matches = [pk for pk, country, stored_number in candidates if phones.is_same_number(stored_number, number, country)]
+    return Territory.objects.filter(pk__in=matches).first()
+
+
+def _list_candidates(key: str) -> Iterator[tuple[int, str, str]]:
+    """Yield (territory id, country, phone number as stored) for each person whose number may match.
+
+    `key` comes from `phones.get_index_key`. The register of vulnerable people and the plans' directories are searched.
+    """
+    registered = RegisteredPerson.objects.filter(phone_keys__key=key)
+    for pk, country, numbers in registered.values_list("territory", "territory__country", "phones"):
+        yield from ((pk, country, each) for each in numbers)
+    columns = ("section__plan__territory", "section__plan__territory__country", "contact__phone", "public_phone")
+    for pk, country, *cells in Person.objects.filter(phone_keys__key=key).values_list(*columns):
+        yield from ((pk, country, each) for cell in cells for each in phones.split(cell or ""))

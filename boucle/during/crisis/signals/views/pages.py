@@ -1,0 +1,207 @@
+"""The triage queue of signals (groups of messages about one event), a signal's page, and the form to record a call."""
+
+from functools import cache
+from typing import Any
+from uuid import UUID
+
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, QueryDict
+from django.shortcuts import redirect, render
+from django.template.loader import render_to_string
+from django.urls import reverse
+from django.utils.text import capfirst
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.during.crisis.enums import SHORT_CATEGORY_LABELS, MessageCategory, Origin, Topic, Urgency, VerificationLevel
+from boucle.during.crisis.models import Message, Signal
+from boucle.during.crisis.signals import queue, suggestions
+from boucle.during.crisis.signals.actions import calls, sms, triage
+from boucle.during.crisis.signals.forms import CallForm
+from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, render_room, room_view
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.core import clock, ids
+from boucle.foundation.core.params import get_seen, parse_int
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.live.summaries import Reader
+from boucle.foundation.sms import queries as sms_queries
+
+
+@require_safe
+@room_view
+def signal_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List the room's signals in triage order, with filters. `?part` returns only the list, for live updates."""
+    ctx = get_room_context(request, number)
+    context = _build_queue_context(request, ctx)
+    if "part" in request.GET:
+        return render(request, "crisis/signals/waiting.html", {"room": ctx.room, **context})
+    if rows := context["queue"].rows:  # a wide screen opens the gravest signal beside the list
+        context |= _build_signal_context(ctx, rows[0], context["list_first_messages"]())
+    return render_room(request, ctx, "crisis/signals/queue.html", context)
+
+
+def _build_queue_context(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]:
+    filters = queue.parse_filters(request.GET)
+    number, reader = parse_page_number(request.GET), Reader(request, ctx.room.channel, ctx.last_event_id)
+    shared = reader.get(
+        ("signals", filters, number, filters.held == "me" and ctx.user.pk),
+        lambda: _load_queue(ctx, filters, number),
+        version=queue.get_emergency_version(),
+    )
+    page, query_string = shared["queue"], filters.to_query_string()
+    return shared | {
+        "shown_event": reader.shown_event,
+        "filters": filters,
+        "address": query_string,
+        "category_tabs": [
+            (value, label, page.counts.get(value, 0), filters.to_query_string(reading=value))
+            for value, label in MessageCategory.choices
+        ],
+        "all_count": sum(page.counts.values()),
+        "all_address": filters.to_query_string(reading=""),
+        "unheld_address": filters.to_query_string(held="nobody"),
+        "choices": _build_filter_fields(filters),
+        "previous": f"?{filters.to_query_string(page=page.page - 1)}" if page.page > 1 else "",
+        "following": f"?{filters.to_query_string(page=page.page + 1)}" if page.page < page.pages else "",
+    }
+
+
+def _load_queue(ctx: RoomContext, filters: queue.Filters, number: int) -> dict[str, Any]:
+    last_message = queue.get_last_message_id(ctx.room)
+    page = queue.load_queue_page(ctx.room, ctx.user, filters, number)
+    row_context = {
+        "signals": page.rows,
+        "category_labels": [(value, capfirst(str(label))) for value, label in SHORT_CATEGORY_LABELS.items()],
+        "max_unread": queue.MAX_UNREAD_IN_ROW,
+        "now": clock.now(),
+    }
+    return {
+        "queue": page,
+        "queue_rows": render_to_string("crisis/signals/rows.html", row_context),
+        "list_first_messages": cache(lambda: queue.list_message_rows(page.rows[0])),
+        "last_message": last_message,
+        "backlog": queue.measure_backlog(ctx.room),
+        "elsewhere": queue.count_waiting_elsewhere(ctx.room),
+    }
+
+
+def parse_page_number(query: QueryDict) -> int:
+    return parse_int(query.get("page"), 1, max_digits=5)
+
+
+def _build_filter_fields(filters: queue.Filters) -> list[tuple[str, str, list[tuple[Any, Any]], str]]:
+    """Return (parameter name, label, choices, selected value) for each filter."""
+    return [
+        ("urgency", _("Urgency"), list(Urgency.choices)[::-1], filters.urgency),
+        ("topic", _("About"), list(Topic.choices), filters.topic),
+        ("rung", _("Verification"), list(VerificationLevel.choices), filters.rung),
+        ("origin", _("Source"), list(Origin.choices), filters.origin),
+        ("held", _("Verifier"), list(queue.CLAIM_LABELS.items()), filters.held),
+    ]
+
+
+def get_signal_or_404(request: HttpRequest, ctx: RoomContext, signal: int) -> Signal:
+    """Return the signal, with `last_seen_message` set to the id of the last message that the user's page showed."""
+    found = ctx.room.signals.select_related("holder", "merged_into").filter(pk=signal).first()
+    if found is None:
+        raise Http404
+    found.room = ctx.room
+    found.last_seen_message = get_seen(request, "last_message")
+    return found
+
+
+@require_safe
+@room_view
+def signal_detail(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+    """Show a signal with its messages, tasks and similar signals. A merged signal redirects to its target."""
+    ctx = get_room_context(request, number)
+    last_message = queue.get_last_message_id(ctx.room)
+    found = get_signal_or_404(request, ctx, signal)
+    if found.merged_into is not None:
+        return redirect("crisis:signal", number, found.merged_into.pk)
+    message_rows = queue.list_message_rows(found)
+    if "who" in request.GET:
+        lifecycle_actions.log_contact_access(
+            contacts=[each for row in message_rows for each in row.contacts], reader=ctx.user
+        )
+    context = _build_signal_context(ctx, found, message_rows) | {
+        "last_message": last_message,
+        "shows_contacts": "who" in request.GET,
+        "similar_signals": suggestions.list_similar_signals(found),
+        "first_signals": queue.list_first_signals(ctx.room),
+    }
+    return render_room(request, ctx, "crisis/signals/signal.html", context)
+
+
+def _build_signal_context(ctx: RoomContext, found: Signal, message_rows: list[queue.MessageRow]) -> dict[str, Any]:
+    lines = list(found.entries.filter(room=found.room_id).select_related("strike").order_by("-number")[:10])
+    passed = (line for line in lines if line.recipient == triage.EMERGENCY_SERVICES and not hasattr(line, "strike"))
+    return {
+        "signal": found,
+        "passed": next(passed, None),
+        "message_rows": message_rows,
+        "reply_keys": _build_reply_keys(ctx, message_rows),
+        "max_reply_length": sms.MAX_REPLY_LENGTH,
+        "more": found.messages_count - len(message_rows),
+        "has_contacts": any(row.contacts for row in message_rows),
+        "lines": lines,
+        "point": triage.format_coordinates(found),
+        "tasks": list(found.tasks.all()),
+        "can_assign": accounts_rules.can_coordinate(ctx.user, ctx.room.situation.territory_id),
+        "category_labels": SHORT_CATEGORY_LABELS.items(),
+        "topics": Topic.choices,
+        "urgencies": list(Urgency.choices)[::-1],
+    }
+
+
+@require_safe
+@room_view
+def message_photo(request: HttpRequest, number: int, message: int) -> HttpResponse:
+    """Serve a message's photo to members of the room."""
+    ctx = get_room_context(request, number)
+    rows = Message.objects.filter(room=ctx.room, pk=message)
+    own, observed = rows.values_list("photo", "contribution__observation__photo").first() or (None, None)
+    photo = own or observed
+    if not photo:
+        raise Http404
+    return HttpResponse(bytes(photo), content_type="image/webp")
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def record_call(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Record a phone call or field report, then show an empty form for the next one."""
+    ctx = get_room_context(request, number)
+    latest = ctx.room.messages.filter(origin__in=(Origin.PHONE, Origin.FIELD)).select_related("signal")
+    return form_actions.form_page(
+        request,
+        CallForm,
+        save=lambda data: calls.record_call(
+            room=ctx.room, user=ctx.user, form_data=data, role=ctx.role, is_logged=data["log"]
+        ),
+        success=lambda message: _format_call_feedback(Signal.objects.get(pk=message.signal_id)),
+        next_url=reverse("crisis:board" if request.GET.get("back") == "overview" else "crisis:call", args=[number]),
+        template="crisis/signals/call.html",
+        latest=latest.defer("photo").order_by("-id")[:5],
+        **build_page_context(ctx),
+    )
+
+
+def _format_call_feedback(signal: Signal) -> str:
+    if signal.urgency == Urgency.HIGH:
+        return _("Saved as an emergency, at the top of the queue. If a life is in danger, call 112 now.")
+    if signal.messages_count < 2:
+        return _("The call is recorded as a new signal.")
+    return _("The call is recorded and linked to “%(title)s” (%(rung)s).") % {
+        "title": signal.title,
+        "rung": signal.get_rung_display(),
+    }
+
+
+def _build_reply_keys(ctx: RoomContext, rows: list[queue.MessageRow]) -> list[tuple[int, UUID]]:
+    """Return the newest message of each sender who can be texted, with an idempotency key for the reply form."""
+    by_number = {}
+    for row in sorted(rows, key=lambda row: row.message.pk) if sms_queries.has_gateway() else ():
+        row.message.room = ctx.room
+        by_number[queue.find_mobile(row.message)] = row.message.pk
+    return [(pk, ids.uuid7()) for number, pk in by_number.items() if number]

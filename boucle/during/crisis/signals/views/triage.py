@@ -1,0 +1,117 @@
+"""POST views that triage a signal (a group of messages about one event), from the queue or from its own page."""
+
+from collections.abc import Callable
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponseBase, QueryDict
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST
+
+from boucle.during.crisis.models import Message, Signal
+from boucle.during.crisis.signals.actions import calls, membership, sms, triage
+from boucle.during.crisis.signals.forms import CommandForm, TriageForm
+from boucle.during.crisis.signals.queue import parse_filters
+from boucle.during.crisis.signals.views.pages import get_signal_or_404, parse_page_number
+from boucle.during.crisis.views import RoomContext, get_room_context, room_view
+from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+
+Data = dict[str, Any]  # a cleaned `CommandForm`
+
+
+@require_POST
+@room_view
+def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+    """Correct a signal's automatic classification or mark it read, then return to the same place in the queue."""
+    ctx = get_room_context(request, number)
+    found, changes = get_signal_or_404(request, ctx, signal), TriageForm.parse(request)
+    queue_query = changes.pop("back", None)
+    is_done = form_actions.run_with_message(
+        request,
+        _("Your changes are saved.") if queue_query is None else "",
+        lambda: (
+            triage.triage_signal(signal=found, user=ctx.user, changes=changes)
+            if changes
+            else triage.mark_signal_read(signal=found, user=ctx.user)
+        ),
+    )
+    if queue_query is None:
+        return redirect("crisis:signal", number, signal)
+    back = QueryDict(queue_query)
+    query = parse_filters(back).to_query_string(page=parse_page_number(back))
+    return redirect(f"{reverse('crisis:signals', args=[number])}?{query}{f'#s{signal}' if is_done else ''}")
+
+
+@require_POST
+@room_view
+def act_on_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
+    """End, reopen, merge or split a signal, assign a task or log a message. The POST field `do` selects the action."""
+    ctx = get_room_context(request, number)
+    found, data = get_signal_or_404(request, ctx, signal), CommandForm.parse(request)
+    handler, shown = or_404(HANDLERS.get(data["do"])), [found]
+
+    def do() -> None:
+        shown.append(handler(request, ctx, found, data) or found)
+
+    form_actions.run_with_message(request, _("Your changes are saved."), do)
+    return redirect("crisis:signal", number, shown[-1].pk)
+
+
+def _get_message(signal: Signal, data: Data) -> Message:
+    message = signal.messages.filter(pk=data["message"]).first()
+    if message is None:
+        raise NotAllowedError(_("This message is not in this signal any more."))
+    message.signal, message.room = signal, signal.room
+    return message
+
+
+def _merge(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> Signal:
+    other = ctx.room.signals.filter(pk=data["other"]).first()
+    if other is None:
+        raise NotAllowedError(_("Choose another signal of this room."))
+    return membership.merge_signals(signal=signal, other=other, user=ctx.user)
+
+
+def _log(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> None:
+    calls.log_message(message=_get_message(signal, data), user=ctx.user, role=ctx.role)
+
+
+def _reply(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> None:
+    key, message = forms.UUIDField().clean(data["key"]), _get_message(signal, data)
+    sms.reply_to_sender(message=message, user=ctx.user, text=data["text"], key=key)
+    signal.last_seen_message = signal.last_seen_message or message.pk  # a later message stays unread
+    triage.mark_signal_read(signal=signal, user=ctx.user)
+
+
+def _assign_task(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> None:
+    if data["place"]:
+        signal = triage.triage_signal(signal=signal, user=ctx.user, changes={"place": data["place"]})
+    triage.assign_task(signal=signal, user=ctx.user, role=ctx.role, title=data["title"], to=data["to"])
+    if not signal.place:
+        messages.warning(request, _("This task has no place. Add one to the signal: the team will be sent it."))
+
+
+def _pass_on(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> None:
+    at = forms.TimeField(required=False).clean(data["at"])  # a typed time: its error is shown, not a bad request
+    triage.pass_to_emergency_services(signal=signal, user=ctx.user, role=ctx.role, at=at)
+
+
+HANDLERS: dict[str, Callable[[HttpRequest, RoomContext, Signal, Data], Signal | None]] = {
+    "end": lambda request, ctx, signal, data: triage.end_signal(
+        signal=signal, user=ctx.user, role=ctx.role, outcome=data["outcome"]
+    ),
+    "reopen": lambda request, ctx, signal, data: triage.reopen_signal(signal=signal, user=ctx.user),
+    "pass": _pass_on,
+    "task": _assign_task,
+    "join": _merge,
+    "take_out": lambda request, ctx, signal, data: membership.split_message(
+        message=_get_message(signal, data), user=ctx.user
+    ),
+    "reply": _reply,
+    "log": _log,
+}

@@ -1,0 +1,70 @@
+"""Views to choose a gauge and to read its chart."""
+
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.before.plans import rules as plans_rules
+from boucle.before.plans.models import Scenario
+from boucle.during.crisis.enums import SourceType
+from boucle.during.crisis.models import Source
+from boucle.during.crisis.sources import clients, error_messages, presets
+from boucle.during.crisis.sources.actions import sources as sources_actions
+from boucle.during.crisis.sources.engine import kiwis
+from boucle.during.crisis.sources.forms import CommandForm
+from boucle.during.crisis.sources.gauges import charts, queries
+from boucle.during.crisis.sources.gauges.forms import GaugeForm
+from boucle.during.crisis.sources.views import get_territory_and_user
+from boucle.during.crisis.views import room_view
+from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.lifecycle.views import form_actions
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def choose_gauge(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Add a river gauge by its code. With `search`, ask the country's networks for the stations near the territory."""
+    territory, user = get_territory_and_user(request, slug)
+    sources_actions.check_manage_sources(territory, user)
+    is_search = CommandForm.parse(request)["search"]
+    stations, errors = clients.search_stations(territory) if is_search else ([], {})
+    return form_actions.form_page(
+        request,
+        GaugeForm() if is_search else GaugeForm,
+        save=lambda data: sources_actions.add_gauge(territory=territory, user=user, **data),
+        success=_("It is now being followed."),
+        next_url=reverse("crisis:sources", args=[territory.slug]),
+        template="crisis/sources/stations.html",
+        place=territory,
+        is_search=is_search,
+        networks=presets.name_gauge_networks(territory),
+        stations=stations,
+        errors=[(network, error_messages.format_error(code)) for network, code in errors.items()],
+    )
+
+
+@require_safe
+@room_view
+def gauge_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+    """Show a gauge's heights over three days. Thresholds are shown for the plans that the member may read."""
+    territory, user = get_territory_and_user(request, slug)
+    own = Source.objects.filter(pk=number, territory=territory, variety=SourceType.GAUGE)
+    source = own.first() or or_404(
+        next((each.source for each in queries.list_gauges(territory) if each.source.pk == number), None)
+    )
+    readings = queries.list_readings(source)
+    thresholds = [
+        each for each in queries.list_thresholds(source.query) if plans_rules.is_staff(each.scenario.plan, user)
+    ]
+    context = {
+        "place": territory,
+        "gauge": queries.Gauge(source, readings[-1] if readings else None),
+        "network": kiwis.get_network(source.query) or "Hub’Eau",
+        "error": error_messages.format_error(source.trouble),
+        "chart": charts.build_height_chart(readings, thresholds) if readings else None,
+        "thresholds": thresholds,
+        "scenarios": Scenario.objects.filter(plan__territory=territory).select_related("plan"),
+    }
+    return render(request, "crisis/sources/gauge.html", context)

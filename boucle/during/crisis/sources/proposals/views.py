@@ -1,0 +1,89 @@
+"""The page of a scenario's triggers, where staff also answer the proposals to activate it."""
+
+from collections.abc import Mapping
+
+from django.contrib import messages
+from django.forms import Form
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.before.plans import rules as plans_rules
+from boucle.before.plans.activation.views import activations
+from boucle.before.plans.models import Scenario
+from boucle.before.plans.triggers import actions as triggers_actions
+from boucle.during.crisis.sources.forms import CommandForm
+from boucle.during.crisis.sources.gauges import queries as gauges_queries
+from boucle.during.crisis.sources.proposals import actions, on_call, queries
+from boucle.during.crisis.sources.proposals.forms import DeclineForm, GaugeTriggerForm, WarningTriggerForm
+from boucle.during.crisis.views import room_view
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.lifecycle.views import form_actions
+
+HISTORY_LENGTH = 10
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+    """Show a scenario's triggers and proposals. A POST adds or removes a trigger, or declines the proposals."""
+    plan = activations.get_staff_plan(request, slug, must_manage=request.method == "POST")
+    scenario, command = activations.get_scenario_or_404(plan, number), CommandForm.parse(request)
+    action = command["do"]
+    stations = {gauge.source.query: gauge.source.name for gauge in gauges_queries.list_plan_gauges(plan)}
+    bound = {
+        "warning": WarningTriggerForm(request.POST if action == "warning" else None),
+        "gauge": GaugeTriggerForm(request.POST if action == "gauge" else None, stations=stations),
+        "decline": DeclineForm(request.POST if action == "decline" else None),
+    }
+    form = bound.get(action)
+    if action == "remove":
+        _remove_trigger(request, scenario, command["trigger"])
+    if action == "remove" or (
+        form and form_actions.run_form_action(form, lambda: _add_trigger_or_decline(request, scenario, form, stations))
+    ):
+        actions.evaluate_triggers()
+        return redirect("crisis:triggers", plan.slug, scenario.pk)
+    undecided = list(queries.select_undecided().filter(scenario=scenario))
+    decided = queries.select_proposals().filter(scenario=scenario).exclude(pk__in=[each.pk for each in undecided])
+    context = {
+        "plan": plan,
+        "scenario": scenario,
+        "forms": bound,
+        "form": form,
+        "has_stations": bool(stations),
+        "triggers": queries.list_triggers(scenario),
+        "undecided": undecided,
+        "latest_seen": max((each.pk for each in undecided), default=0),
+        "decided": decided.select_related("declined_by")[:HISTORY_LENGTH],
+        "duty_person": on_call.find_duty_person(plan),
+        "on_call": on_call.list_on_call(plan),
+        "can_manage": plans_rules.can_manage(plan, request.user),
+    }
+    return render(
+        request, "crisis/sources/triggers.html", context, status=form_actions.get_form_status(form) if form else 200
+    )
+
+
+def _remove_trigger(request: HttpRequest, scenario: Scenario, number: int | None) -> None:
+    trigger = scenario.triggers.filter(pk=number or 0).first()
+    if trigger is not None:
+        triggers_actions.remove_trigger(trigger=trigger, user=current_user.get_member(request))
+    messages.success(request, _("The trigger is removed."))
+
+
+def _add_trigger_or_decline(request: HttpRequest, scenario: Scenario, form: Form, stations: Mapping[str, str]) -> None:
+    user, data = current_user.get_member(request), form.cleaned_data
+    if isinstance(form, DeclineForm):
+        actions.decline_proposals(scenario=scenario, user=user, **data)
+        messages.success(request, _("Your decision is recorded."))
+        return
+    if isinstance(form, GaugeTriggerForm):
+        station, height_mm = data["station"], int(data["height"] * 1000)
+        triggers_actions.add_gauge_trigger(
+            scenario=scenario, user=user, station=station, station_name=stations[station], height_mm=height_mm
+        )
+    else:
+        triggers_actions.add_warning_trigger(scenario=scenario, user=user, **data)
+    messages.success(request, _("The trigger is added."))

@@ -1,0 +1,161 @@
+"""Look up subscribers, their private links, and the delivery counts of an alert."""
+
+import math
+from dataclasses import dataclass
+from datetime import timedelta
+
+from django.db.models import Count, Exists, F, Min, OuterRef, Q, QuerySet
+from django.urls import reverse
+from django.utils.crypto import salted_hmac
+
+from boucle.during.crisis.enums import AlertChannel
+from boucle.during.crisis.models import (
+    AlertCall,
+    AlertDispatch,
+    AlertPush,
+    AlertSubscriber,
+    PublicAlert,
+    Unsubscription,
+)
+from boucle.foundation.core import clock, phones, tokens
+from boucle.foundation.messages import queries as messages_queries
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.sms.enums import ErrorType, Status
+from boucle.foundation.sms.models import OptOut, OutgoingSms
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+CODE_VALIDITY = timedelta(days=1)
+DELIVERY_RETENTION = timedelta(days=29)  # the SMS queue is purged after that
+PENDING_SIGNER = tokens.TokenSigner("boucle.alerts.pending", CODE_VALIDITY)
+MANAGE_SIGNER = tokens.TokenSigner("boucle.alerts.manage")
+
+
+@dataclass(frozen=True)
+class Delivery:
+    is_queueing: bool
+    sms: dict[str, int]  # `sms` and the next two fields hold counts by status
+    email: dict[str, int]
+    push: dict[str, int]
+    calls: dict[str, int]  # "waiting" and "reached"
+    gateway_error: ErrorType | None
+    is_mail_down: bool
+    is_purged: bool
+
+    @property
+    def is_empty(self) -> bool:
+        return not any(count for counts in (self.sms, self.email, self.push, self.calls) for count in counts.values())
+
+
+def get_batch(alert_id: int) -> str:
+    """Return the name of the alert's SMS batch, which also prefixes the deduplication keys of its emails."""
+    return f"alert:{alert_id}"
+
+
+def select_emails(alert_id: int) -> QuerySet[OutgoingEmail]:
+    return OutgoingEmail.objects.filter(dedupe__startswith=f"{get_batch(alert_id)}:")
+
+
+def load_delivery(alert: PublicAlert) -> Delivery | None:
+    """Load an alert's delivery counts; None if the alert is not sent to subscribers."""
+    dispatch = AlertDispatch.objects.filter(alert=alert).first()
+    if dispatch is None or alert.sent_at is None:
+        return None
+    sms = {str(status): count for status, count in sms_queries.count_by_status(get_batch(alert.pk)).items()}
+    sms["opted_out"] = OutgoingSms.objects.filter(batch=get_batch(alert.pk), error=ErrorType.OPTED_OUT).count()
+    email = select_emails(alert.pk).aggregate(
+        queued=Count("pk", filter=Q(next_at__isnull=False)),
+        sent=Count("pk", filter=Q(sent_at__isnull=False)),
+        failed=Count("pk", filter=Q(next_at=None, sent_at=None)),
+    )
+    return Delivery(
+        is_queueing=dispatch.finished_at is None,
+        sms=sms,
+        email=email,
+        push=dict(alert.pushes.order_by().values_list("status").annotate(Count("pk"))),
+        calls=alert.calls.aggregate(
+            waiting=Count("pk", filter=Q(is_reached=False)), reached=Count("pk", filter=Q(is_reached=True))
+        ),
+        gateway_error=sms_queries.get_blocking_error() if sms[Status.QUEUED] else None,
+        is_mail_down=bool(email["queued"]) and messages_queries.is_mail_server_down(),
+        is_purged=clock.now() - alert.sent_at > DELIVERY_RETENTION,
+    )
+
+
+def select_dispatched() -> QuerySet[PublicAlert]:
+    """Return the alerts that are still being sent: they have not expired, and no later alert has stopped them."""
+    return PublicAlert.objects.filter(dispatch__is_stopped=False, expires_at__gt=clock.now())
+
+
+def select_calls(alert: PublicAlert) -> QuerySet[AlertCall]:
+    """List an alert's calls: people never tried come first, and people already reached come last."""
+    calls = alert.calls.select_related("subscriber__territory", "called_by")
+    return calls.order_by("is_reached", F("called_at").asc(nulls_first=True), "pk")
+
+
+def select_subscribers(territory: Territory, search: str = "") -> QuerySet[AlertSubscriber]:
+    found = AlertSubscriber.objects.filter(territories_queries.match_within([territory.pk]), confirmed_at__isnull=False)
+    if search:
+        destination = phones.to_e164(search, territory.country) or search.lower()
+        is_number = Q(destination=destination) | Q(other_numbers__icontains=destination)
+        found = found.filter(is_number | Q(name__icontains=search) | Q(address__icontains=search))
+    return found
+
+
+def count_reachable(subscribers: QuerySet[AlertSubscriber]) -> tuple[dict[str, int], int]:
+    """Return ({channel: number of distinct destinations}, number of phones that replied STOP).
+
+    Phones that replied STOP are left out of the SMS count.
+    """
+    has_opted_out = Q(channel=AlertChannel.SMS, destination__in=OptOut.objects.values("number"))
+    distinct = Count("destination", distinct=True)
+    counts = subscribers.exclude(has_opted_out).order_by().values_list("channel").annotate(distinct)
+    return dict(counts), subscribers.filter(has_opted_out).aggregate(count=distinct)["count"]
+
+
+def annotate_opt_outs(subscribers: QuerySet[AlertSubscriber]) -> QuerySet[AlertSubscriber]:
+    return subscribers.annotate(has_opted_out=Exists(OptOut.objects.filter(number=OuterRef("destination"))))
+
+
+def seconds_until_next_push() -> float:
+    next_at = AlertPush.objects.filter(next_at__isnull=False).aggregate(at=Min("next_at"))["at"]
+    return math.inf if next_at is None else max(0.0, (next_at - clock.now()).total_seconds())
+
+
+def compute_code(subscriber: AlertSubscriber) -> str:
+    digest = salted_hmac("boucle.alerts.code", f"{subscriber.pk} {subscriber.destination}", algorithm="sha256")
+    return f"{int(digest.hexdigest(), 16) % 1_000_000:06}"
+
+
+def build_manage_path(subscriber_id: int) -> str:
+    return reverse("crisis:subscription", args=[MANAGE_SIGNER.sign(subscriber_id)])
+
+
+def find_subscriber(signer: tokens.TokenSigner, token: str) -> AlertSubscriber | None:
+    pk = signer.unsign(token)
+    return AlertSubscriber.objects.select_related("territory").filter(pk=pk).first() if pk else None
+
+
+def hash_destination(destination: str) -> str:
+    return salted_hmac("boucle.unsubscription", destination.lower(), algorithm="sha256").hexdigest()
+
+
+def has_unsubscribed(destination: str) -> bool:
+    """Return whether this number or email address unsubscribed and has not subscribed again since."""
+    has_left = Unsubscription.objects.filter(digest=hash_destination(destination)).exists()
+    return has_left and not AlertSubscriber.objects.filter(destination=destination, confirmed_at__isnull=False).exists()
+
+
+def find_by_link(token: str) -> AlertSubscriber | None:
+    """Return the subscription that a private link names, or the one that replaced it."""
+    pk = MANAGE_SIGNER.unsign(token)
+    return find_subscriber(MANAGE_SIGNER, token) or (
+        AlertSubscriber.objects.filter(replaced=int(pk)).first() if pk else None
+    )
+
+
+def select_other_addresses(subscriber: AlertSubscriber) -> QuerySet[AlertSubscriber]:
+    """Return the other addresses that the owner signed up for. Those enrolled by staff may be somebody else's."""
+    same = AlertSubscriber.objects.filter(territory=subscriber.territory_id, destination=subscriber.destination)
+    return same.filter(enrolled_by=None, confirmed_at__isnull=False).exclude(pk=subscriber.pk)

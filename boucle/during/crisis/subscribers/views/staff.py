@@ -1,0 +1,111 @@
+"""Staff pages: a territory's subscribers, and an alert's call list."""
+
+from functools import partial
+
+from django.contrib import messages
+from django.core.paginator import Paginator
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.commons.imports.views import import_page
+from boucle.during.crisis.alerts import display
+from boucle.during.crisis.alerts import queries as alerts_queries
+from boucle.during.crisis.enums import AlertChannel
+from boucle.during.crisis.subscribers import queries
+from boucle.during.crisis.subscribers.actions import dispatch, importer, subscriptions
+from boucle.during.crisis.subscribers.forms import EnrolForm, ImportForm
+from boucle.during.crisis.views import get_room_context, render_room, room_view
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import text
+from boucle.foundation.core.params import get_post_int
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.territories.models import Territory
+
+FORM_METHODS = ["GET", "HEAD", "POST"]
+PAGE_SIZE = 50
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def subscriber_list(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Count a territory's alert subscribers; search, enrol, import or remove them."""
+    territory, user = get_object_or_404(Territory, slug=slug), current_user.get_member(request)
+    for right in (Right.SEE, Right.DECIDE):
+        accounts_rules.check_right(user, right, territory_id=territory.pk, theme_id=None)
+    layout.set_page_context(request, territory, None)
+    action, subscribers = request.POST.get("do"), queries.select_subscribers(territory)
+    if action == "remove":
+        subscriptions.unsubscribe(subscribers.filter(pk=get_post_int(request, "subscriber")))
+        messages.success(request, _("This subscription is deleted."))
+        return redirect("crisis:subscribers", slug)
+    form = EnrolForm(request.POST if action == "enrol" else None, territory=territory)
+    if form_actions.run_form_action(form, lambda: _enrol(request, form, user)):
+        return redirect("crisis:subscribers", slug)
+    if action != "import" and "undo" not in request.POST:
+        return _render_list(request, territory, form, ImportForm())
+    people = importer.SubscriberImporter(territory, user)
+    return import_page(
+        request,
+        people,
+        back_url=request.path,
+        form=ImportForm,
+        undo=people.remove,
+        map_territory=territory,
+        upload_page=partial(_render_list, request, territory, form),
+        context={"title": _("Import a list"), "back_label": _("Alert subscribers")},
+    )
+
+
+def _render_list(request: HttpRequest, territory: Territory, form: EnrolForm, import_form: ImportForm) -> HttpResponse:
+    # Searched by POST, since names and numbers must stay out of URLs.
+    search = text.clean_line(request.POST.get("search", ""))[:100]
+    counts, opted_out = queries.count_reachable(queries.select_subscribers(territory))
+    context = {
+        "import_form": import_form,
+        "place": territory,
+        "form": form,
+        "counts": [(channel.label, counts.get(channel, 0)) for channel in AlertChannel],
+        "opted_out": opted_out,
+        "has_gateway": sms_queries.has_gateway(),
+        "search": search,
+        "rows": queries.annotate_opt_outs(queries.select_subscribers(territory, search))
+        .select_related("territory")
+        .order_by("-pk")[:PAGE_SIZE],
+    }
+    status = form_actions.STATUS_INVALID if form.errors or import_form.errors else 200
+    return render(request, "crisis/subscribers/list.html", context, status=status)
+
+
+def _enrol(request: HttpRequest, form: EnrolForm, user: User) -> None:
+    details = form.get_details()
+    is_new = subscriptions.enrol(details, user=user)
+    messages.success(request, _("This person is enrolled.") if is_new else _("This person was already enrolled."))
+    if sms_queries.has_opted_out(details.destination):
+        messages.warning(request, _("This number replied STOP: it gets no SMS until its owner signs up again."))
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def call_list(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+    """List the subscribers whom staff must phone about an alert; POST records a call."""
+    ctx = get_room_context(request, number)
+    alert = get_object_or_404(ctx.room.alerts, pk=alert_id, dispatch__isnull=False)
+    if request.method == "POST":
+        if call := alert.calls.filter(pk=get_post_int(request, "call")).first():
+            dispatch.record_call(call=call, user=ctx.user, is_reached=request.POST.get("do") == "reached")
+        return redirect(request.get_full_path())
+    context = {
+        "alert": alert,
+        "texts": display.build_alert_texts(alert),
+        "has_gateway": sms_queries.has_gateway(),
+        "is_current": alerts_queries.select_to_pass_on().filter(pk=alert.pk).exists(),
+        "page": Paginator(queries.select_calls(alert), PAGE_SIZE).get_page(request.GET.get("page")),
+    }
+    return render_room(request, ctx, "crisis/subscribers/calls.html", context)

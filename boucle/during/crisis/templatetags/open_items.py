@@ -1,0 +1,26 @@
+"""Template tags that show open items (anything awaiting staff action) in apps that cannot import `crisis`."""
+
+from typing import Any
+
+from django import template
+
+from boucle.during.crisis.open_items import ranking, views
+from boucle.during.crisis.open_items.queries import ItemGroup
+from boucle.foundation.accounts.models import User
+
+register = template.Library()
+
+
+@register.inclusion_tag("crisis/open_items/inbox.html")
+def inbox(user: User) -> dict[str, Any]:
+    return views.load_inbox(user)
+
+
+@register.filter
+def rank_items(groups: list[ItemGroup]) -> list[ranking.RankedItem]:
+    return ranking.rank_items(groups)
+
+
+@register.inclusion_tag("crisis/open_items/real_crisis.html")
+def real_crisis_warning(user: User) -> dict[str, Any]:
+    return views.build_real_crisis_warning(user)

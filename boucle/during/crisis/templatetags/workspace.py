@@ -1,0 +1,107 @@
+"""Template tags that show parts of the crisis workspace on the pages of other apps."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from django import template
+from django.forms import BaseForm
+from django.utils.translation import gettext as _
+
+from boucle.during.crisis import actions
+from boucle.during.crisis.alerts import approvers
+from boucle.during.crisis.models import FieldMember, Household, PublicAlert, Room
+from boucle.during.crisis.shelters import vulnerable
+from boucle.during.crisis.workspace import queries
+from boucle.during.crisis.workspace.forms import TaskForm
+from boucle.during.mutual_aid.models import Callee, Campaign
+from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.enums import Post
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import phones
+from boucle.foundation.core.shortcuts import build_shared_url
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.sms.models import OutgoingSms
+from boucle.foundation.tasks.models import Task
+
+register = template.Library()
+
+
+@register.inclusion_tag("crisis/workspace/new_task.html")
+def new_task_form(situation: Situation, form: BaseForm | None) -> dict[str, Any]:
+    roles = queries.list_roles(actions.get_or_create_room(situation))
+    return {"situation": situation, "form": form or TaskForm(), "roles": roles}
+
+
+@register.inclusion_tag("crisis/workspace/tasks_to_confirm.html", takes_context=True)
+def tasks_to_confirm(context: template.Context, situation: Situation) -> dict[str, Any]:
+    return {"tasks": situation.tasks.open().exclude(evidence=""), "here": context["request"].get_full_path()}
+
+
+@register.inclusion_tag("crisis/shelters/links.html", takes_context=True)
+def shelter_links(context: template.Context, room: Room) -> dict[str, Any]:
+    """Show each open shelter's check-in link, or the button that creates it. For members who may publish."""
+    return {"shelters": room.shelters.filter(closed_at=None), "origin": build_shared_url(context["request"], "/")[:-1]}
+
+
+@register.inclusion_tag("crisis/workspace/start_buttons.html")
+def start_buttons(user: User) -> dict[str, Any]:
+    scopes = accounts_queries.list_scopes(user).filter(post=Post.COORDINATOR)
+    return {"territories": list(dict.fromkeys(scope.territory for scope in scopes))}
+
+
+@register.inclusion_tag("crisis/workspace/field_contacts.html")
+def field_contacts(contact: Contact) -> dict[str, Any]:
+    member = FieldMember.objects.filter(contact=contact).select_related("room__situation__territory").first()
+    if member is None:
+        return {}
+    return {
+        "member": member,
+        "team": [each for each in queries.list_field_members(member.room, member.role) if each != member],
+    }
+
+
+@register.inclusion_tag("crisis/workspace/task_messages.html")
+def signal_messages(task: Task) -> dict[str, list[str]]:
+    return {"texts": queries.list_task_messages(task) if task.situation_id and task.is_open else []}
+
+
+@register.simple_tag
+def list_field_deliveries(task: Task, reader: User) -> list[tuple[Contact, OutgoingSms | None]]:
+    """Return (contact, latest SMS about the task) for each assignee who has no email.
+
+    Also log that `reader` saw these contact details.
+    """
+    contacts = list(Contact.objects.filter(entrusted__task=task, email=""))
+    if not contacts:
+        return []
+    lifecycle_actions.log_contact_access(contacts=contacts, reader=reader)
+    sent = {
+        sms.number: sms for sms in OutgoingSms.objects.filter(batch__startswith=f"given:{task.uid}:").order_by("pk")
+    }
+    return [(each, sent.get(phones.find_mobile(each.phone, task.territory.country))) for each in contacts]
+
+
+@register.inclusion_tag("crisis/shelters/callees.html")
+def sheltered_callees(campaign: Campaign, shown: Callee | Iterable[Callee]) -> dict[str, dict[Callee, Household]]:
+    """Show the people on a welfare call list who seem to be in a shelter. Skip those already known to be safe."""
+    callees = [shown] if isinstance(shown, Callee) else shown
+    return {"stays": vulnerable.find_current_stays((each for each in callees if not each.is_safe), campaign.territory)}
+
+
+@register.simple_tag
+def last_override_reason(room: Room, user: User) -> str:
+    """Return the reason to prefill when a user approves their own alert.
+
+    Reuse the last reason that the user gave in this crisis. If there is none, return "No other member can approve" when
+    the user is the only approver, and "" otherwise.
+    """
+    alerts = PublicAlert.objects.filter(room=room, approved_by=user).exclude(override_reason="").order_by("-sent_at")
+    last = alerts.values_list("override_reason", flat=True).first()
+    return last or ("" if approvers.select_approvers(room, user.pk).exists() else _("No other member can approve"))
+
+
+@register.simple_tag
+def find_refused(tasks: Iterable[Task]) -> Task | None:
+    return next((task for task in tasks if task.is_open and task.is_refused), None)

@@ -1,0 +1,52 @@
+"""The watch app's URLconf, assembled from one module per subject."""
+
+from django.urls import path
+
+from boucle.during.crisis import views
+from boucle.during.crisis.urls import (
+    alerts,
+    board,
+    handover,
+    log,
+    neighbour_sites,
+    orders,
+    people,
+    reports,
+    shelters,
+    signals,
+    sources,
+    subscribers,
+    verification,
+    workspace,
+    zones,
+)
+
+app_name = "crisis"
+
+patterns = [  # staff routes
+    path("rooms/", views.room_list, name="rooms"),
+    path("room/<int:number>/role/", views.choose_role, name="role"),
+    *board.patterns,
+    *workspace.patterns,
+    *people.patterns,
+    *shelters.patterns,
+    *neighbour_sites.patterns,
+    *zones.patterns,
+    *log.patterns,
+    *handover.patterns,
+    *signals.patterns,
+    *verification.patterns,
+    *sources.patterns,
+    *reports.patterns,
+    *orders.patterns,
+    *alerts.patterns,
+    *subscribers.patterns,
+]
+urlpatterns = [
+    *patterns,
+    *alerts.public_patterns,
+    *signals.public_patterns,
+    *people.public_patterns,
+    *subscribers.territory_patterns,
+    neighbour_sites.inbox,
+]

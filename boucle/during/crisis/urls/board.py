@@ -1,0 +1,11 @@
+"""Routes for the open items and the overview."""
+
+from django.urls import URLPattern, path
+
+from boucle.during.crisis.board import views
+from boucle.during.crisis.open_items.views import open_item_list
+
+patterns: list[URLPattern] = [
+    path("open-items/", open_item_list, name="open_items"),
+    path("room/<int:number>/", views.room_dashboard, name="board"),
+]

@@ -1,0 +1,157 @@
+"""The access check and page context shared by a crisis room's views, the list of rooms, and the choice of a role."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any
+
+from django.contrib.auth.decorators import login_required
+from django.core.exceptions import PermissionDenied
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.middleware.gzip import GZipMiddleware
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.decorators import decorator_from_middleware
+from django.utils.functional import SimpleLazyObject
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_POST, require_safe
+
+from boucle.during.crisis import actions, queries, rules
+from boucle.during.crisis.log.handover import actions as handover_actions
+from boucle.during.crisis.models import Room, Seat
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Access, Right
+from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import fast_select
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.live import queries as live_queries
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Territory
+
+
+@dataclass(frozen=True)
+class RoomContext:
+    room: Room
+    user: User
+    seat: Seat | None
+    last_event_id: int  # read before the page's data, so that later changes arrive as events
+
+    @property
+    def role(self) -> str:
+        return self.seat.role if self.seat else ""
+
+
+class HtmlGZipMiddleware(GZipMiddleware):
+    """Gzip HTML only; streamed downloads are compressed by their own helper."""
+
+    def process_response(self, request: HttpRequest, response: HttpResponseBase) -> HttpResponseBase:
+        is_page = response.get("Content-Type", "").startswith("text/html")
+        return super().process_response(request, response) if is_page else response
+
+
+def room_view(view: Callable[..., HttpResponseBase]) -> Callable[..., HttpResponseBase]:
+    """Decorate a room view to require login, disable caching and gzip the page for slow connections."""
+    compressed = decorator_from_middleware(HtmlGZipMiddleware)(view)
+    return current_user.declare(Access.ROOM, never_cache(login_required(compressed)))
+
+
+def get_room_context(request: HttpRequest, number: int) -> RoomContext:
+    """Return the room of the situation whose id is `number`, with the user and the role that they hold.
+
+    The room is created if needed. Raises Http404 or PermissionDenied.
+    """
+    situation = fast_select.get_by_unique_field(Situation, "id", number) if number < 2**63 else None
+    if situation is None:
+        raise Http404
+    if situation.merged_into_id and not _reads_own_records(request):
+        return get_room_context(request, situation.merged_into_id)
+    current_user.check_room_right(request, situation.territory_id)
+    assert isinstance(request.user, User)
+    situation.territory = fast_select.select(Territory, "WHERE id = %s", situation.territory_id)[0]
+    room = actions.get_or_create_room(situation)
+    layout.set_page_context(request, situation.territory, situation)
+    return RoomContext(
+        room, request.user, queries.find_seat(room, request.user), live_queries.get_last_event_number(room.channel)
+    )
+
+
+def _reads_own_records(request: HttpRequest) -> bool:
+    """Return whether the page is about what each crisis numbers for itself.
+
+    Any other link or queued form of a merged crisis goes on working, in the crisis that remains.
+    """
+    match = request.resolver_match
+    if match is None or (match.view_name == "crisis:log" and request.method == "POST"):
+        return False
+    return match.func.__module__.startswith(tuple(f"{__package__}.{each}" for each in ("log", "reports", "orders")))
+
+
+def get_watched_territory(slug: str) -> Territory:
+    """Return the territory for a public page, or raise Http404.
+
+    The territory must be open to the public, lie inside an open territory, or have had a situation.
+    """
+    place = territories_queries.find_by_slug(slug)
+    if place is None or not (
+        territories_queries.find_nearest_open(place).is_open or Situation.objects.filter(territory=place).exists()
+    ):
+        raise Http404
+    return place
+
+
+def get_public_home(slug: str) -> Territory:
+    """Return the nearest territory that is open to the public: the one with this slug, or one that encloses it."""
+    return territories_queries.find_nearest_open(get_watched_territory(slug))
+
+
+def render_room(
+    request: HttpRequest, ctx: RoomContext, template: str, context: dict[str, Any], *, status: int = 200
+) -> HttpResponse:
+    return render(request, template, {**build_page_context(ctx), **context}, status=status)
+
+
+def build_page_context(ctx: RoomContext) -> dict[str, Any]:
+    """Return what `crisis/room.html` reads."""
+    room = ctx.room
+    return {
+        "room": room,
+        "situation": room.situation,
+        "place": room.situation.territory,
+        "seat": ctx.seat,
+        "is_exercise": queries.is_exercise(room),
+        "can_publish": SimpleLazyObject(lambda: rules.can_publish(room, ctx.user)),
+        "live": reverse("live:follow", args=[live_queries.sign_ticket(room.channel, is_short_lived=True)]),
+        "after": ctx.last_event_id,
+    }
+
+
+@require_safe
+@room_view
+def room_list(request: HttpRequest) -> HttpResponseBase:
+    """List the crisis rooms of the user's territories and of those inside them."""
+    territories = queries.list_visible_territories(request.user)
+    if not territories:
+        raise PermissionDenied(accounts_rules.DENIED_MESSAGES[Right.SEE])
+    layout.set_page_context(request, territories[0], None)
+    situations = queries.list_situations(territories)
+    watched = dict.fromkeys([*territories, *(each.territory for each in situations if not each.is_closed)])
+    return render(request, "crisis/rooms.html", {"places": list(watched), "situations": situations})
+
+
+@require_POST
+@room_view
+def choose_role(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Take or leave a role in the room, then return to the previous page."""
+    ctx = get_room_context(request, number)
+    if "leave" in request.POST:
+        actions.leave_seat(room=ctx.room, user=ctx.user)
+    else:
+        role = request.POST.get("role", "")
+        form_actions.run_with_message(
+            request, "", lambda: handover_actions.take_role(room=ctx.room, user=ctx.user, role=role)
+        )
+    back = request.POST.get("back", "")
+    board = reverse("crisis:board", args=[number])
+    return redirect(back if back.startswith(board) else board)

@@ -1,0 +1,194 @@
+"""Forms to start a crisis, add a task and join the field staff."""
+
+from datetime import datetime, timedelta
+from typing import Any
+from uuid import UUID, uuid4
+
+from django import forms
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.before.plans.activation.forms import NATURE_HELP_TEXTS
+from boucle.before.plans.models import Scenario
+from boucle.during.crisis.workspace.actions.start import CrisisDraft
+from boucle.during.mutual_aid.policy.queries import find_help_phone
+from boucle.foundation.core import clock, formatting
+from boucle.foundation.core.fields import DateTimeField, FlagField, IdField, LineField, PhoneField
+from boucle.foundation.core.forms import ButtonForm
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.enums import Nature
+from boucle.foundation.situations.models import Template
+from boucle.foundation.tasks.actions import TaskDraft
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.models import Territory
+
+MAX_COMMUNE_CHECKBOXES = 80
+MAX_START_DELAY = timedelta(days=7)
+OTHER = "other"
+
+
+class KeyedForm(forms.Form):
+    """A form with an idempotency key, so that a double tap or a retry saves once."""
+
+    form_key = forms.UUIDField(required=False, widget=forms.HiddenInput, initial=uuid4)
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        # Django would add a hidden copy, because the initial value is callable.
+        self.fields["form_key"].show_hidden_initial = False
+
+    def clean_form_key(self) -> UUID:
+        return self.cleaned_data["form_key"] or uuid4()
+
+
+class StartForm(KeyedForm):
+    nature = forms.TypedChoiceField(
+        coerce=Nature,
+        label=gettext_lazy("Real crisis or exercise?"),
+        widget=forms.RadioSelect,
+        error_messages={"required": gettext_lazy("Say whether it is a real crisis or an exercise.")},
+    )
+    event = forms.ChoiceField(
+        label=gettext_lazy("What is happening?"),
+        help_text=gettext_lazy("A scenario gives the plan’s tasks. A type of event gives only public instructions."),
+        error_messages={"required": gettext_lazy("Choose a scenario, a type of event or “Something else”.")},
+    )
+    name = LineField(
+        label=gettext_lazy("Name of the crisis"),
+        help_text=gettext_lazy("Residents read it. By default: the event and today’s date."),
+        max_length=120,
+        required=False,
+    )
+    communes = forms.ModelMultipleChoiceField(
+        Territory.objects.none(),
+        label=gettext_lazy("Communes affected"),
+        help_text=gettext_lazy("Nothing ticked: the whole territory."),
+        widget=forms.CheckboxSelectMultiple,
+        required=False,
+    )
+    starts_at = DateTimeField(
+        label=gettext_lazy("Beginning"),
+        help_text=gettext_lazy("Empty: now. Deadlines in minutes count from this time."),
+        required=False,
+    )
+    phone = PhoneField(label=gettext_lazy("Town hall’s number, shown to residents"), required=False, allows_short=True)
+    distinct_from = forms.IntegerField(required=False, widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, territory: Territory, scenarios: list[Scenario], **options: Any) -> None:
+        super().__init__(*args, **options)
+        templates = [each for each in situations_queries.list_templates() if each.content.get("nature") != "exercise"]
+        self.events: dict[str, Scenario | Template] = {
+            **{f"scenario-{each.pk}": each for each in scenarios},
+            **{each.slug: each for each in templates},
+        }
+        groups: dict[str, list[tuple[str, str]]] = {}
+        planned = {each.template_id for each in scenarios}
+        for key, event in self.events.items():
+            if isinstance(event, Template) and event.pk in planned:
+                continue  # skip it: a listed scenario already uses this template
+            group = event.plan.name if isinstance(event, Scenario) else _("Without a scenario")
+            groups.setdefault(group, []).append((key, str(event)))
+        self.set_choices("event", [("", "—"), *groups.items(), (OTHER, _("Something else"))])
+        natures = (Nature.REAL, Nature.EXERCISE)
+        self.set_choices(
+            "nature", [(each, f"{each.label.capitalize()} – {NATURE_HELP_TEXTS[each]}") for each in natures]
+        )
+        field, communes = self.fields["communes"], territories_queries.list_communes(territory)
+        assert isinstance(field, forms.ModelMultipleChoiceField)
+        field.queryset = communes.order_by("name")
+        if not 1 < communes.count() <= MAX_COMMUNE_CHECKBOXES:
+            del self.fields["communes"]
+        self.phone_country = territory.country
+        if find_help_phone(territory):
+            del self.fields["phone"]
+
+    def set_choices(self, name: str, choices: list[Any]) -> None:
+        field = self.fields[name]
+        assert isinstance(field, forms.ChoiceField)
+        field.choices = choices
+
+    def clean_starts_at(self) -> datetime | None:
+        start: datetime | None = self.cleaned_data["starts_at"]
+        if start and not clock.now() - MAX_START_DELAY <= start <= clock.now():
+            raise forms.ValidationError(_("Give a time in the last seven days, or leave it empty."))
+        return start
+
+    def build_draft(self) -> CrisisDraft:
+        data, event = self.cleaned_data, self.events.get(self.cleaned_data["event"])
+        default_name = f"{str(event or _('Crisis'))[:100]}, {formatting.format_short_date(clock.today())}"
+        return CrisisDraft(
+            name=data["name"] or default_name,
+            nature=data["nature"],
+            form_key=data["form_key"],
+            scenario=event if isinstance(event, Scenario) else None,
+            template=event if isinstance(event, Template) else None,
+            communes=list(data.get("communes", ())),
+            starts_at=data["starts_at"],
+            phone=data.get("phone", ""),
+            distinct_from=data["distinct_from"],
+        )
+
+
+class TaskForm(KeyedForm):
+    title = LineField(label=gettext_lazy("What to do"), max_length=160)
+    role = LineField(
+        label=gettext_lazy("Team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "task-roles"})
+    )
+    place = LineField(
+        label=gettext_lazy("Where"),
+        help_text=gettext_lazy("An address, or a latitude and longitude: 45.7712, 4.8803"),
+        max_length=200,
+        required=False,
+    )
+    minutes = forms.TypedChoiceField(
+        coerce=int,
+        label=gettext_lazy("Deadline"),
+        initial=60,
+        choices=[
+            (15, gettext_lazy("in 15 minutes")),
+            (60, gettext_lazy("in 1 hour")),
+            (240, gettext_lazy("in 4 hours")),
+            (1440, gettext_lazy("in 24 hours")),
+        ],
+    )
+
+    def build_draft(self, territory: Territory) -> TaskDraft:
+        data = self.cleaned_data
+        return TaskDraft(
+            title=data["title"],
+            role=data["role"],
+            due_at=clock.now() + timedelta(minutes=data["minutes"]),
+            place=data["place"],
+            point=geocoder.find_point(data["place"], inside=territory) if data["place"] else None,
+            form_key=data["form_key"],
+        )
+
+
+class CountryPhoneForm(forms.Form):
+    def __init__(self, *args: Any, country: str, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.phone_country = country
+
+
+class FieldStaffCommandForm(ButtonForm):
+    close = FlagField()
+    remove = IdField()
+    phone = FlagField()  # posted by `LinkForm`
+
+
+class LinkForm(CountryPhoneForm):
+    phone = PhoneField(label=gettext_lazy("Number for field staff to reach the crisis team"), allows_short=True)
+
+
+class JoinForm(CountryPhoneForm, KeyedForm):
+    name = LineField(
+        label=gettext_lazy("Your name"), max_length=80, widget=forms.TextInput(attrs={"autocomplete": "name"})
+    )
+    phone = PhoneField(
+        label=gettext_lazy("Your telephone"),
+        help_text=gettext_lazy(
+            "The crisis team and your team see your name and number. They are deleted after about three months."
+        ),
+    )
+    role = LineField(label=gettext_lazy("Your team"), max_length=60, widget=forms.TextInput(attrs={"list": "roles"}))

@@ -1,0 +1,37 @@
+"""The tasks page of a workspace."""
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.before.plans.activation.views.activations import render_board
+from boucle.during.crisis.views import get_room_context, room_view
+from boucle.during.crisis.workspace.actions import tasks
+from boucle.during.crisis.workspace.forms import TaskForm
+from boucle.foundation.core.params import parse_int
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.sms import queries as sms_queries
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def task_board(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Show a crisis's tasks and roll call, or add a task. `?again=<id>` prefills the form from a declined task."""
+    ctx = get_room_context(request, number)
+    situation, again = ctx.room.situation, parse_int(request.GET.get("again"), 0)
+    refused = situation.tasks.filter(pk=again, is_refused=True).values("title", "place").first() if again else None
+    form = TaskForm(form_actions.get_post_data(request), initial=refused or {})
+
+    def add() -> None:
+        task = tasks.add_task(room=ctx.room, user=ctx.user, draft=form.build_draft(situation.territory), role=ctx.role)
+        messages.success(request, _("Task assigned: %(title)s") % {"title": task.title})
+        if not task.entrusted.exists():
+            messages.warning(request, _("Nobody in this role was emailed: contact them yourself."))
+        elif not (sms_queries.has_gateway() or task.entrusted.exclude(contact__email="").exists()):
+            messages.warning(request, _("No message was sent: call the team. Its numbers are on the task’s page."))
+
+    if form_actions.run_form_action(form, add):
+        return redirect("crisis:tasks", number)
+    return render_board(request, situation, getattr(situation, "activation", None), is_staff=True, task_form=form)

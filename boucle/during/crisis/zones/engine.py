@@ -1,0 +1,94 @@
+"""The geometry of zones. Shapes have longitude as x and latitude as y."""
+
+import math
+import re
+from collections.abc import Mapping
+from typing import Any
+
+import numpy as np
+import shapely
+
+from boucle.during.crisis.alerts.engine import areas
+
+METRE = 1 / 111_195  # in degrees of latitude
+MARGIN_METRES = 50  # the same as for alerts: an address is a point, and a drawing is rough
+ROAD_HALF_WIDTH_METRES = 10
+MAX_CORNERS = 1000
+MAX_HOUSE_GAP_METRES = 300  # beyond this, two consecutive numbers are not joined by a line
+
+Shape = Any  # shapely has no type hints
+
+
+def parse_drawing(text: str, *, is_line: bool) -> tuple[Shape, bool]:
+    """Parse "lat,lon lat,lon…" and return (shape, whether its outline crosses itself).
+
+    If the outline crosses itself, the shape covers every enclosed part. Raises ValueError if the drawing is invalid.
+    """
+    points = [(float(lon), float(lat)) for lat, lon in (pair.split(",") for pair in text.split())]
+    is_on_earth = all(abs(lat) <= 85 and abs(lon) <= 180 for lon, lat in points)
+    if not is_on_earth or len(points) > MAX_CORNERS or len(set(points)) < (2 if is_line else 3):
+        raise ValueError(text)
+    if is_line:
+        return shapely.LineString(points), False
+    ring = shapely.LinearRing(points)
+    shape = shapely.unary_union(shapely.get_parts(shapely.polygonize([shapely.node(ring)])))
+    if shape.area < METRE**2:
+        raise ValueError(text)
+    return shape, not ring.is_simple
+
+
+def extract_street_name(line: str) -> str:
+    """Return a street's name without the commune or stretch of road that follows it.
+
+    Addresses do not contain those extra words, so they would prevent a match.
+    """
+    return re.split(r"[,(]| (?:entre|between|à hauteur|au niveau) ", line, flags=re.IGNORECASE)[0].strip() or line
+
+
+def load_shape(geometry: Mapping[str, Any]) -> Shape:
+    return shapely.geometry.shape(geometry)
+
+
+def add_margin(shape: Shape, metres: int = MARGIN_METRES) -> Shape:
+    grown = shape.buffer(metres * METRE, quad_segs=4)
+    shapely.prepare(grown)
+    return grown
+
+
+def find_centre(shape: Shape) -> tuple[float, float]:
+    """Return the latitude and longitude of a point that lies on the shape."""
+    point = shape.interpolate(0.5, normalized=True) if shape.geom_type == "LineString" else shape.representative_point()
+    return point.y, point.x
+
+
+def format_alert_polygon(shape: Shape) -> str:
+    """Return a single polygon that covers the shape, as the alert form takes it."""
+    covering = shape if shape.geom_type == "Polygon" else shape.buffer(ROAD_HALF_WIDTH_METRES * METRE, quad_segs=1)
+    if covering.geom_type != "Polygon" or len(covering.exterior.coords) > areas.MAX_POINTS:
+        covering = covering.convex_hull
+    return areas.format_ring(covering if len(covering.exterior.coords) <= areas.MAX_POINTS else covering.envelope)
+
+
+def trace_street(houses: list[tuple[int, float, float]]) -> list[list[tuple[float, float]]]:
+    """Approximate a street by lines of (lat, lon) points.
+
+    The lines join the houses in number order, on the side of the street that has more houses.
+    """
+    side = max(([house for house in houses if house[0] % 2 == parity] for parity in (0, 1)), key=len)
+    runs: list[list[tuple[float, float]]] = []
+    for _number, lat, lon in side:
+        if not runs or math.dist(runs[-1][-1], (lat, lon)) > MAX_HOUSE_GAP_METRES * METRE:
+            runs.append([(lat, lon)])
+        runs[-1].append((lat, lon))
+    lines = (shapely.LineString(run).simplify(15 * METRE) for run in runs)
+    return [[(round(lat, 5), round(lon, 5)) for lat, lon in line.coords] for line in lines]
+
+
+def format_path(shape: Shape) -> str:
+    """Return the SVG path of a projected shape. A point becomes a zero-length line, which is drawn as a dot."""
+    paths = []
+    for part in shapely.get_parts(shape):
+        is_area = part.geom_type == "Polygon"
+        points = np.round(shapely.get_coordinates(part.exterior if is_area else part)).astype(int)
+        paths.append("M" + " ".join(f"{x} {y}" for x, y in points) + ("z" if is_area else "h0"))
+    return "".join(dict.fromkeys(paths))

@@ -1,0 +1,119 @@
+"""Forms of the operational map."""
+
+import re
+from collections.abc import Sequence
+from typing import Any
+
+from django import forms
+from django.utils.text import capfirst
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.before.dominos.models import Service
+from boucle.during.crisis.alerts import queries as alerts_queries
+from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.workspace.forms import KeyedForm
+from boucle.during.crisis.zones import address_base, cascade, engine, follow_up
+from boucle.during.crisis.zones.actions import ZoneDraft
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import text
+from boucle.foundation.core.fields import LineField, TextField, textarea
+from boucle.foundation.privacy import addresses as privacy_addresses
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
+
+MAX_NAMED_STREETS = 3  # in the title of a drawing that staff did not name
+
+
+class ZoneForm(KeyedForm):
+    kind = forms.TypedChoiceField(
+        coerce=ZoneKind,
+        label=gettext_lazy("What to record"),
+        choices=[(kind.value, capfirst(kind.label)) for kind in ZoneKind if kind != ZoneKind.OUTAGE],
+        initial=ZoneKind.ROAD.value,
+        widget=forms.RadioSelect,
+    )
+    known = forms.MultipleChoiceField(
+        label=gettext_lazy("Streets already named"), widget=forms.CheckboxSelectMultiple, required=False
+    )
+    streets = TextField(
+        label=gettext_lazy("Streets, one per line"), max_length=1000, required=False, widget=textarea(2)
+    )
+    drawing = forms.CharField(required=False, widget=forms.HiddenInput)
+
+    def __init__(self, *args: Any, territory: Territory, known: Sequence[str] = (), **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.territory = territory
+        field = self.fields["known"]
+        assert isinstance(field, forms.MultipleChoiceField)
+        # A street that was ticked stays valid, even if its signal has ended since the page was opened.
+        field.choices = [(name, name) for name in dict.fromkeys([*known, *(self["known"].data or ())])]
+        self.fields["streets"].is_conditional = True  # type: ignore[attr-defined]  # read by site/field.html
+        self.warnings: list[str] = []
+
+    def clean_streets(self) -> list[str]:
+        entered = [*self.cleaned_data.get("known", ()), *re.split(r"[\n;]", self.cleaned_data["streets"])]
+        lines = (text.clean_line(line)[:200] for line in entered)
+        if self.territory.level == Level.COMMUNE:  # in a wider territory, a comma separates the street from its commune
+            lines = (part.strip() for line in lines for part in line.split(","))
+        names = (privacy_addresses.strip_house_number(line) for line in lines if re.search(r"[^\W\d]", line))
+        return [name for name in dict.fromkeys(names) if name and text.fold(name) != text.fold(self.territory.name)]
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if self.errors:
+            return data
+        names = data["streets"]
+        if data["drawing"]:
+            data["shape"] = self._parse_drawing(data["drawing"], is_line=data["kind"] == ZoneKind.ROAD)
+            if not names:
+                counts = address_base.count_addresses(self.territory, engine.add_margin(data["shape"]))
+                limit = 1 if data["kind"] == ZoneKind.ROAD else MAX_NAMED_STREETS
+                nearest = ", ".join(name for name, _count in counts.most_common(limit))
+                names = [_("around %(streets)s") % {"streets": nearest}] if nearest else []
+        else:
+            data["shape"], unknown = address_base.locate_streets(self.territory, names)
+            if unknown:
+                warning = _("Recorded, but not found in the address base, so not on the map: %(streets)s.")
+                self.warnings.append(warning % {"streets": ", ".join(unknown)})
+        if not names:
+            self.add_error("streets", _("Name the street or the place, so that everybody knows where it is."))
+        return {**data, "where": ", ".join(names)}
+
+    def _parse_drawing(self, drawing: str, *, is_line: bool) -> engine.Shape:
+        try:
+            shape, is_crossing = engine.parse_drawing(drawing, is_line=is_line)
+        except ValueError as error:
+            message = _("A road needs 2 points, and a zone 3 that are not in a line. Draw it again, or erase it.")
+            raise forms.ValidationError(message) from error
+        if not alerts_queries.list_communes_in_polygon(self.territory, engine.add_margin(shape).convex_hull):
+            raise forms.ValidationError(_("This place is outside %(place)s.") % {"place": self.territory.name})
+        if is_crossing:
+            self.warnings.append(_("The outline crosses itself: every part that it encloses was kept."))
+        return shape
+
+    def build_draft(self) -> ZoneDraft:
+        data = self.cleaned_data
+        return ZoneDraft(
+            data["form_key"], data["kind"], data["where"], data["streets"], data["shape"], bool(data["drawing"])
+        )
+
+
+class OutageForm(KeyedForm):
+    service = forms.ModelChoiceField(Service.objects.none(), label=gettext_lazy("Service that is down"))
+
+    def __init__(self, *args: Any, territory: Territory, user: User, **options: Any) -> None:
+        super().__init__(*args, prefix="outage", **options)
+        field = self.fields["service"]
+        assert isinstance(field, forms.ModelChoiceField)
+        self.services = field.queryset = cascade.select_services(territory, user)
+
+    def build_draft(self) -> ZoneDraft:
+        key, service = self.cleaned_data["form_key"], self.cleaned_data["service"]
+        return ZoneDraft(key, ZoneKind.OUTAGE, follow_up.get_loggable_name(service), service=service)
+
+
+class TaskRoleForm(forms.Form):
+    role = LineField(
+        label=gettext_lazy("Team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "task-roles"})
+    )

@@ -1,0 +1,152 @@
+"""The operational map, and the page of a zone with its impact."""
+
+from typing import Any
+
+from django.contrib import messages
+from django.http import Http404, HttpRequest, HttpResponseBase, JsonResponse
+from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST, require_safe
+
+from boucle.during.crisis import queries
+from boucle.during.crisis.board import places
+from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.models import Zone
+from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.crisis.workspace import queries as workspace_queries
+from boucle.during.crisis.zones import actions, address_base, cascade, follow_up
+from boucle.during.crisis.zones import queries as zones_queries
+from boucle.during.crisis.zones.forms import OutageForm, TaskRoleForm, ZoneForm
+from boucle.during.crisis.zones.impact import Impact
+from boucle.during.mutual_aid.calls.views import CampaignForm
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.core import tiles
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.tasks.models import Task
+
+FORM_METHODS = ["GET", "HEAD", "POST"]
+MAX_FAILURES = 50
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def operational_map(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Show a crisis's map, or record a closed road, a zone or a service that is down."""
+    ctx = get_room_context(request, number)
+    room, territory, data = ctx.room, ctx.room.situation.territory, form_actions.get_post_data(request)
+    is_outage = "outage-service" in request.POST
+    form = ZoneForm(None if is_outage else data, territory=territory, known=zones_queries.list_known_streets(room))
+    outage_form = OutageForm(data if is_outage else None, territory=territory, user=ctx.user)
+    posted, created = outage_form if is_outage else form, list[Zone]()
+
+    def save() -> None:
+        draft, is_public = posted.build_draft(), "publish" in request.POST
+        created.append(actions.create_zone(room=room, user=ctx.user, draft=draft, is_public=is_public, role=ctx.role))
+
+    if form_actions.run_form_action(posted, save):
+        for warning in form.warnings:
+            messages.warning(request, warning)
+        return _redirect_after_creation(request, created[0])
+    shown = places.list_places(room, queries.list_unmet_needs(room, ctx.user))
+    context = {
+        "form": form,
+        "outage_form": outage_form,
+        "zones": room.zones.filter(ended_at=None).select_related("notice__contribution"),
+        "places": shown,
+        "unlocated": places.list_unlocated(room),
+        "map": places.build_map(territory, shown, places.list_published_coordinates(room)),
+        "shapes": [{"kind": place.shape, "geometry": place.geometry} for place in shown if place.geometry],
+        "outline": reverse("maps:outline", args=[territory.slug]),
+    }
+    return render_room(request, ctx, "crisis/zones/map.html", context, status=form_actions.get_form_status(posted))
+
+
+def _redirect_after_creation(request: HttpRequest, zone: Zone) -> HttpResponseBase:
+    if request.GET.get("back") != "overview":
+        return redirect("crisis:zone", zone.room_id, zone.pk)
+    text = _("Notice published: “%(title)s”.") if zone.notice_id else _("Recorded, but not published: “%(title)s”.")
+    messages.success(request, text % {"title": zone.title})
+    return redirect("crisis:board", zone.room_id)
+
+
+@require_safe
+@room_view
+def street_lines(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Return the streets of the address base in `box` (south, west, north, east), for a map without a basemap."""
+    territory = get_room_context(request, number).room.situation.territory
+    try:
+        south, west, north, east = map(float, request.GET.get("box", "").split(","))
+    except ValueError as error:
+        raise Http404 from error
+    streets = address_base.trace_streets(territory, tiles.Box(south, west, north, east))
+    return JsonResponse({"streets": [street._asdict() for street in streets]})
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def zone_detail(request: HttpRequest, number: int, zone_id: int) -> HttpResponseBase:
+    """Show who and what a zone affects, or create the suggested tasks."""
+    ctx = get_room_context(request, number)
+    impact = Impact(get_object_or_404(ctx.room.zones, pk=zone_id), ctx.user)
+    form = TaskRoleForm(form_actions.get_post_data(request), initial={"role": ctx.role or _("Crisis team")})
+    if form_actions.run_form_action(
+        form,
+        lambda: actions.create_tasks(impact=impact, user=ctx.user, assignee=form.cleaned_data["role"], role=ctx.role),
+    ):
+        messages.success(request, _("The tasks are created. Check that each has somebody to do it."))
+        return redirect("crisis:tasks", number)
+    context = {"zone": impact.zone, "form": form}
+    if impact.zone.ended_at is None:
+        context |= _build_impact_context(ctx, impact)
+    return render_room(request, ctx, "crisis/zones/zone.html", context, status=form_actions.get_form_status(form))
+
+
+def _build_impact_context(ctx: RoomContext, impact: Impact) -> dict[str, Any]:
+    if not queries.is_exercise(ctx.room):
+        actions.log_register_access(impact=impact)
+    drafts = follow_up.list_task_drafts(impact, "")
+    existing_keys = set(
+        Task.objects.filter(form_key__in=[each.form_key for each in drafts]).values_list("form_key", flat=True)
+    )
+    return {
+        "impact": impact,
+        "is_outage": impact.zone.kind == ZoneKind.OUTAGE,
+        "address_count": impact.addresses.total() if impact.addresses is not None else None,
+        "failures": impact.cascade.failures[:MAX_FAILURES],
+        "horizon": cascade.HORIZON_HOURS,
+        "drafts": [draft for draft in drafts if draft.form_key not in existing_keys],
+        "roles": workspace_queries.list_roles(ctx.room),
+        "can_assign": accounts_rules.can_coordinate(ctx.user, impact.territory.pk),
+        "can_be_published": actions.can_be_published(impact.zone),
+        "map": places.build_zone_map(impact.zone),
+    }
+
+
+@require_POST
+@room_view
+def act_on_zone(request: HttpRequest, number: int, zone_id: int) -> HttpResponseBase:
+    """Publish a zone, end it, or start welfare calls to its registered people."""
+    ctx = get_room_context(request, number)
+    zone = get_object_or_404(ctx.room.zones, pk=zone_id)
+    url = reverse("crisis:zone", args=[number, zone.pk])
+
+    def act() -> None:
+        nonlocal url
+        if "end" in request.POST:
+            actions.end_zone(zone=zone, user=ctx.user, role=ctx.role)
+            messages.success(request, _("Ended: “%(title)s”.") % {"title": zone.title})
+            url = reverse("crisis:people" if zone.kind == ZoneKind.EVACUATED else "crisis:map", args=[number])
+        elif "publish" in request.POST:
+            actions.publish_zone(zone=zone, user=ctx.user, role=ctx.role)
+        elif "call" in request.POST:
+            script, with_unlocated = str(CampaignForm.base_fields["script"].initial), "unlocated" in request.POST
+            campaign = actions.start_calls(
+                impact=Impact(zone), user=ctx.user, script=script, with_unlocated=with_unlocated
+            )
+            url = reverse("crisis:people", args=[number])
+            if campaign.situation_id != number:  # they were all waiting in another crisis's calls
+                url = reverse("mutual_aid:campaign", args=[campaign.pk])
+
+    form_actions.run_with_message(request, "", act)
+    return redirect(url)

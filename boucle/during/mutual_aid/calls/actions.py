@@ -1,0 +1,300 @@
+"""Run campaigns of welfare calls to the people in the register of vulnerable people.
+
+A *callee* is one person's entry in one campaign. An outcome is *safe* if the person is fine or in somebody's care.
+"""
+
+from collections.abc import Container, Iterable, Sequence
+from datetime import timedelta
+from typing import Any
+
+from django.db import transaction
+from django.db.models import Count, Q, prefetch_related_objects
+from django.utils.translation import gettext as _
+
+from boucle.during.mutual_aid import events
+from boucle.during.mutual_aid.actions import flag_callee_as_urgent
+from boucle.during.mutual_aid.enums import OUTCOMES_TO_CALL, SAFE_OUTCOMES, Outcome
+from boucle.during.mutual_aid.models import CallAttempt, Callee, Campaign, RegisteredPerson
+from boucle.during.mutual_aid.models.calls import MAX_UNANSWERED
+from boucle.during.mutual_aid.queries.callees import URGENT_CALLEE, select_other_open_calls
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, phones, text
+from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.danger import detector
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.events import action_recorded
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.sms.models import IncomingSms
+from boucle.foundation.territories.models import Territory
+
+CLAIM_DURATION = timedelta(minutes=20)
+RETRY_DELAY, LIFE_SUPPORT_RETRY_DELAY = timedelta(hours=1), timedelta(minutes=15)
+VISIT_DELAY = timedelta(hours=2)  # for people without a phone
+MAX_NOTE_LENGTH = 2000
+FORGOTTEN_AFTER = timedelta(days=90)  # without a call
+
+
+@transaction.atomic
+def start_campaign(
+    *,
+    territory: Territory,
+    user: User,
+    name: str,
+    script: str,
+    people: Iterable[RegisteredPerson],
+    situation: Situation | None = None,
+) -> Campaign:
+    """Start a campaign, or add the people to the running campaign with that name. Nobody is added twice."""
+    name, people = text.clean_line(name)[:120], list(people)
+    if not people:
+        raise NotAllowedError(_("The register is empty: choose a file, or add people to the register first."))
+    running = Campaign.objects.filter(territory=territory, name=name, ended_at=None)
+    campaign = (running.filter(situation=situation) if situation else running).first() or Campaign.objects.create(
+        territory=territory,
+        situation=situation or situations_queries.get_current_situation(territory),
+        name=name,
+        script=text.clean(script),
+        created_by=user,
+        created_at=clock.now(),
+    )
+    add_callees(campaign=campaign, people=people)
+    if campaign.situation is not None:
+        entry = site_gettext("Welfare calls “%(name)s”: %(count)d people to reach.") % {
+            "name": name,
+            "count": campaign.callees.count(),
+        }
+        action_recorded.send(sender=None, situation=campaign.situation, text=entry, user=user)
+    return campaign
+
+
+@transaction.atomic
+def add_callees(*, campaign: Campaign, people: Iterable[RegisteredPerson]) -> None:
+    if Campaign.objects.select_for_update().get(pk=campaign.pk).ended_at is not None:
+        raise NotAllowedError(_("This campaign has ended: start a new one."))
+    now, present = clock.now(), set(campaign.callees.values_list("contact", flat=True))
+    callees = Callee.objects.bulk_create(
+        Callee(
+            campaign=campaign,
+            contact_id=person.contact_id,
+            phones=person.phones,
+            known=person.remarks,
+            due_at=now,
+            outcome=Outcome.WAITING if person.phones else Outcome.VISIT,
+            attention_at=None if person.phones else now + VISIT_DELAY,
+        )
+        for person in people
+        if person.contact_id not in present
+    )
+    if campaign.situation_id:
+        prefetch_related_objects(callees, "contact")
+        events.callees_added.send(sender=None, campaign=campaign, callees=callees)
+
+
+def call_again(*, situation_id: int, contact_ids: Sequence[int]) -> None:
+    """Make the calls to these people due again in a crisis's running campaigns, if they were counted as safe."""
+    running = Callee.objects.filter(campaign__situation=situation_id, campaign__ended_at=None)
+    safe, now = running.filter(contact__in=contact_ids, outcome__in=SAFE_OUTCOMES), clock.now()
+    safe.filter(phones=[]).update(outcome=Outcome.VISIT, due_at=now, attention_at=now + VISIT_DELAY)
+    safe.update(outcome=Outcome.WAITING, due_at=now)
+
+
+@transaction.atomic
+def claim_next_callee(*, campaign: Campaign, user: User) -> Callee | None:
+    """Reserve and return the callee who has waited longest, or None if nobody is due.
+
+    If the user already has a reservation, return the reserved callee.
+    """
+    now = clock.now()
+    Campaign.objects.select_for_update().get(pk=campaign.pk)  # so that two callers never claim the same person
+    waiting = campaign.callees.filter(outcome__in=OUTCOMES_TO_CALL, campaign__ended_at=None)
+    callee = waiting.filter(taken_by=user, taken_until__gt=now).first()
+    if callee is None:
+        callee = waiting.filter(Q(taken_until=None) | Q(taken_until__lte=now), due_at__lte=now).first()
+    if callee is not None:
+        callee.taken_by, callee.taken_until = user, now + CLAIM_DURATION
+        callee.save(update_fields=["taken_by", "taken_until"])
+    return callee
+
+
+@transaction.atomic
+def record_call(
+    *,
+    callee: Callee,
+    outcome: Outcome,
+    heard: str = "",
+    hours: int = 0,
+    user: User | None = None,
+    has_answered: bool = False,
+    knows_emergency: bool = False,
+    seen: Container[str] = (),
+    is_announced: bool = True,
+) -> Callee:
+    """Record the outcome of a call or a visit, and schedule the next call.
+
+    - `heard` is the caller's note. `hours` is the delay until the next call, or 0 for the default.
+    - `has_answered` is true if the person picked up and asked to be called back.
+    - `knows_emergency` is true if the caller's page showed this callee's emergency. If not, the emergency stays open.
+    - `seen` identifies the person's entries in other campaigns that the page showed: see `_propagate_safe_outcome`.
+    - `is_announced` is false if the crisis's list of people already has this call.
+    """
+    campaign = Campaign.objects.select_for_update().get(pk=callee.campaign_id)
+    locked, now = Callee.objects.get(pk=callee.pk), clock.acted_at()
+    locked.campaign, note = campaign, text.clean(heard)[:MAX_NOTE_LENGTH]
+    is_unanswered = outcome == Outcome.AGAIN and not has_answered
+    locked.attempts.create(user=user, outcome=outcome, is_unanswered=is_unanswered, note=note, at=now)
+    _apply_outcome(locked, outcome, note, is_unanswered=is_unanswered, knows_emergency=knows_emergency)
+    locked.heard, locked.calls = note[:500] or locked.heard, locked.calls + 1
+    _schedule_next_call(locked, hours, is_unanswered=is_unanswered)
+    locked.taken_by = locked.taken_until = None
+    locked.save()
+    if is_announced:
+        events.callee_changed.send(sender=None, callee=locked, user=user, note=note, is_unanswered=is_unanswered)
+    if locked.is_safe:
+        _propagate_safe_outcome(locked, user, seen)
+    else:  # reopen the campaign, in case it ended while the caller had the page open
+        Campaign.objects.filter(pk=campaign.pk).update(ended_at=None, counts={}, handed_to="")
+    _announce_if_all_called(locked)
+    return locked
+
+
+def _apply_outcome(callee: Callee, outcome: Outcome, note: str, *, is_unanswered: bool, knows_emergency: bool) -> None:
+    ends_emergency = callee.outcome == Outcome.EMERGENCY and knows_emergency and outcome in SAFE_OUTCOMES
+    if ends_emergency:
+        callee.attempts.update(is_reviewed=True)
+    elif _is_alarming(callee, outcome, note):
+        flag_callee_as_urgent(callee=callee, is_announced=False)
+    if callee.outcome != Outcome.EMERGENCY or ends_emergency:
+        _set_outcome_and_escalate(callee, outcome, is_unanswered=is_unanswered)
+
+
+def _propagate_safe_outcome(callee: Callee, user: User | None, seen: Container[str]) -> None:
+    """Copy a safe outcome to the person's open entries in other campaigns.
+
+    An entry that asks for help or a visit is changed only if the user's page showed it. `seen` holds the
+    `Callee.version` of each entry that the page showed.
+    """
+    if callee.outcome == Outcome.FINE:
+        RegisteredPerson.objects.filter(contact=callee.contact_id).update(confirmed_on=clock.today())
+    note = _("Recorded in the campaign “%(name)s”.") % {"name": callee.campaign.name}
+    for other in select_other_open_calls(callee):
+        if other.needs_help and other.version not in seen:
+            continue
+        unchanged = Callee.objects.filter(pk=other.pk, outcome=other.outcome, calls=other.calls)
+        if unchanged.update(outcome=callee.outcome, unanswered=0, attention_at=None, calls=other.calls + 1):
+            CallAttempt.objects.create(callee=other, user=user, outcome=callee.outcome, note=note, at=clock.now())
+            other.attempts.update(is_reviewed=True)
+            other.calls, other.outcome = other.calls + 1, callee.outcome
+            if other.campaign.situation_id != callee.campaign.situation_id:
+                events.callee_changed.send(sender=None, callee=other, user=user, note=note)
+            _announce_if_all_called(other)
+
+
+def _schedule_next_call(callee: Callee, hours: int, *, is_unanswered: bool) -> None:
+    now = clock.now()
+    if is_unanswered and callee.is_on_life_support:
+        callee.urgent_after = 1
+        callee.due_at, callee.attention_at = now + LIFE_SUPPORT_RETRY_DELAY, callee.attention_at or now
+    else:
+        callee.due_at = now + (timedelta(hours=hours) or RETRY_DELAY)
+
+
+def _announce_if_all_called(callee: Callee) -> None:
+    campaign = callee.campaign
+    if callee.calls == 1 and campaign.situation_id and not campaign.callees.filter(calls=0).exists():
+        events.everybody_called.send(sender=None, campaign=campaign)
+
+
+def _set_outcome_and_escalate(callee: Callee, outcome: Outcome, *, is_unanswered: bool) -> None:
+    if is_unanswered:
+        callee.unanswered += 1
+    elif outcome != Outcome.VISIT:  # asking for a visit does not mean that the person was reached
+        callee.unanswered = 0
+    if not (is_unanswered and callee.outcome == Outcome.VISIT):
+        callee.outcome = outcome
+    if outcome == Outcome.VISIT or (is_unanswered and callee.unanswered == MAX_UNANSWERED):
+        callee.attention_at = clock.now()
+    elif not is_unanswered:
+        callee.attention_at = None
+    if is_unanswered and callee.unanswered == MAX_UNANSWERED:
+        summary = _("Call sheet no. %(number)d: %(calls)d welfare calls went unanswered. A visit is needed.")
+        territory = callee.campaign.territory
+        events.danger_reported.send(
+            sender=None,
+            territory=territory,
+            situation=situations_queries.get_current_situation(territory),
+            summary=summary % {"number": callee.pk, "calls": MAX_UNANSWERED},
+        )
+
+
+@transaction.atomic
+def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
+    """End the campaign. `handed_to` names whoever takes over the people who were not reached.
+
+    Raise NotAllowedError if an emergency or a visit is pending. Also raise it if some people were not reached and
+    `handed_to` is empty.
+    """
+    locked = Campaign.objects.select_for_update().get(pk=campaign.pk)
+    if locked.ended_at is not None:
+        return locked
+    if locked.callees.filter(URGENT_CALLEE | Q(outcome=Outcome.VISIT)).exists():
+        raise NotAllowedError(_("Somebody still needs a visit or help. Record what was done for them first."))
+    counts, locked.handed_to = count_outcomes(locked), text.clean_line(handed_to)[:120]
+    if counts[Outcome.WAITING] + counts[Outcome.AGAIN] and not locked.handed_to:
+        raise NotAllowedError(_("Some people have not been reached: continue the calls, or say who takes over."))
+    locked.counts, locked.ended_at = counts, clock.now()
+    locked.save(update_fields=["counts", "ended_at", "handed_to"])
+    if locked.situation is not None:
+        entry = site_gettext("Welfare calls “%(name)s” ended: %(safe)d of %(total)d people are safe or taken care of.")
+        entry %= {
+            "name": locked.name,
+            "safe": sum(counts[each] for each in SAFE_OUTCOMES),
+            "total": sum(counts.values()),
+        }
+        action_recorded.send(sender=None, situation=locked.situation, text=entry, user=None)
+    return locked
+
+
+def end_forgotten_campaigns() -> int:
+    """End, as of their last call, the campaigns that nobody ended: they would keep their people on file for ever."""
+    campaigns = Campaign.objects.filter(Q(situation=None) | Q(situation__closed_at__isnull=False), ended_at=None)
+    pending = Callee.objects.filter(URGENT_CALLEE | Q(outcome=Outcome.VISIT)).values("campaign")
+    count = 0
+    for campaign in campaigns.exclude(pk__in=pending):
+        calls = CallAttempt.objects.filter(callee__campaign=campaign).order_by("-at")
+        last_at = calls.values_list("at", flat=True).first() or campaign.created_at
+        if last_at < clock.now() - FORGOTTEN_AFTER:
+            count += Campaign.objects.filter(pk=campaign.pk).update(ended_at=last_at, counts=count_outcomes(campaign))
+    return count
+
+
+def _is_alarming(callee: Callee, outcome: str, note: str) -> bool:
+    if outcome == Outcome.EMERGENCY or (outcome == Outcome.VISIT and callee.is_on_life_support):
+        return True
+    return bool(note) and detector.may_be_in_danger(note)
+
+
+def count_outcomes(campaign: Campaign) -> dict[str, int]:
+    totals = campaign.callees.aggregate(**{each: Count("pk", filter=Q(outcome=each)) for each in Outcome.values})
+    return {name: int(number) for name, number in totals.items()}
+
+
+def flag_sms_sender(*, message: IncomingSms, **kwargs: Any) -> bool:
+    """Flag a callee as an emergency if they sent an SMS that suggests danger.
+
+    This receives the `reply_received` signal. It always returns False (not handled), so that the SMS also reaches the
+    crisis room.
+    """
+    if not detector.may_be_in_danger(message.text):
+        return False
+    running = Callee.objects.filter(campaign__ended_at=None)
+    ids = [
+        pk
+        for pk, numbers, country in running.values_list("pk", "phones", "campaign__territory__country")
+        if any(phones.is_same_number(each, message.number, country) for each in numbers)
+    ]
+    for callee in running.filter(pk__in=ids):
+        note = _("SMS received: %(text)s") % {"text": message.text}
+        CallAttempt.objects.get_or_create(callee=callee, outcome=Outcome.EMERGENCY, note=note, at=message.received_at)
+        flag_callee_as_urgent(callee=callee)
+    return False

@@ -1,0 +1,229 @@
+"""Views of campaigns of welfare calls, and of the call to each person in a campaign (a callee)."""
+
+from collections.abc import Callable
+from typing import Any
+
+from django import forms
+from django.contrib import messages
+from django.core.paginator import Paginator
+from django.db.models import QuerySet
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
+from django.utils import formats
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.during.mutual_aid.actions import claim_callee
+from boucle.during.mutual_aid.board.access import get_board_territory
+from boucle.during.mutual_aid.calls import actions
+from boucle.during.mutual_aid.enums import Access, Outcome
+from boucle.during.mutual_aid.models import Callee, Campaign, RegisteredPerson
+from boucle.during.mutual_aid.queries.callees import select_callees, select_other_open_calls
+from boucle.during.mutual_aid.register import actions as register_actions
+from boucle.during.mutual_aid.register.forms import RegisterFileField
+from boucle.during.mutual_aid.register.parser import PHONE
+from boucle.during.mutual_aid.register.views import import_file, render_import_report
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import clock
+from boucle.foundation.core.fields import LineField, TextField, textarea
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories.models import Territory
+
+PAGE_SIZE = 100
+# Registered by the crisis room: in a crisis, a person has one page, on its list of people.
+CALL_PAGE_FINDERS: list[Callable[[Callee], str]] = []
+RETRY_DELAY_HOURS = {"again_later": 3, "again_tomorrow": 20}
+
+
+class CampaignForm(forms.Form):
+    name = LineField(
+        label=gettext_lazy("Name of the campaign"),
+        max_length=120,
+        error_messages={"required": gettext_lazy("Enter a name, for example “July heatwave”.")},
+    )
+    list = RegisterFileField(
+        label=gettext_lazy("File to import"),
+        help_text=gettext_lazy(
+            "Its people are added to the register and called. Without a file, the whole register is."
+        ),
+        required=False,
+    )
+    script = TextField(
+        label=gettext_lazy("Call script"),
+        required=False,
+        max_length=2000,
+        widget=textarea(5),
+        initial=gettext_lazy(
+            "Hello, this is your town hall. How are you? Do you have water, food, light, your medicines?"
+            " Is somebody coming by today?"
+        ),
+    )
+
+
+class CallForm(forms.Form):
+    """The result of a call. Only `outcome` can be invalid, so that a bad note never prevents recording an emergency."""
+
+    outcome = forms.ChoiceField(
+        choices=[(each, each) for each in (*Outcome.values, "later") if each != Outcome.WAITING]
+    )
+    heard = TextField(required=False)
+    when = LineField(required=False)
+    knows_emergency = forms.BooleanField(required=False)
+
+
+@member_view("GET", "POST")
+def campaign_list(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """List a territory's call campaigns, and start one from the register or a file."""
+    territory = get_board_territory(request, slug)
+    name = _("Calls of %(day)s") % {"day": formats.date_format(clock.today(), "j F")}
+    form = CampaignForm(form_actions.get_post_data(request), request.FILES or None, initial={"name": name})
+    responses: list[HttpResponseBase] = []
+    if form_actions.run_form_action(
+        form, lambda: responses.append(_start_campaign(request, territory, form.cleaned_data))
+    ):
+        return responses[0]
+    campaigns = [
+        (campaign, actions.count_outcomes(campaign)) for campaign in Campaign.objects.filter(territory=territory)[:50]
+    ]
+    context = {
+        "place": territory,
+        "form": form,
+        "campaigns": campaigns,
+        "registered": _select_register(territory).count(),
+    }
+    return render(request, "mutual_aid/calls/campaigns.html", context, status=form_actions.get_form_status(form))
+
+
+def _start_campaign(request: HttpRequest, territory: Territory, data: dict[str, Any]) -> HttpResponseBase:
+    report = import_file(request, territory, data["list"]) if data["list"] else None
+    campaign = actions.start_campaign(
+        territory=territory,
+        user=current_user.get_member(request),
+        name=data["name"],
+        script=data["script"] if "script" in request.POST else str(CampaignForm.base_fields["script"].initial),
+        people=report["people"] if report else _select_register(territory),
+    )
+    if "at_once" in request.POST:
+        return claim_next_call(request, campaign.pk)
+    return (
+        render_import_report(request, territory, report, campaign)
+        if report
+        else redirect("mutual_aid:campaign", campaign.pk)
+    )
+
+
+def _select_register(territory: Territory) -> QuerySet[RegisteredPerson]:
+    return RegisteredPerson.objects.filter(territory=territory)
+
+
+def _get_campaign_and_user(request: HttpRequest, number: int) -> tuple[Campaign, User]:
+    campaign = get_object_or_404(Campaign.objects.select_related("territory"), pk=number)
+    current_user.check_room_right(request, campaign.territory_id)
+    layout.set_nearest_page_context(request, campaign.territory)
+    return campaign, current_user.get_member(request)
+
+
+@member_view("GET", "POST")
+def campaign_detail(request: MemberRequest, number: int) -> HttpResponseBase:
+    """List a campaign's callees, most worrying first. A POST adds any registered people who are not listed yet."""
+    campaign, user = _get_campaign_and_user(request, number)
+    missing = _select_register(campaign.territory).exclude(contact__in=campaign.callees.values("contact"))
+    if request.method == "POST":
+        form_actions.run_with_message(
+            request, _("Your changes are saved."), lambda: actions.add_callees(campaign=campaign, people=missing)
+        )
+        return redirect("mutual_aid:campaign", campaign.pk)
+    counts = campaign.counts or actions.count_outcomes(campaign)
+    callees = select_callees().filter(campaign=campaign).select_related("contact").prefetch_related("attempts")
+    page = Paginator(callees, PAGE_SIZE).get_page(request.GET.get("page"))
+    contacts = [callee.contact for callee in page]
+    register_actions.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=contacts)
+    context = {
+        "campaign": campaign,
+        "counts": [(outcome.label, counts[outcome]) for outcome in Outcome if counts.get(outcome)],
+        "page": page,
+        "missing": missing.count(),
+        "all": sum(counts.values()),
+        "done": counts.get(Outcome.FINE, 0),
+        "left": counts.get(Outcome.WAITING, 0) + counts.get(Outcome.AGAIN, 0),
+    }
+    return render(request, "mutual_aid/calls/campaign.html", context)
+
+
+@member_view("POST")
+def claim_next_call(request: MemberRequest, number: int) -> HttpResponseBase:
+    """Claim the next callee who is due and redirect to their call page."""
+    campaign, user = _get_campaign_and_user(request, number)
+    callee = actions.claim_next_callee(campaign=campaign, user=user)
+    if callee is None:
+        messages.success(request, _("No call is due right now. Check the list below for visits and later calls."))
+        return redirect("mutual_aid:campaign", campaign.pk)
+    return redirect("mutual_aid:one_call", callee.pk)
+
+
+@member_view("GET", "POST")
+def call_detail(request: MemberRequest, number: int) -> HttpResponseBase:
+    """Show a callee and the script, and record the call's outcome."""
+    callee = get_object_or_404(Callee.objects.select_related("campaign", "contact"), pk=number)
+    campaign, user = _get_campaign_and_user(request, callee.campaign_id)
+    if "claim" in request.POST:
+        claim_callee(callee=callee, user=user)
+        return redirect("mutual_aid:one_call", callee.pk)
+    if (form := CallForm(request.POST)).is_valid():
+        return _record_call(request, callee, user, form.cleaned_data)
+    if url := next(filter(None, (find(callee) for find in CALL_PAGE_FINDERS)), ""):
+        return redirect(url)
+    register_actions.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=[callee.contact])
+    others = list(select_other_open_calls(callee).prefetch_related("attempts__user"))
+    context = {
+        "callee": callee,
+        "others": [each for each in others if each.outcome != Outcome.WAITING],
+        "campaign": campaign,
+        "contact": callee.contact,
+        "attempts": list(callee.attempts.select_related("user")),
+        "remark_phones": PHONE.findall(callee.known),
+        "person": RegisteredPerson.objects.filter(contact=callee.contact).first(),
+    }
+    return render(request, "mutual_aid/calls/call.html", context)
+
+
+def _record_call(request: HttpRequest, callee: Callee, user: User, data: dict[str, Any]) -> HttpResponseBase:
+    choice = data["outcome"]
+    saved = actions.record_call(
+        callee=callee,
+        outcome=Outcome.AGAIN if choice == "later" else Outcome(choice),
+        heard=data["heard"],
+        hours=RETRY_DELAY_HOURS.get(data["when"], 0),
+        user=user,
+        has_answered=choice == "later",
+        knows_emergency=data["knows_emergency"],
+        seen=request.POST.getlist("seen"),
+    )
+    if saved.is_safe and (unseen := select_other_open_calls(saved).first()):
+        messages.warning(
+            request, _("An emergency or a visit is still open for this person. Read it before closing it.")
+        )
+        return redirect("mutual_aid:one_call", unseen.pk)
+    if saved.outcome != Outcome.EMERGENCY:
+        messages.success(request, _("Your changes are saved."))
+        return redirect("mutual_aid:campaign", callee.campaign_id)
+    warning = _("Recorded as a possible emergency. Call 112 if needed; if the person is safe, say so below.")
+    messages.warning(request, warning)
+    return redirect("mutual_aid:one_call", callee.pk)
+
+
+@member_view("POST")
+def end_campaign(request: MemberRequest, number: int) -> HttpResponseBase:
+    """End a call campaign."""
+    campaign, user = _get_campaign_and_user(request, number)
+    accounts_rules.check_right(user, Right.DECIDE, territory_id=campaign.territory_id, theme_id=None)
+    success_message, handed_to = _("The campaign has ended. The register is kept."), request.POST.get("handed_to", "")
+    form_actions.run_with_message(
+        request, success_message, lambda: actions.end_campaign(campaign=campaign, handed_to=handed_to)
+    )
+    return redirect("mutual_aid:campaign", campaign.pk)

@@ -1,0 +1,289 @@
+"""Submit and revise needs (requests for help), and change their deadline and sensitive aspects."""
+
+import re
+from collections.abc import Callable
+from contextlib import nullcontext
+from dataclasses import replace
+from datetime import date, time
+from functools import partial
+from typing import Any
+from uuid import UUID
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.mutual_aid.actions import claim_need, flag_need_as_urgent, lock_need, save_need_fields
+from boucle.during.mutual_aid.engine import text_rules
+from boucle.during.mutual_aid.enums import Stage
+from boucle.during.mutual_aid.matching import identity
+from boucle.during.mutual_aid.matching.actions import notifications, workflow
+from boucle.during.mutual_aid.models import Need
+from boucle.during.mutual_aid.needs.content import NEED_FIELDS, compute_deadline
+from boucle.during.mutual_aid.queries.needs import select_open_needs
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import actions as core_actions
+from boucle.foundation.core import clock, fast_select, phones, text
+from boucle.foundation.danger import detector
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle import rules
+from boucle.foundation.lifecycle.enums import Origin, Purpose, State
+from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.territories.models import Territory
+
+COMPARED_DIGITS = 6  # the length of the shortest national numbers
+
+
+def submit_need(
+    *,
+    territory: Territory,
+    content: dict[str, Any],
+    contact: lifecycle_actions.ContactDetails,
+    user: User | None = None,
+    is_by_agent: bool = False,
+    form_key: UUID | None = None,
+    follow: Callable[[str], str] | None,
+    alarm: str = "",
+    needs_review: bool = False,
+) -> lifecycle_actions.ProposalResult:
+    """Create a need. For a duplicate, return the existing need.
+
+    - `is_by_agent` is true if staff entered the need for a caller.
+    - `alarm` is any text in which the form detected danger. `needs_review` marks possible spam.
+    - `follow` is a function that returns the path of the need's private page, given its secret. The emailed receipt
+      links to that page. If `follow` is None, no receipt is sent.
+    """
+    alarm = alarm or (content["text"] if detector.may_be_in_danger(content["text"]) else "")
+
+    def complete(submission: lifecycle_actions.ProposalResult) -> None:
+        need = submission.contribution.need
+        if needs_review:
+            save_need_fields(need, needs_review=True)
+        if alarm:
+            flag_need_as_urgent(need=need, text=alarm)
+        elif is_by_agent and user:
+            claim_need(need=need, user=user)
+        if contact.email and follow:
+            notifications.send_receipt(contribution=submission.contribution, path=follow(submission.secret))
+
+    origin = Origin.STAFF if is_by_agent else Origin.FORM
+    create = partial(_create_need, territory, content, contact, user, origin, complete)
+    return _create_unless_repeated(create, content, contact, territory.country, form_key, alarm)
+
+
+@transaction.atomic
+def revise_need(
+    *,
+    need: Need,
+    content: dict[str, Any],
+    by: rules.Principal,
+    seen: int | None = None,
+    alarm: str = "",
+    contact: dict[str, str] | None = None,
+) -> None:
+    """Save the requester's revision of a need, reopen the need if it was closed, and flag it for staff.
+
+    `seen` is the need's version on the requester's page; a stale version is refused. `alarm` is any text in which the
+    form detected danger. A revision with an alarm is never refused as stale. `contact` holds the `ContactDetails`
+    fields to change.
+    """
+    previous = lock_need(need)
+    former_contact = identity.find_author_contact(previous.contribution)
+    lifecycle_actions.revise(contribution=need.contribution, content=content, by=by, seen=None if alarm else seen)
+    need = lock_need(need)
+    if not need.is_open:
+        need = workflow.reopen_need(need=need)
+    save_need_fields(need, attention_at=clock.now())
+    if (need.contribution.text, need.cares) != (previous.contribution.text, previous.cares):
+        save_need_fields(need, are_cares_reviewed=False)
+    if need.contribution.text != previous.contribution.text:
+        save_need_fields(need, text_changed_at=clock.now())
+        alarm = alarm or (need.contribution.text if detector.may_be_in_danger(need.contribution.text) else "")
+    if alarm:
+        flag_need_as_urgent(need=need, text=alarm)
+    if contact:
+        _change_contact(lock_need(need), contact)
+    former_street = former_contact.street if former_contact else ""
+    has_moved = _get_street(need) != text.fold(former_street)
+    _renew_emergency(need, previous, former_street if has_moved else "")
+    if has_moved:
+        save_need_fields(need, are_cares_reviewed=False)
+    is_rescheduled = need.next_due_at != previous.next_due_at or (need.is_weekly and not previous.is_weekly)
+    workflow.update_match_after_revision(need=need, has_new_terms=has_moved or is_rescheduled)
+
+
+def _renew_emergency(need: Need, previous: Need, former_street: str) -> None:
+    """Alert staff again after the requester revises an emergency, in two cases.
+
+    If the address changed, rescuers may be on their way to the wrong place. If the need had been referred to another
+    service, that service may never have come and must be informed.
+    """
+    was_handed_over = previous.stage == Stage.REFERRED and bool(previous.danger_text)
+    remarks = []
+    if was_handed_over:
+        remark = _("Corrected by its author after it was passed on to: %(service)s. Inform that service.")
+        remarks += [remark % {"service": previous.service}, need.contribution.text]
+    if former_street and (was_handed_over or previous.is_urgent):
+        remarks.append(_("The address has changed. It was: %(address)s") % {"address": former_street})
+    if remarks:
+        flag_need_as_urgent(need=need, text="\n".join(remarks))
+
+
+@transaction.atomic
+def review_sensitivities(*, need: Need, cares: list[str], user: User) -> None:
+    """Save a dispatcher's assessment of what the request involves. `cares` holds `Sensitivity` values.
+
+    A match ends if its volunteer's verification level is no longer high enough.
+    """
+    save_need_fields(
+        need, reviewed_cares=cares, are_cares_reviewed=True, cares_reviewed_at=clock.now(), cares_reviewed_by=user
+    )
+    for match in need.matches.active():
+        workflow.end_if_untrusted(workflow.lock_match(match))
+
+
+@transaction.atomic
+def change_deadline(*, need: Need, day: date, time_of_day: time | None) -> None:
+    need = lock_need(need)
+    previous = need.next_due_at
+    save_need_fields(
+        need, due_on=day, due_time=time_of_day, due_at=compute_deadline(day, time_of_day), next_visit_at=None
+    )
+    workflow.update_match_after_revision(need=need, has_new_terms=need.next_due_at != previous)
+
+
+def _get_street(need: Need) -> str:
+    contact = identity.find_author_contact(need.contribution)
+    return text.fold(contact.street) if contact else ""
+
+
+def _change_contact(need: Need, changes: dict[str, str]) -> None:
+    old = identity.find_author_contact(need.contribution)
+    details = (
+        lifecycle_actions.ContactDetails(old.name, old.email, old.phone, old.street)
+        if old
+        else lifecycle_actions.ContactDetails()
+    )
+    if need.is_urgent and (former := ", ".join(filter(None, (getattr(details, name) for name in changes)))):
+        # Keep the former contact details. Otherwise anybody with the link could hide where the emergency is.
+        line = _("Contact details before a correction: %(details)s") % {"details": former}
+        save_need_fields(need, danger_text=f"{line}\n\n{need.danger_text}")
+    details = replace(details, **changes)
+    lifecycle_actions.save_contact(
+        contribution=need.contribution, purpose=Purpose.AUTHOR, details=details or replace(details, name="—")
+    )
+
+
+def _create_need(
+    territory: Territory,
+    content: dict[str, Any],
+    contact: lifecycle_actions.ContactDetails,
+    user: User | None,
+    origin: Origin,
+    on_created: Callable[[lifecycle_actions.ProposalResult], None],
+    form_key: UUID | None,
+) -> lifecycle_actions.ProposalResult:
+    return lifecycle_actions.propose(
+        kind="need",
+        territory=territory,
+        content=content,
+        by=rules.Principal(user=user),
+        situation=situations_queries.get_current_situation(territory),
+        contact=contact,
+        on_created=on_created,
+        origin=origin,
+        form_key=form_key,
+    )
+
+
+def _create_unless_repeated(
+    create: Callable[[UUID | None], lifecycle_actions.ProposalResult],
+    content: dict[str, Any],
+    contact: lifecycle_actions.ContactDetails,
+    country: str,
+    form_key: UUID | None,
+    alarm: str,
+) -> lifecycle_actions.ProposalResult:
+    """Call `create` with a form key, or return the need that this request repeats, after adding any alarm to it."""
+    is_known = bool(_list_earlier_submissions(contact, country))
+    # The search holds the write lock, so that the duplicate cannot be closed meanwhile. Most requests skip it.
+    with transaction.atomic() if is_known else nullcontext():
+        if is_known and (duplicate := _find_duplicate_need(content, contact, country)):
+            save_need_fields(duplicate, attention_at=clock.now())
+            submission = lifecycle_actions.ProposalResult(duplicate.contribution, "", False)
+        else:
+            submission = create(form_key)
+            if not submission.is_new and _is_edited(submission.contribution, content, contact, country):
+                submission = create(None)
+        if alarm and not submission.is_new:
+            flag_need_as_urgent(need=submission.contribution.need, text=alarm)
+            submission.contribution.need.refresh_from_db()
+    return submission
+
+
+def _is_edited(
+    earlier: Contribution, content: dict[str, Any], contact: lifecycle_actions.ContactDetails, country: str
+) -> bool:
+    """Return whether a form that was sent again, after the Back button, holds new information."""
+    return (
+        earlier.kind != "need"
+        or earlier.text != content["text"]
+        or earlier.erased_at is not None
+        or bool(contact) != _has_contact(earlier, contact, country)
+    )
+
+
+def _list_earlier_submissions(contact: lifecycle_actions.ContactDetails, country: str) -> list[int]:
+    """Return the ids of the contributions that were sent with the same address, email and phone."""
+    if not contact.phone and not contact.email:
+        return []
+    phone = phones.normalize(contact.phone, country)
+    # Numbers are stored as typed, and parsing is slow. However it is written, a number has the same last digits.
+    pattern = "%".join(["", *re.findall(r"[0-9]", phone)[-COMPARED_DIGITS:], ""])
+    condition = "WHERE street = %s AND email = %s AND phone LIKE %s"
+    return [
+        each.contribution_id
+        for each in fast_select.select(Contact, condition, contact.street, contact.email, pattern)
+        if each.contribution_id and phones.normalize(each.phone, country) == phone
+    ]
+
+
+def _find_duplicate_need(
+    content: dict[str, Any], contact: lifecycle_actions.ContactDetails, country: str
+) -> Need | None:
+    """Return the open need that this request duplicates, or None. The address and the deadline must be the same."""
+    ids = _list_earlier_submissions(contact, country)
+    needs = (
+        select_open_needs()
+        .filter(pk__in=ids, contribution__text=content["text"], due_time=content.get("due_time") or None)
+        .exclude(contribution__state=State.WITHDRAWN)
+    )
+    needs = needs.filter(due_on=content["due_on"]) if content.get("due_on") else needs
+    return needs.order_by("pk").first()
+
+
+def _has_contact(contribution: Contribution, contact: lifecycle_actions.ContactDetails, country: str) -> bool:
+    stored = contribution.contacts.filter(street=contact.street).values_list("phone", flat=True)
+    return phones.normalize(contact.phone, country) in {phones.normalize(each, country) for each in stored}
+
+
+def save_need_content(contribution: Contribution, content: dict[str, Any]) -> None:
+    need = lifecycle_queries.load_kind_row(contribution, Need)
+    need.contribution = contribution
+    requested = need.due_on, need.due_time
+    for name in NEED_FIELDS:
+        if name in content:
+            setattr(need, name, content[name])
+    if "due_on" in content:
+        need.due_on = date.fromisoformat(content["due_on"]) if content["due_on"] else None
+    if "due_time" in content:
+        need.due_time = time.fromisoformat(content["due_time"]) if content["due_time"] else None
+    if need._state.adding:
+        need.attention_at = need.text_changed_at = clock.now()
+    if need.next_visit_at and (not need.is_weekly or requested != (need.due_on, need.due_time)):
+        need.due_at, need.next_visit_at = need.next_due_at, None
+    if need._state.adding or requested != (need.due_on, need.due_time):
+        is_for_today = need.due_time is None and text_rules.is_for_today(text.fold(contribution.text))
+        need.due_at = compute_deadline(need.due_on or (clock.today() if is_for_today else None), need.due_time)
+    core_actions.save(need)

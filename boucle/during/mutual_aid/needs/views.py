@@ -1,0 +1,157 @@
+"""Request help: landing page, form, printable slip and a need's private page."""
+
+from typing import Any
+
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods, require_safe
+
+from boucle.during.mutual_aid.interest.actions import list_open_calls
+from boucle.during.mutual_aid.matching import disclosure
+from boucle.during.mutual_aid.matching.identity import find_author_contact
+from boucle.during.mutual_aid.matching.private_pages import HelpPages
+from boucle.during.mutual_aid.models import HelpRules, Need
+from boucle.during.mutual_aid.needs import actions, paper
+from boucle.during.mutual_aid.needs.forms import RequestHelpForm, ReviseNeedForm, list_time_slots
+from boucle.during.mutual_aid.policy.queries import find_help_phone
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import downloads, fast_select
+from boucle.foundation.core.shortcuts import build_shared_url, or_404
+from boucle.foundation.guard import rules as guard_rules
+from boucle.foundation.guard.views import accepts_help_requests
+from boucle.foundation.lifecycle import queries, rules
+from boucle.foundation.lifecycle.actions import ProposalResult
+from boucle.foundation.lifecycle.forms import VersionedForm
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form
+from boucle.foundation.situations.models import Situation, Theme
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
+
+
+class NeedPages(HelpPages):
+    kind = "need"
+    templates = {
+        "ask": "mutual_aid/matching/confirm.html",
+        "propose": "mutual_aid/needs/ask.html",
+        "receipt": "mutual_aid/needs/receipt.html",
+        "follow": "mutual_aid/needs/follow.html",
+        "revise": "mutual_aid/needs/revise.html",
+    }
+    mine, yours = gettext_lazy("my request"), gettext_lazy("your request")
+    arrived = gettext_lazy("Your request has been recorded")
+    what_follows = gettext_lazy("We will write to you or call you when a volunteer is found.")
+
+    def get_extra_context(self, own: Need) -> dict[str, Any]:
+        return {
+            "need": own,
+            "matches": disclosure.list_matches_for_requester(own),
+            "phone": find_help_phone(own.contribution.territory),
+        }
+
+    def build_form(self, request: HttpRequest, own: Need) -> VersionedForm:
+        row, contact = own.contribution, find_author_contact(own.contribution)
+        extra = {
+            "address": contact.street if contact else "",
+            "phone": contact.phone if contact else "",
+            "has_email": bool(contact and contact.email),
+            "due_on": own.due_on,
+            "due_time": own.due_time,
+            "is_weekly": own.is_weekly,
+            "cares": own.cares,
+            "theme": row.theme and row.theme.slug,
+        }
+        time_slots, seen = list_time_slots(own.moments), queries.get_version(row)
+        initial = {**extra, "text": row.text, "moments": time_slots, "seen": seen}
+        return ReviseNeedForm(form_actions.get_post_data(request), country=row.territory.country, initial=initial)
+
+    def save_form(self, own: Need, form: ReviseNeedForm, by: rules.Principal) -> None:
+        content = form.content(own.contribution.territory)
+        actions.revise_need(
+            need=own, content=content, by=by, seen=form.cleaned_data["seen"], alarm=form.alarm, contact=form.contact()
+        )
+
+    def render_receipt(self, request: HttpRequest, made: ProposalResult, context: dict[str, Any]) -> HttpResponseBase:
+        row = made.contribution
+        contact = find_author_contact(row)
+        extra = {
+            "phone": find_help_phone(row.territory),
+            "is_reachable": contact is not None and bool(contact.phone or contact.email),
+            "has_email": contact is not None and bool(contact.email) and contact.letters.exists(),
+        }
+        if row.need.is_urgent or "rerouted_from" in context:
+            return super().render_receipt(request, made, {**context, **extra, "need": row.need})
+        return self.render_shared_receipt(request, made, {**context, **extra, "need": _describe_deadline(row.need)})
+
+
+PAGES = NeedPages()
+revise_need = accepts_help_requests(PAGES.revise)  # the secret in the URL authorises it
+
+
+@require_safe
+def landing_page(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Show the choice between asking for and offering help."""
+    territory = layout.enter_territory(request, slug)
+    context = {"place": territory, "calls": list_open_calls(territory), "phone": find_help_phone(territory)}
+    return layout.cache_if_anonymous(request, layout.render_page(request, "mutual_aid/start.html", context))
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+@accepts_help_requests
+@cache_blank_form
+@fast_select.read_once(HelpRules, Situation, Theme)
+def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
+    """Request help, without an account."""
+    territory, visitor = layout.enter_territory(request, slug), guard_rules.get_visitor(request)
+    draft = request.POST.get("draft")  # text copied from a circle's note; it is posted to keep it out of the URL
+    data = form_actions.get_post_data(request) if draft is None else None
+    initial = {"text": draft or "", "commune": request.GET.get("commune", "")[:120]}
+    form = RequestHelpForm(data, territory=territory, visitor=visitor, initial=initial)
+
+    def save() -> ProposalResult:
+        return actions.submit_need(
+            territory=form.place,
+            content=form.content(),
+            contact=form.contact(),
+            user=current_user.get_member_or_none(request),
+            form_key=form.cleaned_data["key"],
+            follow=None
+            if visitor.is_blocked
+            else PAGES.build_private_path,  # no receipt for a blocked visitor, so that spam triggers no emails
+            alarm=form.alarm,
+            needs_review=form.needs_review,
+        )
+
+    context = {
+        "title": _("I need help"),
+        "phone": find_help_phone(territory),
+        "back": reverse("mutual_aid:start", args=[territory.slug]),
+        "back_label": _("Between neighbours"),
+    }
+    return PAGES.handle_proposal(request, form, save, context)
+
+
+@require_safe
+def download_slip(request: HttpRequest, slug: str) -> HttpResponse:
+    """Download a printable A5 form with which residents can request help on paper."""
+    territory = or_404(territories_queries.find_by_slug(slug))
+    # If a commune has no pages of its own, the slip shows its name and phone, but the enclosing territory's URL.
+    home = layout.enter_territory(request, territories_queries.find_nearest_open(territory).slug)
+    url = build_shared_url(request, reverse("mutual_aid:ask", args=[home.slug]))
+    response = HttpResponse(paper.render_slip_pdf(territory, url), content_type="application/pdf")
+    return downloads.as_file(response, "neighbours.pdf", inline=True)
+
+
+def _describe_deadline(need: Need) -> dict[str, Any]:
+    """Return what `mutual_aid/deadline.html` reads from a need, to the minute."""
+    due_at = need.announced_due_at
+    return {
+        "announced_due_at": due_at and due_at.replace(second=0, microsecond=0),
+        "is_past_due": need.is_past_due,
+        "has_default_deadline": need.has_default_deadline,
+        "is_weekly": need.is_weekly,
+    }

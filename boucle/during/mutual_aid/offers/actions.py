@@ -1,0 +1,85 @@
+"""Create and save a volunteer's offer, and change its availability.
+
+The functions that pause, stop or resume an offer return the message to show to the volunteer.
+"""
+
+from collections.abc import Callable
+from datetime import timedelta
+from typing import Any
+from uuid import UUID
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.mutual_aid.matching.actions import notifications
+from boucle.during.mutual_aid.models import Offer
+from boucle.during.mutual_aid.offers.content import OFFER_FIELDS
+from boucle.during.mutual_aid.volunteers.actions import inherit_suspension
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle import rules
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.models import Theme
+from boucle.foundation.territories.models import Territory
+
+PAUSE_DURATION = timedelta(days=7)
+
+
+@transaction.atomic
+def create_offer(
+    *,
+    territory: Territory,
+    content: dict[str, Any],
+    contact: lifecycle_actions.ContactDetails,
+    user: User | None = None,
+    form_key: UUID | None = None,
+    follow: Callable[[str], str],
+) -> lifecycle_actions.ProposalResult:
+    """Create an offer and email a receipt.
+
+    `follow` is a function that returns the path of the offer's private page, given its secret.
+    """
+    result = lifecycle_actions.propose(
+        kind="offer",
+        territory=territory,
+        content=content,
+        by=rules.Principal(user=user),
+        situation=situations_queries.get_current_situation(territory),
+        contact=contact,
+        form_key=form_key,
+    )
+    if result.is_new:
+        inherit_suspension(offer=result.contribution.offer)
+    if result.is_new and contact.email:
+        notifications.send_receipt(contribution=result.contribution, path=follow(result.secret))
+    return result
+
+
+def pause_offer(*, offer: Offer) -> str:
+    offer.rests_until = clock.today() + PAUSE_DURATION
+    offer.save(update_fields=["rests_until"])
+    return _("Rest well: nobody asks you this week.")
+
+
+def stop_new_matches(*, offer: Offer) -> str:
+    offer.is_enough = True
+    offer.save(update_fields=["is_enough"])
+    return _("Thank you for your help. We will not send you any new requests.")
+
+
+def resume_offer(*, offer: Offer) -> str:
+    offer.is_enough, offer.rests_until = False, None
+    offer.save(update_fields=["is_enough", "rests_until"])
+    return _("Welcome back: we may ask you to help again.")
+
+
+def save_offer_content(contribution: Contribution, content: dict[str, Any]) -> None:
+    offer = Offer.objects.filter(pk=contribution.pk).first() or Offer(contribution=contribution)
+    for name in OFFER_FIELDS:
+        if name in content:
+            setattr(offer, name, content[name])
+    offer.save(force_insert=offer._state.adding)
+    if "themes" in content:
+        offer.themes.set(Theme.objects.filter(slug__in=content["themes"]))

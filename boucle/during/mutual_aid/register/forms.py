@@ -1,0 +1,56 @@
+"""Forms to edit a register entry and to import a file."""
+
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.during.mutual_aid.register import parser
+from boucle.foundation.core import phones as core_phones
+from boucle.foundation.core.fields import LineField, TextField, textarea
+
+MAX_FILE_BYTES = 5 * 1024 * 1024
+
+
+class RegisterFileField(forms.FileField):
+    def validate(self, value: Any) -> None:
+        super().validate(value)
+        if value and value.size > MAX_FILE_BYTES:
+            raise forms.ValidationError(_("This file is larger than 5 MB: split it by district."))
+
+
+class ImportForm(forms.Form):
+    list = RegisterFileField(
+        label=gettext_lazy("File to import"),
+        help_text=gettext_lazy("Your own spreadsheet, one person per row. Every sheet is read, and nobody is removed."),
+        error_messages={"required": gettext_lazy("Choose the file with the list.")},
+    )
+
+
+class PersonForm(forms.Form):
+    name = LineField(label=gettext_lazy("First name and surname"), max_length=80)
+    address = LineField(label=gettext_lazy("Address"), max_length=200, required=False)
+    phones = LineField(
+        label=gettext_lazy("Phone numbers"),
+        help_text=gettext_lazy("Separate them with commas. Somebody without a phone is visited."),
+        max_length=300,
+        required=False,
+    )
+    remarks = TextField(label=gettext_lazy("Remarks, person to contact"), required=False, widget=textarea(4))
+
+    def __init__(self, *args: Any, country: str, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.country = country
+
+    def clean_phones(self) -> tuple[str, ...]:
+        stored = [part.strip() for part in self.initial.get("phones", "").split(",")]
+        phones = []
+        for part in filter(None, map(str.strip, self.cleaned_data["phones"].split(","))):
+            if part in stored:  # an import may have stored an incomplete number
+                phones.append(part)
+            elif core_phones.is_acceptable(part, self.country) and (found := parser.parse_phones(part, self.country)):
+                phones += found
+            else:
+                raise forms.ValidationError(_("“%(part)s” is not a complete phone number.") % {"part": part})
+        return tuple(phones)

@@ -1,0 +1,125 @@
+"""Views of the register of vulnerable people: list, import, entry form and access log."""
+
+from dataclasses import asdict
+from datetime import timedelta
+from functools import partial
+from typing import Any
+
+from django.contrib import messages
+from django.core.paginator import Paginator
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from boucle.commons.imports.views import describe_report, import_page
+from boucle.during.mutual_aid.board.access import get_board_territory
+from boucle.during.mutual_aid.enums import Access
+from boucle.during.mutual_aid.models import Campaign, RegisterAccess, RegisteredPerson
+from boucle.during.mutual_aid.models.calls import REGISTER_RETENTION
+from boucle.during.mutual_aid.register import actions, parser
+from boucle.during.mutual_aid.register.forms import ImportForm, PersonForm
+from boucle.during.mutual_aid.register.importer import RegisterImporter
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.territories.models import Territory
+
+PAGE_SIZE = 100
+EXPIRY_WARNING = timedelta(days=90)
+
+
+@member_view("GET", "POST")
+def register_list(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """List the register of vulnerable people, and import a file into it."""
+    territory = get_board_territory(request, slug)
+    return import_page(
+        request,
+        RegisterImporter(territory, request.user),
+        back_url=request.path,
+        form=ImportForm,
+        undo=partial(actions.remove_people, territory=territory, user=request.user),
+        upload_page=partial(_render_register, request, territory),
+        context={"title": _("Import a list"), "back_label": _("Register of vulnerable people")},
+    )
+
+
+def _render_register(request: MemberRequest, territory: Territory, form: ImportForm) -> HttpResponse:
+    people = RegisteredPerson.objects.filter(territory=territory).select_related("contact")
+    page = Paginator(people.order_by("confirmed_on", "contact__name", "pk"), PAGE_SIZE).get_page(
+        request.GET.get("page")
+    )
+    contacts = [person.contact for person in page]
+    actions.log_access(territory=territory, user=request.user, action=Access.VIEW, contacts=contacts)
+    context = {
+        "place": territory,
+        "form": form,
+        "page": page,
+        "expiring": people.filter(confirmed_on__lt=clock.today() - REGISTER_RETENTION + EXPIRY_WARNING).count(),
+        "can_decide": accounts_rules.can(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None),
+    }
+    return render(request, "mutual_aid/register/register.html", context, status=form_actions.get_form_status(form))
+
+
+def import_file(request: HttpRequest, territory: Territory, file: Any) -> dict[str, Any]:
+    """Import an uploaded file into the register, and return the template context of the import report."""
+    importer = RegisterImporter(territory, current_user.get_member(request))
+    importer.mapping = {}
+    report = importer.run(importer.read(file, file.name), is_dry_run=False)
+    page = {"importer": importer, "report": report, "summary": importer.summarize(report.saved_count)}
+    return {**page, **describe_report(report, None), "people": importer.people}
+
+
+def render_import_report(
+    request: HttpRequest, territory: Territory, report: dict[str, Any], campaign: Campaign
+) -> HttpResponse:
+    """Render the import report directly in the upload's response, so that the names are not stored elsewhere."""
+    context = {
+        "title": _("Import report"),
+        "back_label": _("Register of vulnerable people"),
+        "back_url": reverse("mutual_aid:register", args=[territory.slug]),
+        "next_label": _("Start calling"),
+        "next_url": reverse("mutual_aid:campaign", args=[campaign.pk]),
+    }
+    return render(request, "imports/page.html", context | report)
+
+
+@member_view("GET", "POST")
+def edit_person(request: MemberRequest, slug: str, number: int = 0) -> HttpResponseBase:
+    """Add, edit or remove an entry of the register."""
+    territory, user = get_board_territory(request, slug), request.user
+    entries = RegisteredPerson.objects.filter(territory=territory).select_related("contact")
+    person = get_object_or_404(entries, pk=number) if number else RegisteredPerson(territory=territory)
+    if number and "remove" in request.POST:
+        accounts_rules.check_right(user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
+        form_actions.run_with_message(
+            request, _("Removed from the register."), lambda: actions.remove_person(person=person, user=user)
+        )
+        return redirect("mutual_aid:register", slug)
+    initial = {**asdict(actions.to_listed_person(person)), "phones": ", ".join(person.phones)} if number else {}
+    form = PersonForm(form_actions.get_post_data(request), country=territory.country, initial=initial)
+    if form.is_valid():
+        listed = parser.ListedPerson(**form.cleaned_data)
+        if number:
+            actions.save_person(person=person, listed=listed, user=user)
+        else:
+            actions.import_people(territory=territory, user=user, people=[listed])
+        messages.success(request, _("Saved in the register."))
+        return redirect("mutual_aid:register", slug)
+    actions.log_access(territory=territory, user=user, action=Access.VIEW, contacts=[person.contact] if number else [])
+    can_decide = accounts_rules.can(user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
+    context = {"place": territory, "form": form, "person": person if number else None, "can_decide": can_decide}
+    return render(request, "mutual_aid/register/person.html", context, status=form_actions.get_form_status(form))
+
+
+@member_view("GET")
+def access_log(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """List who read or changed the register."""
+    territory = get_board_territory(request, slug)
+    accounts_rules.check_right(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
+    entries = RegisterAccess.objects.filter(territory=territory).select_related("user", "contact")
+    page = Paginator(entries, PAGE_SIZE).get_page(request.GET.get("page"))
+    return render(request, "mutual_aid/register/access_log.html", {"place": territory, "page": page})

@@ -1,0 +1,52 @@
+"""Save the settings entered in the browser, and apply them to this process at once."""
+
+import logging
+from collections.abc import Mapping
+
+from django.db import transaction
+
+from boucle.foundation.core import images, wakeup
+from boucle.foundation.server.models import StoredSetting
+from boucle.foundation.server.queries import stored_settings
+from boucle.foundation.territories.queries import time_zones
+
+logger = logging.getLogger("boucle.settings")
+WILDCARD_TO_LOOPBACK = {"0.0.0.0": "127.0.0.1", "::": "::1"}
+
+
+def save_settings(*, values: Mapping[str, str]) -> None:
+    """Save the values, except for settings that the environment fixes. An empty value deletes its setting."""
+    with transaction.atomic():
+        current = stored_settings.load()
+        changed = {
+            name: value
+            for name, value in values.items()
+            if value != current.get(name, "") and not stored_settings.is_locked(name)
+        }
+        for name, value in changed.items():
+            if value:
+                StoredSetting.objects.update_or_create(name=name, defaults={"value": value})
+            else:
+                StoredSetting.objects.filter(name=name).delete()
+        if changed:
+            logger.info("settings changed: %s", ", ".join(sorted(changed)))
+            wakeup.wake_workers()
+    stored_settings.refresh()
+
+
+def save_time_zone(**_signal: object) -> None:
+    """Adopt the time zone of the open territories. If they have several, keep the current one if it is among them."""
+    zones = time_zones.list_open_time_zones()
+    if zones and stored_settings.load().get(stored_settings.TIME_ZONE, time_zones.MAINLAND) not in zones:
+        save_settings(values={stored_settings.TIME_ZONE: zones[0]})
+
+
+def save_logo(*, logo: images.EncodedImage) -> None:
+    StoredSetting.objects.update_or_create(name=stored_settings.LOGO, defaults={"value": logo.key, "file": logo.image})
+    stored_settings.refresh()
+
+
+def save_listen_origin(*, host: str, port: int) -> None:
+    """Record the server's own URL, which links in emails and PDFs use until a public one is set."""
+    host = WILDCARD_TO_LOOPBACK.get(host, host)
+    save_settings(values={stored_settings.LISTEN_ORIGIN: f"http://{f'[{host}]' if ':' in host else host}:{port}"})

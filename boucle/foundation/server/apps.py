@@ -1,0 +1,33 @@
+"""App configuration; registers backups, SQLite statistics, server heartbeats, the time zone and error counting."""
+
+from django.apps import AppConfig
+
+HOUR_SECONDS = 3600
+
+
+class ServerConfig(AppConfig):
+    name = "boucle.foundation.server"
+    label = "running"
+
+    def ready(self) -> None:
+        from django.core.signals import got_request_exception
+
+        from boucle.foundation.core import counters
+        from boucle.foundation.documents.registry import logo_getters
+        from boucle.foundation.lifecycle import registry
+        from boucle.foundation.server.actions import failures, servers, settings, statistics
+        from boucle.foundation.server.backups import retention
+        from boucle.foundation.server.queries import stored_settings
+        from boucle.foundation.territories.events import territory_opened
+
+        registry.register_periodic(
+            registry.PeriodicTask("copies", retention.CHECK_INTERVAL_SECONDS, retention.start_if_due)
+        )
+        registry.register_periodic(registry.PeriodicTask("statistics", HOUR_SECONDS, statistics.refresh_statistics))
+        registry.register_periodic(
+            registry.PeriodicTask("servers", servers.POLL_SECONDS, servers.sync_with_other_servers)
+        )
+        logo_getters[:] = [stored_settings.load_logo]
+        territory_opened.connect(settings.save_time_zone, dispatch_uid="time_zone")
+        counters.register(failures.FAILURES_COUNTER, failures.save_failure_counts)
+        got_request_exception.connect(failures.record_failure, dispatch_uid="failures")

@@ -1,0 +1,138 @@
+"""Restore a backup made on either database, by this or an earlier version."""
+
+import os
+import secrets
+from dataclasses import dataclass
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from django.conf import settings
+from django.contrib.contenttypes.models import ContentType
+from django.db import connection, transaction
+from django.db.models import F
+from django.utils.translation import gettext as _
+
+from boucle.foundation.core import clock, progress
+from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.server import events
+from boucle.foundation.server.backups import archive, postgresql, retention, sqlite, staging, tables
+from boucle.foundation.server.backups.archive import BackupError
+from boucle.foundation.server.models import Heartbeat, StoredSetting
+from boucle.foundation.server.queries import servers, stored_settings
+from boucle.foundation.territories.basemap import sharing
+from boucle.foundation.territories.models import Territory
+
+LOCAL_SETTINGS = ("DATABASE_URL", "BOUCLE_DATA", "BOUCLE_COPIES")
+
+
+@dataclass(frozen=True)
+class RestoreResult:
+    """The outcome of a restore. `key` says what happened to the secret key.
+
+    It is "same", "taken" (restored), "lacking" (not in the backup) or "elsewhere" (set by the environment).
+    """
+
+    manifest: dict[str, Any]
+    histories: int  # how many contributions' histories were checked
+    broken: list[str]  # references of broken histories
+    key: str
+    safety_backup: Path | None  # the backup of the data that was replaced
+
+
+def restore_backup(
+    *, source: Path, has_laptop: bool = False, on_progress: progress.Callback = progress.ignore
+) -> RestoreResult:
+    """Verify, migrate and restore a backup. If this raises BackupError, nothing has changed."""
+    with archive.temporary_folder(Path(settings.DATA)) as folder:
+        on_progress(_("1/5 Verifying the backup…"))
+        manifest = archive.extract_and_verify(source, folder)
+        on_progress(_("2/5 Upgrading it to this version…"))
+        _prepare_staged_database(folder, manifest, on_progress)
+        on_progress(_("3/5 Backing up the current data…"))
+        safety_backup = retention.create_pre_restore_backup()
+        on_progress(_("4/5 Replacing the data…"))
+        made_at = datetime.fromisoformat(manifest["made_at"])
+        if connection.vendor == "sqlite":
+            with staging.use_sqlite_file(folder / archive.DATABASE_FILE):
+                events.restoring.send(sender=None, made_at=made_at, has_laptop=has_laptop)
+            sqlite.replace_database(folder / archive.DATABASE_FILE)
+        else:
+            with transaction.atomic():
+                postgresql.replace_database(folder, manifest, on_progress)
+                events.restoring.send(sender=None, made_at=made_at, has_laptop=has_laptop)
+        key = restore_secret_key(folder / archive.KEY_FILE)
+        _restore_settings(folder / archive.SETTINGS_FILE)
+        _restore_basemap(folder / archive.BASEMAP_FILE)
+    _reset_after_restore(made_at)
+    on_progress(_("5/5 Checking the histories…"))
+    contributions = Contribution.objects.all()
+    broken = [reference for reference, _ in lifecycle_queries.iter_broken_histories(contributions)]
+    return RestoreResult(manifest, contributions.count(), broken, key, safety_backup)
+
+
+def _prepare_staged_database(folder: Path, manifest: dict[str, Any], on_progress: progress.Callback) -> None:
+    applied = staging.read_applied_migrations(folder, manifest)
+    later = tables.find_unknown_migrations(applied)
+    if later:
+        params = {
+            "version": manifest.get("version", "?"),
+            "names": ", ".join(f"{app} {name}" for app, name in sorted(later)[:3]),
+        }
+        raise BackupError(
+            _("This backup was made by a later version of Boucle: install it first (%(version)s, with %(names)s).")
+            % params
+        )
+    is_earlier = not tables.is_current_version(applied)
+    if manifest["engine"] == "postgresql" and (is_earlier or connection.vendor == "sqlite"):
+        staging.convert_to_sqlite(folder, manifest, applied, on_progress)
+    if is_earlier:
+        staging.migrate(folder / archive.DATABASE_FILE, on_progress)
+
+
+def restore_secret_key(backed_up: Path) -> str:
+    """Restore the secret key, which signs emailed links, and return the outcome (see `RestoreResult.key`).
+
+    The replaced key is kept in a `.before` file.
+    """
+    if not backed_up.exists():
+        return "lacking"
+    key = backed_up.read_text(encoding="utf-8")
+    if secrets.compare_digest(key.encode(), settings.SECRET_KEY.encode()):
+        return "same"
+    current = Path(settings.DATA) / archive.KEY_FILE
+    if current.exists():
+        current.replace(current.with_name(f"{archive.KEY_FILE}.before"))
+    current.touch(mode=0o600)
+    current.write_text(key, encoding="utf-8")
+    return "elsewhere" if os.environ.get("BOUCLE_SECRET_KEY", "").strip() else "taken"
+
+
+def _restore_settings(backed_up: Path) -> None:
+    """Restore the settings file unless one exists. Machine-specific settings (LOCAL_SETTINGS) are left out."""
+    current = Path(settings.DATA) / archive.SETTINGS_FILE
+    if backed_up.exists() and not current.exists():
+        lines = backed_up.read_text(encoding="utf-8").splitlines(keepends=True)
+        current.touch(mode=0o600)
+        current.write_text(
+            "".join(line for line in lines if not line.lstrip().startswith(LOCAL_SETTINGS)), encoding="utf-8"
+        )
+
+
+def _restore_basemap(backed_up: Path) -> None:
+    if backed_up.exists():
+        backed_up.chmod(0o600)
+        backed_up.replace(Path(settings.DATA) / archive.BASEMAP_FILE)
+        sharing.publish()
+
+
+def _reset_after_restore(made_at: datetime) -> None:
+    """Reset the heartbeats, and invalidate the cached pages of every territory."""
+    ContentType.objects.clear_cache()
+    now = clock.now()
+    Heartbeat.objects.exclude(name="worker").exclude(name__startswith=servers.PREFIX).update(at=now)
+    # A backup made during an upgrade contains the maintenance flag.
+    StoredSetting.objects.filter(name=stored_settings.MAINTENANCE).delete()
+    seconds = max(0, int((now - made_at).total_seconds()))
+    Territory.objects.update(revision=F("revision") + seconds + 1)

@@ -1,0 +1,149 @@
+"""Answer each request from memory, or send it to the pool of threads for its kind."""
+
+import asyncio
+import io
+import re
+import time
+from collections import deque
+from typing import Any
+
+from django.conf import settings
+
+from boucle.foundation.core.page_cache import Application, PageCache, keys, pages
+from boucle.foundation.core.page_cache.keys import CacheKey
+from boucle.foundation.core.page_cache.middleware import RECHECK_SECONDS
+from boucle.foundation.live import middleware as live
+from boucle.foundation.server.front import refusal
+from boucle.foundation.server.front.blank_forms import BlankForms
+from boucle.foundation.server.front.bridge import Body, Message, Receive, Response, Send, build_environ
+from boucle.foundation.server.front.pools import Pool, Scheduler
+
+MAX_WAIT_SECONDS = 15.0  # expected, in one queue; a phone gives up at about this point
+MAX_WAITING = 1000
+BUSY_RECHECK_SECONDS = 1.0  # so that a page that changes all the time is not rendered all the time
+BUSY_READS_PER_SECOND = 20
+# Past these ages, a reader waits rather than get a page that may lack an alert: with no check under way, and with one.
+MAX_UNCHECKED_SECONDS, MAX_CHECKING_SECONDS = 2.0, 10.0
+FORM_RECHECK_SECONDS, MAX_FORM_SECONDS = 10.0, 30.0  # an older copy of a blank form only replaces a refusal
+# The answer to `danger.forms`'s question, in either encoding of a form.
+DECLARES_DANGER = re.compile(rb'(?:^|&)in_danger=yes|name="in_danger"\r\n\r\nyes')
+MAX_SEARCHED_BYTES = 64 * 1024
+SAFE_METHODS = ("GET", "HEAD")
+
+
+class Router:
+    def __init__(self, application: Application, cache: PageCache, threads: int) -> None:
+        self.cache = cache
+        self.scheduler = scheduler = Scheduler()
+        self.emergencies = Pool("emergencies", application, scheduler, 1, share=4)
+        self.checks = Pool("checks", application, scheduler, 2, share=2)
+        self.staff = Pool("staff", application, scheduler, threads, share=4)
+        self.forms = Pool("forms", application, scheduler, threads, share=3)
+        self.pages = Pool("pages", application, scheduler, threads)
+        self.polls = Pool("polls", application, Scheduler(), 1)  # one short query each
+        self.checking: dict[CacheKey, asyncio.Task[None]] = {}
+        self.loading: dict[CacheKey, asyncio.Future[None]] = {}
+        self.blank_forms = BlankForms()
+        self.reads = deque([-1.0], BUSY_READS_PER_SECOND)  # their times
+
+    @property
+    def is_rush(self) -> bool:
+        return time.monotonic() - self.reads[0] < 1
+
+    @property
+    def is_busy(self) -> bool:
+        return self.is_rush or any(pool.waiting for pool in self.scheduler.pools)
+
+    async def __call__(self, scope: Message, receive: Receive, send: Send) -> None:
+        if scope["type"] != "http":
+            return None
+        environ, response = build_environ(scope), Response(send)
+        if live.is_poll(environ):
+            if (body := live.answer_from_memory(environ, response.start)) is None:
+                return await self.polls.serve(environ, response)
+            response.body += body
+            return await response.flush()
+        key = keys.build_cache_key(environ)
+        if key is None or self.cache.is_under_maintenance():
+            return await self._serve_in_pool(environ, receive, response)
+        if self.pages.waiting and (loading := self.loading.get(key)):  # a crowd asks for a page that is not cached yet
+            await asyncio.wait([loading], timeout=MAX_CHECKING_SECONDS)
+        if key in self.cache.pages:
+            return await self._serve_cached(key, environ, response)
+        if self._write_blank_form(key, environ, response):
+            return await response.flush()
+        if key in self.loading:
+            return await self._serve_in_pool(environ, receive, response)
+        self.loading[key] = asyncio.get_running_loop().create_future()
+        try:
+            await self._serve_in_pool(environ, receive, response)
+            return self.blank_forms.note(key, environ, response)
+        finally:
+            self.loading.pop(key).set_result(None)
+
+    def _write_blank_form(self, key: CacheKey, environ: dict[str, Any], response: Response) -> bool:
+        form = self.blank_forms.get(key)
+        if form is None or not self.is_busy or environ["REQUEST_METHOD"] != "GET":
+            return False
+        if form.age > FORM_RECHECK_SECONDS:
+            self._check_later(key, environ)
+        if form.age > MAX_FORM_SECONDS and not _is_full(self.pages):
+            return False
+        form.write(environ, response)
+        return True
+
+    def _check_later(self, key: CacheKey, environ: dict[str, Any]) -> None:
+        if key not in self.checking:
+            self.checking[key] = asyncio.create_task(self._check(key, environ | {pages.UNREAD: True}))
+            self.checking[key].add_done_callback(lambda _task: self.checking.pop(key))
+
+    async def _check(self, key: CacheKey, environ: dict[str, Any]) -> None:
+        await self.checks.serve(environ, response := Response(None))
+        self.blank_forms.note(key, environ, response)
+
+    async def _serve_cached(self, key: CacheKey, environ: dict[str, Any], response: Response) -> None:
+        """On a quiet site, a reader waits for the page to be checked. On a busy one, they get the last version."""
+        page, now = self.cache.pages.get(key), time.monotonic()
+        age = now - page.checked_at if page else 0
+        self.reads.append(now)
+        max_age = MAX_CHECKING_SECONDS if key in self.checking else MAX_UNCHECKED_SECONDS
+        if page is None or (age > RECHECK_SECONDS and not self.is_busy):
+            return await self.checks.serve(environ, response)
+        if age > BUSY_RECHECK_SECONDS:
+            self._check_later(key, environ)
+        if age > max_age:
+            await asyncio.wait([self.checking[key]])
+            page = self.cache.pages.get(key)
+            if page is None or page.checked_at <= now - max_age:  # it was withdrawn, or the check failed
+                return await self.checks.serve(environ, response)
+        response.body += b"".join(pages.serve(page, environ, response.start))
+        return await response.flush()
+
+    async def _serve_in_pool(self, environ: dict[str, Any], receive: Receive, response: Response) -> None:
+        is_member = f"{settings.SESSION_COOKIE_NAME}=" in environ.get("HTTP_COOKIE", "")
+        pool = self.staff if is_member else self.pages if environ["REQUEST_METHOD"] in SAFE_METHODS else self.forms
+        with Body(receive) as body:
+            await body.prefetch()
+            if body.is_cut:
+                return None
+            if pool is self.forms and DECLARES_DANGER.search(body.peek(MAX_SEARCHED_BYTES)):
+                pool = min(self.emergencies, self.forms, key=lambda each: each.expected_wait)
+            environ["wsgi.input"], environ[pages.IS_RUSH] = io.BufferedReader(body), self.is_rush
+            if _is_full(pool):
+                response.body += refusal.render(environ, response.start, can_read_form=not body.has_more)
+                return await response.flush()
+            watcher = None if body.has_more else asyncio.create_task(_watch_client(receive, response))
+            try:
+                return await pool.serve(environ, response)
+            finally:
+                if watcher:
+                    watcher.cancel()
+
+
+def _is_full(pool: Pool) -> bool:
+    return pool.waiting >= MAX_WAITING or pool.expected_wait > MAX_WAIT_SECONDS
+
+
+async def _watch_client(receive: Receive, response: Response) -> None:
+    """Stop a download that nobody reads any more. A form is still saved."""
+    response.is_abandoned = (await receive())["type"] == "http.disconnect"

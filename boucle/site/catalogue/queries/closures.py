@@ -1,0 +1,69 @@
+"""The closed roads and the flooded or evacuated zones that are published and in force."""
+
+from collections.abc import Iterator
+
+import shapely
+from django.db.models import Max, Q, QuerySet
+from django.utils.translation import gettext_lazy as _
+
+from boucle.during.crisis.enums import Topic, ZoneKind
+from boucle.during.crisis.models import Notice
+from boucle.during.crisis.verification.notices import queries as notices_queries
+from boucle.during.crisis.zones import engine as zones_engine
+from boucle.foundation.territories.models import Territory
+from boucle.site.catalogue import engine
+from boucle.site.catalogue.engine import Field, Row, Selection, Summary
+from boucle.site.catalogue.queries import contributions, shared
+
+FIELDS = (
+    shared.ID,
+    Field("kind", _("road (closed road), flood (flooded zone) or evacuated (evacuated zone)")),
+    Field("title", _("title of the notice")),
+    Field("text", _("details, in Markdown")),
+    *shared.PLACE,
+    Field("since", _("start, UTC"), "datetime"),
+    Field("until", _("expected end, UTC; empty if unknown"), "datetime"),
+    Field("verified_at", _("last verification, UTC"), "datetime"),
+    shared.URL,
+    Field("wkt", _("line or outline as WKT, WGS 84; empty if only a point is known")),
+)
+
+
+def _select_notices(territory: Territory) -> QuerySet[Notice]:
+    public = Notice.objects.filter(contribution__in=contributions.select_public("notice", territory), is_denial=False)
+    return public.filter(Q(topic=Topic.ROAD) | Q(zone__isnull=False))
+
+
+def _list_in_force(territory: Territory) -> list[Notice]:
+    notices = _select_notices(territory) & Notice.objects.published()
+    rows = notices.select_related("contribution__territory", "zone").order_by("pk")
+    return [notice for notice in rows if not notices_queries.is_over(notice)]
+
+
+def iter_rows(territory: Territory, selection: Selection) -> Iterator[Row]:
+    return engine.filter_rows(map(_build_row, _list_in_force(territory)), selection)
+
+
+def _build_row(notice: Notice) -> Row:
+    public, zone = notice.contribution, getattr(notice, "zone", None)
+    shape = zones_engine.load_shape(zone.geometry) if zone and zone.geometry else None
+    since = notice.since or public.published_at
+    values = {
+        "id": str(public.uid),
+        "kind": zone.kind if zone else ZoneKind.ROAD.value,
+        "title": public.title,
+        "text": public.text,
+        **shared.serialize_place(public.territory, public.address, public.lat, public.lon),
+        "since": since,
+        "until": notice.until,
+        "verified_at": public.verified_at,
+        "url": shared.build_url("crisis:notice", public.reference),
+        "wkt": shapely.to_wkt(shape) if shape else "",
+    }
+    return Row((notice.pk,), values, (since, notice.until), shape)
+
+
+def summarize(territory: Territory) -> Summary:
+    starts = [notice.since or notice.contribution.created_at for notice in _list_in_force(territory)]
+    changed_at = _select_notices(territory).aggregate(at=Max("contribution__transitions__at"))["at"]
+    return Summary(len(starts), min(starts, default=None), changed_at)

@@ -1,0 +1,29 @@
+"""A door-to-door team loses its network, in a real browser."""
+
+from playwright.sync_api import expect
+
+from boucle.during.crisis.people.actions import orders
+from tests.during.crisis.people import town
+from tests.foundation.offline.test_journey import restore, wait_for, wait_until_saved
+from tests.site import axe
+
+
+def test_marks_made_without_a_network_show_at_once_and_arrive_later(page_with_worker, proxy, transactional_db):
+    crew, phone = town.build(), page_with_worker
+    town.evacuate(crew)
+    streets = ["Chemin de la Court", "Route de Grimaud"]
+    team = orders.assign_streets(room=crew.room, user=crew.mayor, name="Équipe 1", streets=streets)
+    link = f"/doors/{team.pk}/{team.link_key}/"
+    phone.goto(link)
+    axe.assert_accessible(phone)
+    wait_until_saved(phone, link, f"{link}?street=Route+de+Grimaud")
+    proxy.fault = "502"
+    phone.get_by_role("form", name="1 Chemin de la Court", exact=True).get_by_role("button", name="Évacué").click()
+    phone.get_by_role("link", name="Route de Grimaud").click()
+    door = phone.get_by_role("form", name="2 Route de Grimaud", exact=True)
+    door.get_by_label("Autres actions").click()
+    door.get_by_role("button", name="Refuse de partir").click()
+    expect(phone.get_by_role("listitem").filter(has=door).locator("small")).to_contain_text("Refuse de partir")
+    assert town.tally(crew).done_addresses == 0
+    restore(phone, proxy)
+    wait_for(phone, lambda: [town.find(crew, each).status for each in ("1 Chemin", "2 Route")] == ["left", "refuses"])

@@ -1,0 +1,177 @@
+"""An evacuation, from the order to the return."""
+
+from datetime import timedelta
+
+from django.test import Client
+from django.urls import reverse
+
+from boucle.during.crisis.board import debrief
+from boucle.during.crisis.models import DoorTeam, Party, PartyAccess
+from boucle.during.crisis.open_items.queries import list_open_items
+from boucle.during.crisis.reports import figures
+from boucle.foundation.core import clock
+from boucle.foundation.personal_data.actions import erasure
+from boucle.foundation.situations.models import Situation
+from tests.during.crisis.people import town
+from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
+from tests.factories.lesson_pages import client_for
+from tests.roles import read_main
+
+PEOPLE = "Personnes à suivre"
+
+
+def say(client, party, status, **fields):
+    seen = party.status_at.isoformat() if party.status_at else ""
+    return client.post(url(party), {"status": status, "seen_at": seen, **fields}, follow=True)
+
+
+def give_streets(mayor, crew, name="Équipe 1"):
+    page = reverse("crisis:door_streets", args=[crew.room.pk])
+    mayor.post(page, {"name": name, "streets": ["Chemin de la Court"]})
+    team = DoorTeam.objects.get(name=name)
+    return reverse("crisis:doors", args=[team.pk, team.link_key])
+
+
+def read_figures(crew):
+    found = figures.compute_figures(crew.room, crew.mayor, clock.now(), clock.now())
+    return {each.name.removeprefix("people."): each.value for each in found if each.group == "people"}
+
+
+def test_a_zone_lists_its_doors_people_and_sites_with_those_who_cannot_leave_first(crew, mayor):
+    evacuate(crew)
+    rows = read_main(mayor.get(reverse("crisis:people", args=[crew.room.pk]))).get("region", PEOPLE).names("listitem")
+    assert {row.split()[0] for row in rows[:2]} == {"Félix", "Ehpad"} and "Transport" in rows[0]
+    assert len(rows) == 8 and not any("Tilleuls" in row for row in rows)
+    assert (tally(crew).open_people, tally(crew).open_addresses) == (304, 4)
+    [group] = [each for each in list_open_items(situation=crew.room.situation) if each.kind == "party"]
+    assert [item.is_urgent for item in group.items] == [True, True]
+    page = read_main(mayor.post(url(find(crew, "Félix"), "party_claim"), follow=True))
+    assert "Pris en charge par Mayor" in page.text
+    assert "Daumas" not in mayor.get(reverse("crisis:board", args=[crew.room.pk])).text
+
+
+def test_the_call_says_the_order_and_where_to_go_and_being_warned_is_not_being_safe(crew, mayor):
+    mayor.post(reverse("crisis:round", args=[crew.room.pk]))
+    say(mayor, find(crew, "Aimé"), "well")
+    evacuate(crew)
+    page = read_main(mayor.post(reverse("crisis:next_call", args=[crew.room.pk]), follow=True))
+    assert page.get("heading", "Aimé Feraud") and "Gymnase" in page.get("region", "À dire").text
+    assert page.all("button", "Refuse de partir") and not page.all("button", "Va bien")
+    say(mayor, find(crew, "Aimé"), "warned")
+    assert tally(crew).safe == 0
+    assert say(mayor, find(crew, "Aimé"), "arrived").status_code == 422
+    say(mayor, find(crew, "Aimé"), "arrived", place="chez sa fille")
+    assert (tally(crew).safe, read_figures(crew)["evacuated"], read_figures(crew)["reached"]) == (1, 1, 1)
+
+
+def test_a_team_marks_doors_without_an_account_and_corrects_itself_from_an_old_page(crew, mayor):
+    evacuate(crew)
+    link, phone = give_streets(mayor, crew), Client(enforce_csrf_checks=True)
+    page = read_main(phone.get(link))
+    assert "Grimaud" not in page.get("region", "Portes").text and "Gymnase" in page.text
+    door = page.get("region", "1 Chemin de la Court")["action"]
+    for mark in ("unanswered", "refuses", "left"):
+        assert phone.post(door, {"status": mark, "seen_at": ""}).status_code == 302
+    assert find(crew, "1 Chemin").status == "left" and tally(crew).open_addresses == 3
+    assert PartyAccess.objects.filter(team="Équipe 1").exists()
+    streets = mayor.get(reverse("crisis:door_streets", args=[crew.room.pk]))
+    assert "5 sur 6" in read_main(streets).get("region", "Rues").text and 'class="dots is-success" d="M' in streets.text
+    sheet = reverse("crisis:team_sheet", args=[crew.room.pk, DoorTeam.objects.get().pk])
+    assert len(read_main(mayor.get(sheet)).all("row")) == 5
+    mayor.post(sheet)
+    assert phone.get(link).status_code == phone.post(door, {"status": "help"}).status_code == 404
+
+
+def test_two_sources_that_disagree_keep_the_graver_status_and_show_both(crew, mayor):
+    evacuate(crew)
+    stale = find(crew, "Aimé")
+    Client().post(f"{give_streets(mayor, crew)}{stale.pk}/", {"status": "refuses"})
+    page = read_main(say(mayor, stale, "left"))
+    assert find(crew, "Aimé").status == "refuses" and "une autre source dit" in page.text
+    say(mayor, find(crew, "Aimé"), "left")
+    assert (find(crew, "Aimé").status, find(crew, "Aimé").rival) == ("left", "")
+
+
+def test_an_alarming_note_is_an_emergency_whatever_the_button(crew, mayor):
+    evacuate(crew)
+    say(mayor, find(crew, "Aimé"), "warned", note="Sa femme est inconsciente et ne respire plus")
+    assert find(crew, "Aimé").status == "help"
+
+
+def test_a_site_is_counted_by_head_up_to_the_debrief(crew, mayor):
+    evacuate(crew)
+    site, counts = find(crew, "Camping"), {"expected": 240, "left": 230, "arrived": 200, "missing": 2}
+    assert mayor.post(url(site), counts | {"left": 239}).status_code == 422
+    mayor.post(url(site), counts)
+    say(mayor, find(crew, "Félix"), "deceased")
+    found = read_figures(crew)
+    assert [found[name] for name in ("evacuated", "missing", "deceased", "hospital")] == [230, 2, 1, 0]
+    assert (found["unaccounted"], found["age"]) == (10 + 62 + 1, 1)
+    facts = {str(fact.what): fact.figure for fact in debrief.list_facts(crew.room.situation)}
+    assert facts["Personnes évacuées"] == 230 and facts["Décès recensés"] == 1
+
+
+def test_a_shelter_proposes_a_link_and_a_person_confirms_it(crew, mayor):
+    evacuate(crew)
+    stay, listed = check_in(crew, "FERAUD Aime", size=2), find(crew, "Aimé")
+    assert (listed.status, tally(crew).total) == ("to_warn", 306)
+    assert read_main(mayor.get(url(listed))).get("region", "Les mêmes personnes")
+    mayor.post(url(listed, "party_link"), {"other": stay.pk})
+    assert (find(crew, "Aimé").status, find(crew, "Aimé").place, tally(crew).total) == ("arrived", "Gymnase", 305)
+    answer = read_main(mayor.post(reverse("crisis:people", args=[crew.room.pk]), {"query": "feraud"}))
+    assert "Gymnase" in answer.get("region", PEOPLE).get("listitem").text
+    mayor.post(url(listed, "party_unlink"), {"other": stay.pk})
+    assert (find(crew, "Aimé").status, tally(crew).total) == ("to_warn", 306)
+
+
+def test_residents_give_their_news_once_and_never_clear_somebody_else(crew, mayor):
+    evacuate(crew)
+    page, resident = reverse("crisis:declare", args=["bron"]), Client(enforce_csrf_checks=True)
+    form = resident.get(page).context["form"]
+    news = {"key": form["key"].value(), "status": "left", "name": "Aimé Feraud", "address": "1 chemin de la Court"}
+    for _attempt in range(2):
+        assert resident.post(page, news | {"size": "2"}).status_code == 200
+    assert (tally(crew).self_declared, find(crew, "Aimé").status) == (2, "to_warn")
+    assert resident.post(page, {"status": "transport"}).status_code == 422
+    answer = resident.post(page, {"status": "transport", "phone": "0639", "size": "deux, et un chien"})
+    assert "urgent" in answer.text and Party.objects.latest("pk").status == "transport"
+
+
+def test_a_growing_zone_keeps_what_is_known_and_the_return_is_an_order(crew, mayor):
+    first = evacuate(crew, "chemin de la Court")
+    say(mayor, find(crew, "Aimé"), "left")
+    second = evacuate(crew, "chemin de la Court", "rue des Tilleuls")
+    assert (find(crew, "Aimé").status, find(crew, "Odile").status) == ("left", "transport")
+    for zone, instruction in ((first, "leave"), (second, "return")):
+        mayor.post(reverse("crisis:act_on_zone", args=[crew.room.pk, zone.pk]), {"end": 1})
+        assert find(crew, "Aimé").instruction == instruction
+    assert (find(crew, "Aimé").status, find(crew, "Odile").status, tally(crew).addresses) == ("to_warn", "to_warn", 0)
+    assert "vous pouvez rentrer" in mayor.get(url(find(crew, "Aimé"))).text and read_figures(crew)["evacuated"] == 1
+
+
+def test_a_call_for_help_from_a_door_counts_even_if_it_arrives_after_the_return(crew, mayor):
+    zone = evacuate(crew)
+    door = f"{give_streets(mayor, crew)}{find(crew, '1 Chemin').pk}/"
+    mayor.post(reverse("crisis:act_on_zone", args=[crew.room.pk, zone.pk]), {"end": 1})
+    Client().post(door, {"status": "help"})
+    assert (tally(crew).addresses, tally(crew).count("help")) == (1, 1)
+
+
+def test_names_are_for_members_are_logged_and_are_purged(crew, mayor):
+    evacuate(crew)
+    party = find(crew, "Aimé")
+    assert client_for(crew.outsider).get(url(party)).status_code == 403
+    say(client_for(crew.phone), party, "left", note="Chez Berthe")
+    log = reverse("crisis:people_accesses", args=[crew.room.pk])
+    assert "Telephone" in read_main(mayor.get(log)).text and client_for(crew.phone).get(log).status_code == 403
+    Situation.objects.update(closed_at=clock.now(), closed_by=crew.mayor)
+    with clock.freeze(clock.now() + timedelta(days=31)):
+        erasure.purge_expired()
+    page = mayor.get(url(party)).text
+    assert "Feraud" not in page and "Berthe" not in page and tally(crew).evacuated == 1
+
+
+def test_an_exercise_lists_doors_and_sites_but_nobody_real(db):
+    crew = town.build(is_exercise=True)
+    evacuate(crew)
+    assert set(Party.objects.values_list("kind", flat=True)) == {"address", "site"}

@@ -1,0 +1,97 @@
+"""Good news grows old, and every source writes the same status."""
+
+from datetime import timedelta
+from importlib import import_module
+from types import SimpleNamespace
+
+from django.apps import apps
+from django.db import connection
+from django.urls import reverse
+
+from boucle.during.crisis import actions
+from boucle.during.crisis.models import Party
+from boucle.during.crisis.people import queries
+from boucle.during.crisis.people.actions import sources, status
+from boucle.during.mutual_aid.models import Callee
+from boucle.foundation.core import clock
+from tests.during.crisis.people.test_evacuation import read_figures, say
+from tests.during.crisis.people.town import check_in, evacuate, find, url
+from tests.factories import situations
+from tests.roles import read_main
+
+
+def start_round(mayor, crew, **fields):
+    mayor.post(reverse("crisis:round", args=[crew.room.pk]), fields)
+
+
+def test_one_call_does_not_make_somebody_safe_for_a_week(crew, mayor):
+    start_round(mayor, crew)
+    for name in ("Aimé", "Félix", "Odile", "Paul"):
+        say(mayor, find(crew, name), "well")
+    for hours, safe in ((11, 4), (13, 3), (25, 0)):
+        with clock.freeze(clock.now() + timedelta(hours=hours)):
+            found = read_figures(crew)
+            assert (found["reached"], found["not_reached"]) == (safe, 4 - safe)
+            assert found.get("age") == (hours + 1 if safe else None)
+    with clock.freeze(clock.now() + timedelta(hours=25)):
+        assert status.expire_statuses() == 4 and not any(each.is_safe for each in Callee.objects.all())
+        page = read_main(mayor.post(reverse("crisis:next_call", args=[crew.room.pk]), follow=True))
+    assert page.get("heading", "Odile Roux")
+
+
+def test_calls_count_in_the_crisis_that_started_them(crew, mayor):
+    newer = actions.get_or_create_room(situations.situation(crew.room.situation.territory, by=crew.mayor, name="Orage"))
+    start_round(mayor, crew)
+    assert [queries.count_registered(room.situation)[1] for room in (crew.room, newer)] == [4, 0]
+
+
+def test_a_campaigns_form_and_an_sms_write_the_same_status(crew, mayor):
+    start_round(mayor, crew)
+    page = reverse("mutual_aid:one_call", args=[Callee.objects.get(contact__name="Paul Blanc").pk])
+    mayor.post(page, {"outcome": "emergency"})
+    assert find(crew, "Paul").status == "help" and mayor.get(page).url == url(find(crew, "Paul"))
+    say(mayor, find(crew, "Paul"), "hospital")
+    assert Callee.objects.get(contact__name="Paul Blanc").is_safe
+    evacuate(crew)
+    sources.record_sms(number="+33639980001", message="Partis !", is_urgent=False)
+    assert (find(crew, "Aimé").status, find(crew, "Aimé").source) == ("left", "sms")
+
+
+def test_two_callers_get_different_people(crew, mayor):
+    start_round(mayor, crew)
+    page = reverse("crisis:next_call", args=[crew.room.pk])
+    first = mayor.post(page).url
+    mayor.force_login(crew.phone)
+    assert mayor.post(page).url != first
+
+
+def test_existing_calls_and_registers_migrate_to_the_same_statuses(crew, mayor):
+    start_round(mayor, crew)
+    for name, outcomes in {"Aimé": ["again", "fine"], "Odile": ["emergency"], "Paul": ["fine", "visit"]}.items():
+        page = reverse("mutual_aid:one_call", args=[Callee.objects.get(contact__name__startswith=name).pk])
+        for outcome in outcomes:
+            mayor.post(page, {"outcome": outcome, "heard": "Sa fille passe ce soir"})
+    check_in(crew, "Paul Blanc", size=3, phone="06 39 98 00 04")
+    columns = (
+        "key",
+        "name_key",
+        "phones",
+        "status",
+        "place",
+        "headcount",
+        "evacuated",
+        "is_fragile",
+        "similar_to__key",
+    )
+    expected = set(Party.objects.values_list(*columns))
+    Party.objects.all().delete()
+    migration = import_module("boucle.during.crisis.migrations.0029_list_known_people")
+    migration.fill(apps, SimpleNamespace(connection=connection))
+    assert set(Party.objects.values_list(*columns)) == expected
+    status.refresh(Party.objects.values_list("pk", flat=True))
+    assert set(Party.objects.values_list(*columns)) == expected
+    assert list(find(crew, "Aimé").updates.values_list("status", "note")) == [
+        ("", "Sa fille passe ce soir"),
+        ("well", "Sa fille passe ce soir"),
+    ]
+    assert find(crew, "Aimé").expires_at

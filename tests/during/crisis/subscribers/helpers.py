@@ -1,0 +1,20 @@
+"""Subscribe people and run the worker's part of an alert."""
+
+from boucle.during.crisis.enums import AlertChannel
+from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
+from boucle.foundation.messages import jobs as messages_jobs
+from boucle.foundation.sms import jobs as sms_jobs
+
+
+def subscribe(crew, destination, channel=AlertChannel.SMS, **fields):
+    fields = {"territory": crew.room.situation.territory, "language": "fr", **fields}
+    subscriptions.enrol(subscriptions.Details(channel=channel, destination=destination, **fields), user=crew.mayor)
+
+
+def work():
+    while dispatch.queue_next_chunks():
+        pass
+    dispatch.stop_expired()
+    sms_jobs.send_all_due()
+    messages_jobs.send_all_due()
+    dispatch.update_call_lists()

@@ -1,0 +1,141 @@
+"""What a crisis's pages share between their readers, and what never waits for it."""
+
+from datetime import timedelta
+from functools import partial
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.log.actions.entries import EntryDraft
+from boucle.during.crisis.models import Signal
+from boucle.foundation.core import clock, ids
+from boucle.foundation.live import actions as live_actions
+from boucle.foundation.live import queries as live_queries
+from boucle.foundation.live import summaries
+from tests import scenes
+from tests.factories import mutual_aid, rooms
+
+PAGES = ["crisis:board", "crisis:signals"]
+
+
+@scenes.scene
+def crew():
+    return rooms.crew()
+
+
+@pytest.fixture(autouse=True)
+def refreshes(settings, monkeypatch):
+    """The work given to the background thread, which could not see a test's transaction."""
+    settings.SHARE_SUMMARIES, queued = True, []
+    monkeypatch.setattr(summaries.refresher, "submit", lambda *call: queued.append(partial(*call)))
+    with clock.freeze(clock.now()):
+        yield queued
+
+
+@pytest.fixture
+def read(client, crew):
+    client.force_login(crew.phone)
+    return lambda route="crisis:board", **query: client.get(reverse(route, args=[crew.room.pk]), query).content.decode()
+
+
+@pytest.fixture
+def rush(crew, read):
+    for count in (1, 60):
+        for route in PAGES:
+            read(route)
+        for _ in range(count):
+            live_actions.broadcast(crew.room.channel, what="overview")
+
+
+def later(seconds):
+    return clock.freeze(clock.now() + timedelta(seconds=seconds))
+
+
+@pytest.mark.parametrize("route", PAGES)
+def test_a_second_reader_costs_few_statements_and_still_needs_the_right(
+    crew, read, route, django_assert_max_num_queries
+):
+    rooms.signal(crew.room, "Cave inondée")
+    read(route)
+    other, url = Client(), reverse(route, args=[crew.room.pk])
+    other.force_login(crew.mayor)
+    with django_assert_max_num_queries(19):
+        assert "Cave inondée" in other.get(url).content.decode()
+    other.force_login(crew.outsider)
+    assert other.get(url).status_code == 403
+
+
+def test_each_language_has_its_own_summary(client, crew, read):
+    entries.create_entry(room=crew.room, draft=EntryDraft("Point"))
+    assert "Last hour" not in read()
+    client.cookies["language"] = "en"
+    assert "Last hour" in read()
+
+
+def test_a_change_shows_at_once_after_a_calm_and_the_next_within_a_second(crew, read):
+    read()
+    rooms.signal(crew.room, "La digue déborde")
+    assert "La digue déborde" in read()
+    entries.create_entry(room=crew.room, draft=EntryDraft("La digue a cédé"))
+    is_current = f'data-event="{live_queries.get_last_event_number(crew.room.channel)}"'
+    assert is_current not in read(part=1)
+    with later(1):
+        assert is_current in read(part=1) and "La digue a cédé" in read(part=1)
+
+
+def test_a_change_without_an_event_shows_within_five_seconds(crew, read):
+    read()
+    Signal.objects.create(room=crew.room, title="Cave inondée", first_at=clock.now(), last_at=clock.now())
+    assert "Cave inondée" not in read()
+    with later(5):
+        assert "Cave inondée" in read()
+
+
+@pytest.mark.parametrize("route", PAGES)
+def test_in_a_rush_the_next_summary_is_computed_once_in_the_background(crew, read, rush, refreshes, route):
+    rooms.signal(crew.room, "Cave inondée")
+    with later(6):
+        assert "Cave inondée" not in read(route)
+        queued = list(refreshes)
+        read(route)
+        assert refreshes == queued
+        for refresh in queued:
+            refresh()
+        assert "Cave inondée" in read(route)
+
+
+def test_a_stuck_background_thread_hides_nothing_for_long(crew, read, rush):
+    rooms.signal(crew.room, "Cave inondée")
+    with later(15):
+        assert "Cave inondée" in read()
+
+
+@pytest.mark.parametrize("route", PAGES)
+def test_in_a_rush_an_urgent_signal_shows_at_once(crew, read, rush, route):
+    rooms.signal(crew.room, "Une personne est coincée, elle ne respire plus")
+    assert "elle ne respire plus" in read(route)
+
+
+def test_in_a_rush_an_urgent_request_shows_at_once(crew, read, rush):
+    mutual_aid.need(crew.room.situation.territory, "Ma mère est inconsciente, elle ne respire plus")
+    assert "elle ne respire plus" in read()
+
+
+@pytest.mark.parametrize(("kind", "is_open_item"), [("note", False), ("question", True)])
+def test_in_a_rush_a_member_sees_their_own_change_at_once(client, crew, read, rush, kind, is_open_item):
+    with later(0.1):
+        entry = {"uid": ids.uuid7(), "text": "Le pont est fermé", "kind": kind}
+        response = client.post(reverse("crisis:log", args=[crew.room.pk]), entry)
+        items, log = read(part=1).split("next-state")
+    assert entry["text"] in log
+    assert (entry["text"] in items) == (summaries.SAVED_COOKIE in response.cookies) == is_open_item
+
+
+def test_the_signals_that_i_hold_are_not_shared(client, crew, read):
+    signal = rooms.signal(crew.room, "Cave inondée")
+    Signal.objects.filter(pk=signal.pk).update(holder=crew.phone, held_until=clock.now() + timedelta(hours=1))
+    assert "Cave inondée" in read("crisis:signals", held="me")
+    client.force_login(crew.mayor)
+    assert "Cave inondée" not in read("crisis:signals", held="me")

@@ -1,0 +1,176 @@
+"""Welfare calls: nobody is called twice or forgotten, and an emergency reaches the crisis room."""
+
+import io
+from datetime import timedelta
+
+import pytest
+from django.test import Client
+
+from boucle.during.mutual_aid.calls import actions
+from boucle.during.mutual_aid.enums import Outcome
+from boucle.during.mutual_aid.models import Callee, Campaign, RegisteredPerson
+from boucle.during.mutual_aid.queries.callees import URGENT_CALLEE
+from boucle.during.mutual_aid.register.actions import purge_register
+from boucle.foundation.core import clock
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from tests import scenes
+from tests.factories import accounts, mutual_aid, rooms
+
+LIST = """NOM;Prénom;Téléphone;Adresse;Remarques
+Dupont;Odile;465710001;7 rue des Canaris;clé chez la voisine
+Morel;Léon;;2 place du Puits;
+Peeters;Marie;04 65 71 00 02;Rue Haute 3;
+"""
+
+
+@scenes.scene
+def crew() -> rooms.Crew:
+    return rooms.crew()
+
+
+@pytest.fixture
+def caller(crew):
+    """Signed in, with a campaign that was submitted twice."""
+    client = Client()
+    client.force_login(crew.mayor)
+    for _submission in range(2):
+        file = io.BytesIO(LIST.encode())
+        file.name = "registre.csv"
+        assert "Léon Morel" in client.post("/t/bron/neighbours/calls/", {"name": "Grand froid", "list": file}).text
+    return client
+
+
+def find(name):
+    return Callee.objects.get(contact__name__contains=name)
+
+
+def record(client, name, outcome, **data):
+    return client.post(f"/neighbours/call/{find(name).pk}/", {"outcome": outcome, **data}, follow=True).text
+
+
+def test_two_callers_never_get_the_same_person(crew, caller):
+    campaign = Campaign.objects.get()
+    taken = [
+        actions.claim_next_callee(campaign=campaign, user=user)
+        for user in (crew.mayor, crew.phone, crew.mayor, crew.press)
+    ]
+    assert taken == [find("Odile"), find("Marie"), find("Odile"), None]
+    record(caller, "Marie", "again")
+    assert actions.claim_next_callee(campaign=campaign, user=crew.press) is None
+    with clock.freeze(clock.now() + timedelta(minutes=61)):
+        record(caller, "Odile", "fine")
+        assert actions.claim_next_callee(campaign=campaign, user=crew.press) == find("Marie")
+
+
+def test_somebody_without_a_phone_is_to_be_visited_and_escalates(caller):
+    assert (find("Léon").outcome, mutual_aid.items("welfare_call", unattended=True)) == (Outcome.VISIT, [])
+    with clock.freeze(clock.now() + timedelta(hours=3)):
+        assert [item.key for item in mutual_aid.items("welfare_call", unattended=True)] == [
+            f"welfare_call:{find('Léon').pk}"
+        ]
+
+
+def test_three_unanswered_calls_become_urgent_with_their_times(crew, caller):
+    for _call in range(3):
+        page = record(caller, "Marie", "again")
+    assert page.count("pas de réponse,") == 3 and page.index("Marie Peeters") < page.index("Odile Dupont")
+    assert [item.is_urgent for item in mutual_aid.items("welfare_call", unattended=True)] == [True]
+    assert "Peeters" not in crew.room.entries.get(priority=1).text
+
+
+@pytest.mark.parametrize(("outcome", "heard"), [("emergency", ""), ("fine", "Son mari est inconscient par terre")])
+def test_an_emergency_reaches_the_log_and_the_wall_without_a_name(crew, caller, outcome, heard):
+    assert 'href="tel:112"' in record(caller, "Odile", outcome, heard=heard)
+    wall = caller.get(f"/room/{crew.room.pk}/").text
+    assert f"/neighbours/call/{find('Odile').pk}/" in wall and "Dupont" not in wall
+    assert crew.room.entries.filter(priority=1).count() == 1
+
+
+def test_only_somebody_who_saw_the_emergency_ends_it(caller):
+    record(caller, "Odile", "emergency")
+    for outcome in ("again", "visit", "fine"):
+        record(caller, "Odile", outcome)
+        assert find("Odile").outcome == Outcome.EMERGENCY
+    record(caller, "Odile", "referred", heard="Inconsciente, emmenée par les pompiers", knows_emergency="1")
+    assert find("Odile").is_safe
+
+
+def test_a_campaign_ends_only_when_everybody_is_accounted_for(caller):
+    campaign = Campaign.objects.get()
+    with pytest.raises(NotAllowedError, match="visite"):
+        actions.end_campaign(campaign=campaign, handed_to="CCAS")
+    record(caller, "Léon", "fine")
+    with pytest.raises(NotAllowedError, match="relais"):
+        actions.end_campaign(campaign=campaign)
+    assert "CCAS" in caller.post(f"/neighbours/calls/{campaign.pk}/end/", {"handed_to": "CCAS"}, follow=True).text
+    assert mutual_aid.items("welfare_call") == []
+    record(caller, "Marie", "visit")  # from a page that was still open
+    assert len(mutual_aid.items("welfare_call")) == 2
+
+
+def test_the_next_campaign_needs_no_file_and_old_calls_are_purged(caller):
+    record(caller, "Léon", "fine")
+    actions.end_campaign(campaign=Campaign.objects.get(), handed_to="CCAS")
+    with clock.freeze(clock.now() + timedelta(days=31)):
+        purge_register()
+    assert (Callee.objects.count(), RegisteredPerson.objects.count()) == (0, 3)
+    assert "Odile Dupont" in caller.post("/t/bron/neighbours/calls/", {"name": "Canicule"}, follow=True).text
+
+
+def test_somebody_registered_later_can_join_a_running_campaign(caller):
+    caller.post("/t/bron/neighbours/register/new/", {"name": "Rose Blanc", "phones": "04 65 71 00 09"})
+    url = f"/neighbours/calls/{Campaign.objects.get().pk}/"
+    assert "1 personne du registre" in caller.get(url).text
+    assert "Rose Blanc" in caller.post(url, follow=True).text
+
+
+def test_strangers_see_no_campaign(caller):
+    stranger = Client()
+    stranger.force_login(accounts.user())
+    paths = [f"/neighbours/calls/{Campaign.objects.get().pk}/", f"/neighbours/call/{find('Odile').pk}/"]
+    assert [stranger.get(path).status_code for path in paths] == [403, 403]
+
+
+def test_one_missed_call_to_somebody_on_oxygen_notifies_staff(caller):
+    Callee.objects.filter(pk=find("Marie").pk).update(known="Sous OXYGÈNE la nuit")
+    for name in ("Marie", "Odile"):
+        record(caller, name, "again")
+    [item] = mutual_aid.items("welfare_call", unattended=True)
+    assert item.key == f"welfare_call:{find('Marie').pk}" and "haut risque" in item.status
+    assert item.is_urgent and list(Callee.objects.filter(URGENT_CALLEE)) == [find("Marie")]
+    assert find("Marie").due_at <= clock.now() + timedelta(minutes=15) < find("Odile").due_at
+
+
+def test_a_visit_needed_by_somebody_on_life_support_is_an_emergency(caller):
+    Callee.objects.filter(pk=find("Marie").pk).update(known="Sous oxygène")
+    for name in ("Marie", "Odile"):
+        record(caller, name, "visit")
+    assert list(Callee.objects.filter(URGENT_CALLEE)) == [find("Marie")]
+
+
+def call_again(client, name):
+    """Start a second campaign, and return the person's calls in the first and in the second."""
+    client.post("/t/bron/neighbours/calls/", {"name": "Seconde nuit"})
+    return Callee.objects.filter(contact__name__contains=name).order_by("pk")
+
+
+def test_a_person_in_two_campaigns_is_one_item_and_a_later_answer_settles_both(caller):
+    record(caller, "Marie", "again")
+    calls = call_again(caller, "Marie")
+    assert len(mutual_aid.items("welfare_call")) == 3
+    caller.post(f"/neighbours/call/{calls[1].pk}/", {"outcome": "fine"})
+    assert [each.outcome for each in calls] == [Outcome.FINE] * 2 and len(mutual_aid.items("welfare_call")) == 2
+
+
+@pytest.mark.parametrize("outcome", ["emergency", "visit"])
+def test_an_earlier_emergency_or_visit_is_closed_only_by_a_caller_who_saw_it(caller, outcome):
+    record(caller, "Marie", outcome, heard="Volets fermés")
+    first, second = call_again(caller, "Marie")
+    url = f"/neighbours/call/{second.pk}/"
+    assert caller.post(url, {"outcome": "fine"}).url == f"/neighbours/call/{first.pk}/"
+    assert f"welfare_call:{first.pk}" in [item.key for item in mutual_aid.items("welfare_call")]
+    page = caller.get(url, follow=True)  # in a crisis, the person's page on its list of people
+    assert "Volets fermés" in page.text
+    seen_at = page.context["party"].status_at.isoformat()
+    caller.post(page.request["PATH_INFO"], {"status": "well", "seen_at": seen_at})
+    assert len(mutual_aid.items("welfare_call")) == 2

@@ -1,0 +1,212 @@
+"""The queues in front of Django: who waits for whom, and what is refused."""
+
+import asyncio
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from urllib.parse import urlencode
+
+import pytest
+from django.http import StreamingHttpResponse
+
+from boucle.foundation.core.page_cache import PageCache, cache_control
+from boucle.foundation.lifecycle.views.blank_forms import BLANK_FORM
+from boucle.foundation.server.front import bridge, pools, router
+from tests.roles import read_main
+
+TIMEOUT = 20
+
+
+def run(coroutine):
+    """Run it in another thread, because Playwright may have left an event loop running in this one."""
+    with ThreadPoolExecutor(1) as thread:
+        return thread.submit(asyncio.run, coroutine).result()
+
+
+class Site:
+    """Its forms hang until `release` is set. Its one public page has a version."""
+
+    def __init__(self):
+        self.release, self.version, self.seen, self.chunks = threading.Event(), b"first", [], 0
+        self.cache = PageCache(self.application)
+        self.router = router.Router(self.cache, self.cache, threads=1)
+
+    def application(self, environ, start):
+        self.seen.append(environ)
+        if environ["PATH_INFO"] == "/form/":
+            assert self.release.wait(TIMEOUT)
+        public = [(cache_control.CACHE_HEADER, "0.0.60"), ("Cache-Control", "public")] * (environ["PATH_INFO"] == "/")
+        if environ["PATH_INFO"] == "/blank/" and self.version == b"first":
+            environ[BLANK_FORM] = '<input type="hidden" name="key" value="">'
+            public = [("Set-Cookie", "csrftoken=a; Path=/")]
+        start("200 OK", [("Content-Type", "text/plain"), *public])
+        if environ["PATH_INFO"] == "/export/":
+            return StreamingHttpResponse(self.count_chunks())
+        return [environ["wsgi.input"].read() or self.version]
+
+    def count_chunks(self):
+        for self.chunks in range(100_000):
+            yield b"row"
+
+    async def request(self, path="/", parts=(), headers=(), leaves_after=None):
+        incoming, sent = asyncio.Queue(), []
+        for part in parts:
+            incoming.put_nowait({"type": "http.request", "body": part, "more_body": True})
+        incoming.put_nowait({"type": "http.request"})
+
+        async def send(message):
+            sent.append(message)
+            if len(sent) == leaves_after:
+                incoming.put_nowait({"type": "http.disconnect"})
+
+        size = str(sum(map(len, parts))).encode()
+        headers = [(b"content-length", size), (b"content-type", b"application/x-www-form-urlencoded"), *headers]
+        scope = {"type": "http", "method": "POST" if parts else "GET", "raw_path": path.encode(), "headers": headers}
+        scope |= {"query_string": b"", "http_version": "1.1", "scheme": "http"}
+        await asyncio.wait_for(self.router(scope, incoming.get, send), TIMEOUT)
+        return sent[0]["status"], b"".join(each["body"] for each in sent[1:])
+
+    async def fill_forms(self):
+        forms = [asyncio.create_task(self.request("/form/", [b"a=%d" % number])) for number in range(3)]
+        while self.router.forms.waiting < 2:
+            await asyncio.sleep(0)
+        return forms
+
+    def outdate(self, seconds):
+        self.version = b"second"
+        for page in self.cache.pages.values():
+            page.expires, page.checked_at = 0, page.checked_at - seconds
+
+
+@pytest.fixture
+def site():
+    made = Site()
+    yield made
+    made.release.set()
+
+
+def test_readers_and_staff_do_not_wait_behind_forms_and_every_form_is_answered(site):
+    async def night():
+        await site.request()
+        forms = await site.fill_forms()
+        assert await site.request("/room/", headers=[(b"cookie", b"sessionid=1")]) == (200, b"first")
+        site.outdate(seconds=1)
+        assert await site.request() == (200, b"first")
+        await asyncio.gather(*site.router.checking.values())
+        assert await site.request() == (200, b"second")
+        site.release.set()
+        assert await asyncio.gather(*forms) == [(200, b"a=%d" % number) for number in range(3)]
+
+    run(night())
+
+
+@pytest.mark.parametrize(("is_busy", "seconds"), [(False, 1), (True, router.MAX_UNCHECKED_SECONDS)])
+def test_an_old_version_is_served_only_briefly_and_only_on_a_busy_site(site, is_busy, seconds):
+    async def night():
+        await site.request()
+        forms = await site.fill_forms() if is_busy else []
+        site.outdate(seconds)
+        assert await site.request() == (200, b"second")
+        site.release.set()
+        await asyncio.gather(*forms)
+
+    run(night())
+
+
+def test_past_the_limit_a_form_is_refused_with_112_and_can_be_sent_again(site, monkeypatch):
+    monkeypatch.setattr(router, "MAX_WAITING", 2)
+    text = "Ma mère est <bloquée> à l’étage"
+
+    async def night():
+        forms = await site.fill_forms()
+        answers = [
+            await site.request("/form/", [urlencode(fields).encode()])
+            for fields in ({"text": text}, {"password": "mon mot de passe"})
+        ]
+        site.release.set()
+        await asyncio.gather(*forms)
+        return answers
+
+    (status, body), (_status, sign_in) = run(night())
+    page = read_main(body.decode())
+    assert status == 503 and page.get("link", "112")["href"] == "tel:112" and page.get("button", "Renvoyer")
+    assert page.node.forms[0].form_values() == [("text", text)] and b"mot de passe" not in sign_in
+
+
+@pytest.mark.parametrize("body", [b"text=a&in_danger=yes", b'--b\r\nname="in_danger"\r\n\r\nyes\r\n--b--'])
+def test_a_declared_emergency_passes_a_queue_that_refuses_other_forms(site, body):
+    async def night():
+        forms = await site.fill_forms()
+        site.router.forms.mean_seconds = router.MAX_WAIT_SECONDS
+        answers = [await site.request("/report/", [each]) for each in (body, b"in_danger=no")]
+        site.release.set()
+        await asyncio.gather(*forms)
+        return [status for status, _body in answers]
+
+    assert run(night()) == [200, 503]
+
+
+def test_under_pressure_a_slow_request_does_not_hold_up_its_pool(site, monkeypatch):
+    monkeypatch.setattr(pools, "MAX_UNPRESSED", 0)
+    site.router = router.Router(site.cache, site.cache, threads=2)
+
+    async def night():
+        slow = asyncio.create_task(site.request("/form/"))
+        while not site.seen:
+            await asyncio.sleep(0)
+        assert await site.request("/other/") == (200, b"first") and not slow.done()
+        site.release.set()
+        await slow
+
+    run(night())
+
+
+def test_a_large_upload_arrives_whole_and_headers_cannot_be_disguised(site, monkeypatch):
+    monkeypatch.setattr(bridge, "MAX_PREFETCHED_BYTES", 10)
+    site.release.set()
+    parts = [bytes([number]) * 7 for number in range(9)]
+    headers = [(b"x_forwarded_for", b"192.0.2.1"), (b"cookie", b"a=1"), (b"cookie", b"b=2")]
+    assert run(site.request("/%C3%A9t%C3%A9/", parts, headers)) == (200, b"".join(parts))
+    [environ] = site.seen
+    assert "HTTP_X_FORWARDED_FOR" not in environ and environ["HTTP_COOKIE"] == "a=1; b=2"
+    assert environ["PATH_INFO"].encode("latin-1").decode() == "/été/"
+
+
+@pytest.mark.django_db
+def test_a_download_stops_when_its_reader_leaves(site):
+    assert run(site.request("/export/", leaves_after=3))[1].startswith(b"rowrow") and site.chunks < 100
+
+
+def test_a_crowd_waits_for_one_rendering_of_an_uncached_page_without_filling_the_queue(site, monkeypatch):
+    monkeypatch.setattr(router, "MAX_WAITING", 5)
+
+    async def night():
+        return await asyncio.gather(*(site.request() for _ in range(100)))
+
+    assert run(night()) == [(200, b"first")] * 100 and len(site.seen) == 1
+
+
+def test_an_emergency_and_the_staff_get_their_turn_before_a_line_of_forms_ends(site):
+    async def night():
+        forms = [site.request("/report/", [b"in_danger=no"]) for _ in range(50)]
+        staff = site.request("/room/", headers=[(b"cookie", b"sessionid=1")])
+        await asyncio.gather(*forms, staff, site.request("/urgent/", [b"in_danger=yes"]))
+
+    run(night())
+    assert {"/urgent/", "/room/"} < {each["PATH_INFO"] for each in site.seen[:5]} and len(site.seen) == 52
+
+
+def test_a_blank_form_is_served_when_other_pages_are_refused_until_it_is_withdrawn(site, monkeypatch):
+    async def night():
+        await site.request("/blank/")
+        forms = await site.fill_forms()
+        monkeypatch.setattr(router, "MAX_WAITING", 0)
+        first, second, other = [await site.request(path) for path in ("/blank/", "/blank/", "/other/")]
+        assert (first[0], second[0], other[0]) == (200, 200, 503) and first != second
+        monkeypatch.setattr(router, "FORM_RECHECK_SECONDS", 0)
+        site.outdate(0)
+        await site.request("/blank/")
+        site.release.set()
+        await asyncio.gather(*forms, *site.router.checking.values())
+        assert not site.router.blank_forms
+
+    run(night())

@@ -1,0 +1,226 @@
+"""Backups from earlier releases are restored, migrated and counted, whichever engine made them.
+
+`released/` holds one backup per release and engine, with some rows in every table. A release that changes the format
+adds its own.
+"""
+
+import hashlib
+import json
+import shutil
+import sqlite3
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+
+import pytest
+from django.apps import apps
+from django.db import DatabaseError, connection, transaction
+from pytest_django import Settings
+
+from boucle.before.plans.models import Measure
+from boucle.during.crisis.models import LogEntry, Message, PublicAlert, SituationReport, Strike
+from boucle.during.mutual_aid.models import Match, Need
+from boucle.foundation.lifecycle.models import Contribution, Delivery
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.server.backups import archive, restore, staging, upgrade
+from boucle.foundation.server.models import Heartbeat
+from boucle.foundation.server.queries import diagnostics
+from boucle.foundation.territories.models import Territory
+from tests import databases
+from tests.conftest import SHARED
+
+pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
+
+RELEASED = Path(__file__).parent / "released"
+BY_SQLITE, BY_POSTGRESQL = RELEASED / "release-0.1.0.backup", RELEASED / "release-0.1.0-postgresql.backup"
+# The demo's exercise evening, played at 6cbb49f: log entries, a strike, attachments, an alert, signed reports.
+EVENING = RELEASED / "release-6cbb49f-evening.backup"
+MOVED_ON = {Heartbeat: {"at"}, Territory: {"revision"}}  # by every restore
+ADDED = {"django_migrations", "django_content_type", "auth_permission"}  # to, by every version
+MIGRATING_CODE = (*databases.MIGRATIONS, "boucle/foundation/server/backups/staging.py")
+ONCE = pytest.mark.skipif(connection.vendor != "sqlite", reason="uses its own SQLite files, whichever the engine")
+
+
+@pytest.fixture(autouse=True)
+def cached_migrations(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Migrate each staged file once for all tests and both engines: it takes most of a minute."""
+    migrate = staging.migrate
+
+    def migrate_once(path: Path, on_progress) -> None:
+        content = hashlib.sha256(path.read_bytes()).hexdigest()[:16]
+        kept = databases.KEPT / f"staged-{content}-{databases.fingerprint(MIGRATING_CODE)}.sqlite3"
+        with databases.locked(f"staged-{content}"):
+            if kept.exists():
+                shutil.copyfile(kept, path)
+            else:
+                migrate(path, on_progress)
+                shutil.copyfile(path, kept.with_suffix(".unfinished")).rename(kept)
+            kept.touch()
+        for old in databases.list_stale_templates(databases.KEPT.glob("staged-*.sqlite3")):
+            old.unlink(missing_ok=True)
+
+    monkeypatch.setattr(staging, "migrate", migrate_once)
+
+
+def list_queued_by_migration() -> set[int]:
+    """A migration has the worker index profiles and articles again."""
+    jobs = Delivery.objects.filter(job__in=["index", "actor keywords"])
+    return set(jobs.filter(transition__contribution__kind__in=["actor", "sheet"]).values_list("pk", flat=True))
+
+
+def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
+    with connection.cursor() as cursor:
+        found = {}
+        for table in tables:
+            cursor.execute(f'SELECT count(*) FROM "{table}"')
+            found[table] = cursor.fetchone()[0]
+    if not has_card_measures:  # a migration derives them from the action cards
+        found["plans_measure"] -= Measure.objects.exclude(card=None).count()
+    if "lifecycle_delivery" in found:
+        found["lifecycle_delivery"] -= len(list_queued_by_migration())
+    return found
+
+
+def dump_rows() -> dict[str, list[Any]]:
+    """Every value of every row, as the product reads it."""
+    content = {}
+    for model in apps.get_models(include_auto_created=True):
+        names = [each.attname for each in model._meta.concrete_fields if each.name not in MOVED_ON.get(model, ())]
+        content[model._meta.db_table] = [
+            tuple(bytes(value) if isinstance(value, memoryview) else value for value in row)
+            for row in model._base_manager.order_by("pk").values_list(*names)
+        ]
+    # A migration adds rows here, and their ids follow each backup's own sequence.
+    derived = set(Measure.objects.exclude(card=None).values_list("pk", flat=True))
+    content["plans_measure"] = [row[1:] if row[0] in derived else row for row in content["plans_measure"]]
+    queued = list_queued_by_migration()
+    content["lifecycle_delivery"] = [row for row in content["lifecycle_delivery"] if row[0] not in queued]
+    return content
+
+
+def check_restored(restored: restore.RestoreResult, *, has_card_measures: bool = False) -> None:
+    """Check that every row is present, the hash chains are valid and the schema is current."""
+    rows = restored.manifest["rows"]
+    found = counts(list(rows), has_card_measures=has_card_measures)
+    assert {table: found[table] for table in rows if table not in ADDED} == {
+        table: count for table, count in rows.items() if table not in ADDED
+    }
+    assert all(found[table] >= rows[table] for table in ADDED)
+    assert (restored.broken, diagnostics.list_missing_migrations()) == ([], [])
+
+
+def test_a_backup_of_the_first_release_is_restored_row_by_row(monkeypatch: pytest.MonkeyPatch) -> None:
+    """On SQLite and on PostgreSQL, the restored values are those of the backup."""
+    staged: dict[str, list[Any]] = {}
+    take_key = restore.restore_secret_key
+
+    def read_staged(key: Path) -> str:
+        with staging.use_sqlite_file(key.with_name("boucle.sqlite3")):
+            staged.update(dump_rows())
+        return take_key(key)
+
+    monkeypatch.setattr(restore, "restore_secret_key", read_staged)
+    restored = restore.restore_backup(source=BY_SQLITE)
+    check_restored(restored)
+    assert min(restored.manifest["rows"].values()) > 0
+    assert (restored.histories, restored.key) == (Contribution.objects.count(), "lacking")
+    assert dump_rows() == staged
+    Territory.objects.create(code="new", slug="new", name="New", level="commune")
+
+
+@ONCE
+@pytest.mark.exhaustive
+def test_a_postgresql_backup_is_restored_into_sqlite(tmp_path: Path, settings: Settings) -> None:
+    """The same rows were backed up on both engines; they are restored into an SQLite database of that release, and
+    into an empty folder."""
+    with staging.use_sqlite_file(tmp_path / "empty" / "boucle.sqlite3"):
+        check_restored(restore.restore_backup(source=BY_SQLITE))
+        expected = dump_rows()
+    assert read_schema(tmp_path / "empty" / "boucle.sqlite3") == read_schema(databases.ensure_sqlite_template())
+    archive.extract_files(BY_SQLITE, tmp_path)
+    with staging.use_sqlite_file(tmp_path / "boucle.sqlite3"):
+        check_restored(restore.restore_backup(source=BY_POSTGRESQL))
+        assert dump_rows() == expected
+
+
+@ONCE
+@pytest.mark.exhaustive  # the restores run the same migrations
+def test_a_database_of_the_first_release_is_upgraded(tmp_path: Path, settings: Settings) -> None:
+    settings.BOUCLE = {**settings.BOUCLE, "BACKUP_DIR": str(tmp_path / "copies")}
+    archive.extract_files(BY_SQLITE, tmp_path)
+    with staging.use_sqlite_file(tmp_path / "boucle.sqlite3"):
+        check_upgrade(tmp_path / "boucle.sqlite3")
+
+
+def check_upgrade(path: Path) -> None:
+    before = len(diagnostics.list_missing_migrations())
+    lines: list[str] = []
+    done = upgrade.upgrade_database(lines.append)
+    counted = [f"Migrations de la base de données\xa0: {number} sur {before}" for number in (1, before)]
+    assert [lines[0], lines[1], lines[-1]] == ["Sauvegarde des données actuelles…", *counted]
+    assert (done.migrations, diagnostics.list_missing_migrations()) == (before, [])
+    assert (done.backup is not None) == (before > 0)
+    assert read_schema(path) == read_schema(databases.ensure_sqlite_template())
+
+
+@ONCE
+def test_an_upgrade_brings_pending_items_to_the_attention_of_staff(tmp_path: Path, settings: Settings) -> None:
+    settings.BOUCLE = {**settings.BOUCLE, "BACKUP_DIR": str(tmp_path / "copies")}
+    archive.extract_files(EVENING, tmp_path)
+    with closing(sqlite3.connect(tmp_path / "boucle.sqlite3")) as old, old:
+        old.execute("UPDATE exchange_match SET is_reported = 1, reported_by_helper = 0")
+        old.execute(
+            "UPDATE outgoing_letter SET template = 'help', sent_at = NULL, context = ?, once = ?",
+            [json.dumps({"event": "asked"}), json.dumps({"words": "code 4521B"})],
+        )
+    with staging.use_sqlite_file(tmp_path / "boucle.sqlite3"):
+        check_upgrade(tmp_path / "boucle.sqlite3")
+        assert {match.offer.suspended_at is not None for match in Match.objects.all()} == {True}
+        assert {len(once) for once in OutgoingEmail.objects.values_list("once", flat=True)} == {0}
+        assert {need.attention_at is not None for need in Need.objects.filter(ended_at=None)} == {True}
+        untouched = Message.objects.filter(signal__is_sorted=False, signal__rung="reported", signal__ended_at=None)
+        assert set(untouched.filter(room__situation__closed_at=None).values_list("is_unread", flat=True)) == {True}
+
+
+def read_schema(path: Path) -> list[str]:
+    """Return the SQL of each table, index and trigger."""
+    with closing(sqlite3.connect(path)) as database:
+        made = database.execute("SELECT sql FROM sqlite_master WHERE name NOT LIKE 'sqlite_%'")
+        return sorted(str(sql) for (sql,) in made)
+
+
+def test_a_played_exercise_is_restored_with_its_log_still_append_only() -> None:
+    check_restored(restore.restore_backup(source=EVENING))
+    strike = Strike.objects.get()
+    assert (strike.entry.text, strike.correction.text) == ("Niveau au pont : 3,10 m", "Niveau au pont : 3,70 m")
+    assert bytes(strike.entry.files.get(name="niveaux.csv").content) == b"heure;niveau\n22:00;3,10\n"
+    assert PublicAlert.objects.get().texts[0]["headline"] == "La Vesdre déborde, évitez la N61"
+    assert list(SituationReport.objects.values_list("number", flat=True)) == [2, 1]
+    for model, change in ((LogEntry, {"text": "x"}), (Strike, {"reason": "x"}), (SituationReport, {"sentences": {}})):
+        with pytest.raises(DatabaseError), transaction.atomic():
+            model.objects.update(**change)
+
+
+@pytest.mark.shared
+@pytest.mark.parametrize("name", ["demo-2026-12", "demo-6cbb49f", "demo-c0bb95c"])
+def test_the_whole_demo_of_each_release_is_restored(name: str) -> None:
+    folder = SHARED / "data" / "released"
+    expected = json.loads((folder / f"{name}.counts.json").read_text(encoding="utf-8"))
+    has_card_measures = name == "demo-c0bb95c"
+    check_restored(restore.restore_backup(source=folder / f"{name}.backup"), has_card_measures=has_card_measures)
+    assert counts(list(expected["tables"]), has_card_measures=has_card_measures) == expected["tables"]
+    kinds = Contribution.objects.values_list("kind", "state").order_by("kind", "state")
+    found: dict[str, int] = {}
+    for kind, state in kinds:
+        found[f"{kind} {state}"] = found.get(f"{kind} {state}", 0) + 1
+    assert found == expected["kinds"]
+
+
+def test_only_the_tables_of_the_backed_up_version_are_created(tmp_path: Path) -> None:
+    """An older PostgreSQL backup, with no database of that version at hand."""
+    path = tmp_path / "boucle.sqlite3"
+    staging.create_schema_by_migrations(path, {("contenttypes", "0001_initial"), ("sessions", "0001_initial")})
+    made = sqlite3.connect(path)
+    tables = {name for (name,) in made.execute("SELECT name FROM sqlite_master WHERE type = 'table'")}
+    made.close()
+    assert tables == {"django_content_type", "django_session", "django_migrations", "sqlite_sequence"}
