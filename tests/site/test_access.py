@@ -24,7 +24,7 @@ from boucle.commons.opendata.models import ApiKey
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.open_items.duty import load_duty
-from boucle.during.crisis.workspace.actions import field_staff
+from boucle.during.crisis.team.actions import field_staff
 from boucle.foundation.accounts import actions, rules
 from boucle.foundation.accounts.enums import Access, Right
 from boucle.foundation.accounts.models import Invitation, User

@@ -27,7 +27,7 @@ from boucle.during.crisis.resources.queries import list_stocks
 from boucle.during.crisis.shelters.actions import opening, register
 from boucle.during.crisis.signals.actions import ingest, membership, triage
 from boucle.during.crisis.signals.reporting import actions as reporting
-from boucle.during.crisis.workspace.actions import start
+from boucle.during.crisis.workspace import actions as workspace_actions
 from boucle.during.crisis.workspace.queries import find_same_crisis
 from boucle.during.crisis.zones import actions as zones
 from boucle.during.mutual_aid.calls import actions as calls
@@ -136,8 +136,10 @@ class Actor:
 
     def start_crisis(self, mark):
         same = find_same_crisis(self.place, Nature.REAL, None)
-        draft = start.CrisisDraft(mark.partition(" ")[0], Nature.REAL, uuid.uuid4(), distinct_from=same and same.pk)
-        situation = start.start_crisis(territory=self.place, user=self.user, draft=draft)
+        draft = workspace_actions.CrisisDraft(
+            mark.partition(" ")[0], Nature.REAL, uuid.uuid4(), distinct_from=same and same.pk
+        )
+        situation = workspace_actions.start_crisis(territory=self.place, user=self.user, draft=draft)
         yield "situations.Situation", {"pk": situation.pk, "form_key": draft.form_key, "activated_by": self.user.pk}
 
     def write_line(self, mark):

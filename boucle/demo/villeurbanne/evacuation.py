@@ -4,10 +4,10 @@ from datetime import timedelta
 
 from boucle.demo.villeurbanne.context import load_data
 from boucle.during.crisis.enums import PartyKind, PartyStatus, StatusSource, ZoneKind
+from boucle.during.crisis.maps import address_base
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.people.actions import calls, orders, reports
 from boucle.during.crisis.zones import actions as zones_actions
-from boucle.during.crisis.zones import address_base
 from boucle.during.mutual_aid.register.actions import import_people
 from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.accounts.models import User

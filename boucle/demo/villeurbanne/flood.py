@@ -10,14 +10,15 @@ from boucle.demo.villeurbanne.context import load_data
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.enums import AlertChannel, ZoneKind
+from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.shelters.actions import opening, register
 from boucle.during.crisis.signals.actions import attention, calls
 from boucle.during.crisis.subscribers.actions import subscriptions
+from boucle.during.crisis.team.actions import tasks
+from boucle.during.crisis.workspace import actions as workspace_actions
 from boucle.during.crisis.workspace import queries as workspace_queries
-from boucle.during.crisis.workspace.actions import start, tasks
 from boucle.during.crisis.zones import actions as zones_actions
-from boucle.during.crisis.zones import engine
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.situations.enums import Nature
@@ -90,7 +91,7 @@ def _minutes_ago(minutes: int) -> datetime:
 def _start_crisis(scenario: Scenario, mayor: User, content: dict[str, Any]) -> Room:
     town = scenario.plan.territory
     other = workspace_queries.find_same_crisis(town, Nature.REAL, scenario)  # a visitor may have started one
-    draft = start.CrisisDraft(
+    draft = workspace_actions.CrisisDraft(
         content["name"],
         Nature.REAL,
         ids.uuid7(),
@@ -98,11 +99,11 @@ def _start_crisis(scenario: Scenario, mayor: User, content: dict[str, Any]) -> R
         phone=content["phone"],
         distinct_from=other.pk if other else None,
     )
-    return crisis_actions.get_or_create_room(start.start_crisis(territory=town, user=mayor, draft=draft))
+    return crisis_actions.get_or_create_room(workspace_actions.start_crisis(territory=town, user=mayor, draft=draft))
 
 
 def _seed_zone(room: Room, user: User, zone: dict[str, Any]) -> None:
-    shape = engine.load_shape(zone["shape"])
+    shape = shapes.load_shape(zone["shape"])
     draft = zones_actions.ZoneDraft(ids.uuid7(), ZoneKind(zone["kind"]), zone["where"], shape=shape, is_drawn=True)
     with clock.freeze(_minutes_ago(zone["ago"])):
         zones_actions.create_zone(room=room, user=user, draft=draft, is_public=True)

@@ -20,8 +20,7 @@ class CrisisConfig(AppConfig):
         from boucle.during.crisis.log import receivers
         from boucle.during.crisis.signals import injects
         from boucle.during.crisis.signals.actions import dispatch, sms
-        from boucle.during.crisis.workspace.actions import evidence
-        from boucle.during.crisis.workspace.actions import tasks as workspace_tasks
+        from boucle.during.crisis.team.actions import evidence, tasks
         from boucle.during.mutual_aid import events
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.situations.events import action_recorded
@@ -38,9 +37,10 @@ class CrisisConfig(AppConfig):
         task_changed.connect(dispatch.ingest_rescue_outcome)
         unsolicited_received.connect(sms.ingest_sms)
         task_changed.connect(receivers.log_task_step)
-        task_changed.connect(workspace_tasks.cancel_unsent_if_refused)
-        task_changed.connect(workspace_tasks.notify_reopening)
+        task_changed.connect(tasks.cancel_unsent_if_refused)
+        task_changed.connect(tasks.notify_reopening)
         action_recorded.connect(receivers.log_action)
+        _connect_subjects()
         _register_overview_updates()
         _register_people()
         _register_redaction()
@@ -50,10 +50,34 @@ class CrisisConfig(AppConfig):
         _register_alert_sending()
 
 
+def _connect_subjects() -> None:
+    from boucle.during.crisis import events
+    from boucle.during.crisis.alerts.actions import outdated
+    from boucle.during.crisis.people.actions import orders
+    from boucle.during.crisis.people.actions import sources as people_sources
+    from boucle.during.crisis.subscribers.actions import dispatch
+    from boucle.during.crisis.verification import actions as verification_actions
+
+    events.denial_reopened.connect(verification_actions.suspend_denial)
+    events.emergencies_received.connect(verification_actions.reopen_denials_of_messages)
+    events.sms_received.connect(people_sources.record_sms)
+    events.shelter_placed.connect(orders.place_shelter)
+    events.shelter_changed.connect(outdated.review_after_shelter_change)
+    events.shelter_closed.connect(people_sources.close_shelter)
+    events.stays_changed.connect(people_sources.sync_stays)
+    events.stays_merged.connect(people_sources.merge_stays)
+    events.zone_ended.connect(outdated.review_after_zone_end)
+    events.alert_approved.connect(dispatch.start_dispatch)
+    events.alert_text_changed.connect(dispatch.rewrite_unsent)
+    events.alert_calls_added.connect(people_sources.add_alert_calls)
+    events.alert_calls_dropped.connect(people_sources.drop_alert_calls)
+    events.alert_call_made.connect(people_sources.record_alert_call)
+
+
 def _register_overview_updates() -> None:
     from django.db.models.signals import post_save
 
-    from boucle.during.crisis.board import actions
+    from boucle.during.crisis import actions
     from boucle.during.mutual_aid.models import Callee, Need
 
     post_save.connect(actions.announce_need, sender=Need)

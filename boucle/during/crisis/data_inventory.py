@@ -4,6 +4,7 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from boucle.before.plans.data_inventory import PLANS
+from boucle.during.crisis import rules
 from boucle.during.crisis.closure.actions import erasure
 from boucle.during.crisis.people import engine as people_engine
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
@@ -50,7 +51,7 @@ PEOPLE = Activity(
         "Shelter register: %(names)d days after leaving, or %(open)d with an unmet need. List of people: %(names)d "
         "days after the crisis, unless an emergency is open"
     ),
-    periods={"names": erasure.NAME_RETENTION, "open": erasure.UNRESOLVED_RETENTION},
+    periods={"names": rules.NAME_RETENTION, "open": erasure.UNRESOLVED_RETENTION},
     has_health_data=True,
 )
 ALERTS = Activity(

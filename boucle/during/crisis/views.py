@@ -1,4 +1,4 @@
-"""The access check and page context shared by a crisis room's views, the list of rooms, and the choice of a role."""
+"""The access check and page context shared by a crisis room's views, and the list of rooms."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -8,22 +8,20 @@ from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.middleware.gzip import GZipMiddleware
-from django.shortcuts import redirect, render
+from django.shortcuts import render
 from django.urls import reverse
 from django.utils.decorators import decorator_from_middleware
 from django.utils.functional import SimpleLazyObject
 from django.views.decorators.cache import never_cache
-from django.views.decorators.http import require_POST, require_safe
+from django.views.decorators.http import require_safe
 
 from boucle.during.crisis import actions, queries, rules
-from boucle.during.crisis.log.handover import actions as handover_actions
 from boucle.during.crisis.models import Room, Seat
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Access, Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import fast_select
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import queries as live_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
@@ -138,20 +136,3 @@ def room_list(request: HttpRequest) -> HttpResponseBase:
     situations = queries.list_situations(territories)
     watched = dict.fromkeys([*territories, *(each.territory for each in situations if not each.is_closed)])
     return render(request, "crisis/rooms.html", {"places": list(watched), "situations": situations})
-
-
-@require_POST
-@room_view
-def choose_role(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Take or leave a role in the room, then return to the previous page."""
-    ctx = get_room_context(request, number)
-    if "leave" in request.POST:
-        actions.leave_seat(room=ctx.room, user=ctx.user)
-    else:
-        role = request.POST.get("role", "")
-        form_actions.run_with_message(
-            request, "", lambda: handover_actions.take_role(room=ctx.room, user=ctx.user, role=role)
-        )
-    back = request.POST.get("back", "")
-    board = reverse("crisis:board", args=[number])
-    return redirect(back if back.startswith(board) else board)

@@ -13,7 +13,7 @@ from boucle.before.plans.entries import engine, on_call
 from boucle.before.plans.entries.row_parser import RowParser
 from boucle.before.plans.enums import Content
 from boucle.during.crisis.actions import get_or_create_room
-from boucle.during.crisis.log.handover import actions as handover
+from boucle.during.crisis.handover import actions as handover
 from boucle.during.crisis.models import Signal
 from boucle.foundation import files
 from boucle.foundation.core import clock, phones

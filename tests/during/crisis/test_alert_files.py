@@ -10,8 +10,9 @@ from lxml import etree
 
 from boucle.during.crisis.alerts import exports as alerts_exports
 from boucle.during.crisis.alerts.actions import publication
-from boucle.during.crisis.alerts.engine import areas, cap_xml, paste_texts, phrases
+from boucle.during.crisis.alerts.engine import cap_xml, paste_texts, phrases
 from boucle.during.crisis.enums import CapMessageType
+from boucle.during.crisis.maps.engine import areas
 from boucle.during.crisis.models import PublicAlert
 from boucle.foundation.core import sms
 from boucle.foundation.territories.models import Outline, Territory

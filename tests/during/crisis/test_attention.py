@@ -14,9 +14,9 @@ from boucle.during.crisis.open_items.actions import screening
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions import ingest, membership, triage
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
+from boucle.during.crisis.team.actions import tasks
 from boucle.during.crisis.verification import actions as verification_actions
 from boucle.during.crisis.verification.notices import actions as notices_actions
-from boucle.during.crisis.workspace.actions import tasks as workspace_tasks
 from boucle.foundation.core import clock
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import jobs
@@ -201,9 +201,7 @@ def test_a_task_reaches_its_role_and_follows_a_corrected_address(crew, agent, mo
     contact = Contact.objects.create(
         purpose="directory", email="barque@example.org", consent_at=clock.now(), keep_until=clock.today()
     )
-    monkeypatch.setattr(
-        workspace_tasks, "find_role_contacts", lambda role, place: [contact] if role == "Logistique" else []
-    )
+    monkeypatch.setattr(tasks, "find_role_contacts", lambda role, place: [contact] if role == "Logistique" else [])
     signal = receive(crew, "Bébé coincé", Origin.RESIDENT, place="3 rue des Lilas", is_urgent=True)
     triage.assign_task(signal=signal, user=crew.mayor, title="Barque", to="Logistique")
     url = f"/room/{crew.room.pk}/signals/{signal.pk}/"

@@ -7,10 +7,10 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.during.crisis.actions import take_seat
-from boucle.during.crisis.board import places
 from boucle.during.crisis.enums import EntryKind, Origin, Topic, VerificationLevel
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
+from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.signals.actions import triage
 from boucle.during.crisis.signals.actions.ingest import MessageDraft, ingest_messages

@@ -12,13 +12,13 @@ from boucle.during.crisis.alerts.actions import outdated, publication
 from boucle.during.crisis.board import debrief
 from boucle.during.crisis.closure.actions import situation as closing
 from boucle.during.crisis.enums import CapMessageType, Origin, ZoneKind
-from boucle.during.crisis.log.handover import actions as handover
+from boucle.during.crisis.handover import actions as handover
 from boucle.during.crisis.models import Notice, PublicAlert, Shelter
 from boucle.during.crisis.reports import citations, people
 from boucle.during.crisis.shelters.actions import opening, register
 from boucle.during.crisis.signals.actions import triage
+from boucle.during.crisis.team.actions import field_staff
 from boucle.during.crisis.verification import actions as verification
-from boucle.during.crisis.workspace.actions import field_staff
 from boucle.during.crisis.zones import actions as zones
 from boucle.foundation.core import clock
 from boucle.foundation.tasks import actions as tasks_actions

@@ -8,9 +8,9 @@ from django.test import Client
 
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.enums import Origin
+from boucle.during.crisis.handover.actions import take_over_role
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.log.actions.submission import submit_entry
-from boucle.during.crisis.log.handover.actions import take_over_role
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.open_items.actions import escalation
 from boucle.during.crisis.signals.actions import ingest

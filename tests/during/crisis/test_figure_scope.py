@@ -8,7 +8,7 @@ from django.utils.translation import gettext
 
 from boucle.during.crisis.board import debrief, key_figures
 from boucle.during.crisis.enums import Urgency
-from boucle.during.crisis.log.handover.queries import load_handover
+from boucle.during.crisis.handover.queries import load_handover
 from boucle.during.crisis.reports import figures, privacy
 from boucle.during.crisis.signals.actions import triage
 from boucle.during.mutual_aid.calls import actions as calls_actions

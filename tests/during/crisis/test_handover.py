@@ -9,12 +9,13 @@ from pytest_django import DjangoAssertNumQueries
 
 from boucle.during.crisis import queries as crisis_queries
 from boucle.during.crisis.enums import Direction, EntryKind, Origin, Priority
+from boucle.during.crisis.handover import actions, queries
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
-from boucle.during.crisis.log.handover import actions, queries
 from boucle.during.crisis.models import LogEntry, Strike, Tick
 from boucle.during.crisis.signals.actions import ingest
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
+from boucle.during.crisis.team import queries as team_queries
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.tasks import actions as tasks_actions
@@ -98,7 +99,7 @@ def test_whoever_takes_over_gets_the_role_and_it_is_logged_once(crew: Crew) -> N
         crew.checker: "checker",
         crew.mayor: "mayor",
     }
-    places = {place.role: place.left for place in queries.list_role_seats(crew.room)}
+    places = {place.role: place.left for place in team_queries.list_role_seats(crew.room)}
     assert places["phone"] is None and places["press"] is not None
 
 

@@ -9,9 +9,9 @@ from django.test import Client, override_settings
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.closure.actions.situation import close_situation
 from boucle.during.crisis.enums import Origin
+from boucle.during.crisis.handover.queries import load_handover
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.log.actions.submission import submit_entry
-from boucle.during.crisis.log.handover.queries import load_handover
 from boucle.during.crisis.models import Escalation, Signal
 from boucle.during.crisis.open_items.actions import escalation
 from boucle.during.crisis.open_items.queries import list_open_items

@@ -10,8 +10,8 @@ from pypdf import PdfReader
 
 from boucle.before.plans.enums import Content, Ownership
 from boucle.during.crisis.enums import EntryKind, OrderKind
+from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.log.handover import queries as handover_queries
 from boucle.during.crisis.models import MunicipalOrder
 from boucle.during.crisis.orders import queries, wording
 from boucle.during.crisis.reports import citations
@@ -98,7 +98,7 @@ def test_an_order_is_lifted_once_by_another_which_settles_its_decision(crew, may
     lifting = issue(mayor, crew.room, f"lifts={order.pk}", reason="Décrue")
     assert (lifting.number, lifting.subject) == (2, "quai Bas") and "A-12" in lifting.title
     assert mayor.post(*late).status_code == 422 and not queries.select_in_force(crew.room)
-    assert [each.uid for each in handover_queries.select_open_entries(crew.room)] == [lifting.uid]
+    assert [each.uid for each in log_queries.select_open_entries(crew.room)] == [lifting.uid]
     assert "Levé par" in mayor.get(f"/room/{crew.room.pk}/orders/{order.pk}/").text
 
 

@@ -7,7 +7,8 @@ from django.core.exceptions import PermissionDenied
 
 from boucle.during.crisis.enums import CLAIM_DURATION, FirstHand, Origin, VerificationLevel
 from boucle.during.crisis.models import Message, Signal
-from boucle.during.crisis.verification import actions, engine, queries
+from boucle.during.crisis.signals.engine import independence
+from boucle.during.crisis.verification import actions, queries
 from boucle.during.crisis.verification.actions import Evidence
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -36,17 +37,17 @@ def list_levels(signal: Signal) -> list[str]:
 
 def test_duplicates_and_one_author_count_as_one_source() -> None:
     said = [
-        engine.MessageRef(1, "awa", None),
-        engine.MessageRef(2, "", 1),
-        engine.MessageRef(3, "awa", None),
-        engine.MessageRef(4, "", None),
+        independence.MessageRef(1, "awa", None),
+        independence.MessageRef(2, "", 1),
+        independence.MessageRef(3, "awa", None),
+        independence.MessageRef(4, "", None),
     ]
-    voices = engine.group_by_source(said)
+    voices = independence.group_by_source(said)
     assert voices == {1: 1, 2: 1, 3: 1, 4: 4}
-    assert engine.count_sources(voices, {1, 2, 3}) == 1
-    assert engine.count_sources(voices, {2, 4, 99}) == 2
-    chain = [engine.MessageRef(3, "", 2), engine.MessageRef(2, "", 1), engine.MessageRef(1, "", None)]
-    assert set(engine.group_by_source(chain).values()) == {1}
+    assert independence.count_sources(voices, {1, 2, 3}) == 1
+    assert independence.count_sources(voices, {2, 4, 99}) == 2
+    chain = [independence.MessageRef(3, "", 2), independence.MessageRef(2, "", 1), independence.MessageRef(1, "", None)]
+    assert set(independence.group_by_source(chain).values()) == {1}
 
 
 def test_a_verification_claim_is_visible_to_all_until_it_expires(crew: Crew, bridge: Signal) -> None:

@@ -13,9 +13,9 @@ from boucle.commons.moderation.actions import close
 from boucle.during.crisis.alerts.actions import outdated, publication
 from boucle.during.crisis.closure import queries as closure_queries
 from boucle.during.crisis.closure.actions import situation as closure_actions
+from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import AlertSubscriber, Notice, PublicAlert, Zone
 from boucle.during.crisis.zones import actions as zones_actions
-from boucle.during.crisis.zones import engine
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.enums import Outcome
@@ -177,8 +177,8 @@ def test_reopening_a_road_asks_to_update_the_alert_that_names_it(client, crew):
 
 def test_a_crossing_outline_keeps_both_of_its_parts(client, crew):
     page = post_zone(client, crew, streets="Le Bas", drawing="45.73,4.91 45.74,4.92 45.73,4.92 45.74,4.91").text
-    shape = engine.load_shape(Zone.objects.get().geometry)
-    assert "se croise" in page and len(shape.geoms) == 2 and engine.format_alert_polygon(shape)
+    shape = shapes.load_shape(Zone.objects.get().geometry)
+    assert "se croise" in page and len(shape.geoms) == 2 and shapes.format_alert_polygon(shape)
 
 
 @pytest.mark.parametrize("drawing", ["45.7,4.9 45.8,4.9", "1,1 2,2 3,3", "nan,1 2,2 3,1", "x", SQUARE])

@@ -16,7 +16,7 @@ from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.signals.actions import calls, triage
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
 from boucle.during.crisis.subscribers.actions import subscriptions
-from boucle.during.crisis.workspace.actions import field_staff
+from boucle.during.crisis.team.actions import field_staff
 from boucle.during.initiatives.actions import visitors
 from boucle.during.initiatives.models import PendingProposal
 from boucle.during.mutual_aid.calls import actions as calls_actions

@@ -9,6 +9,7 @@ from boucle.after.lessons.models import Lesson
 from boucle.before.plans.models import Debrief
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.reports import privacy
+from boucle.during.crisis.signals import privacy as signals_privacy
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.models import Situation
 
@@ -35,7 +36,7 @@ def list_planned_lines(situation: Situation) -> list[str]:
     """Return a line for each of the plan's tasks, except unpublished ones that seem to hold personal data."""
     tasks = situation.tasks.filter(origin__kind="section").order_by("id").values_list("title", "role", "origin__state")
     lines = ((f"- {title} ({role})", state) for title, role, state in tasks)
-    return [line for line, state in lines if state == State.PUBLISHED or not privacy.find_private_details(line)]
+    return [line for line, state in lines if state == State.PUBLISHED or not signals_privacy.find_private_details(line)]
 
 
 def list_confidential_lines(room: Room, debrief: Debrief) -> list[str]:

@@ -17,6 +17,7 @@ from boucle.before.plans.models import Activation, Debrief
 from boucle.during.crisis.board.debrief import build_delay_context
 from boucle.during.crisis.models import SituationReport
 from boucle.during.crisis.reports import privacy
+from boucle.during.crisis.signals import privacy as signals_privacy
 from boucle.during.crisis.views import get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core.fields import FlagField, LineField, TextField
@@ -100,7 +101,7 @@ def publish_debrief(request: HttpRequest, number: int) -> HttpResponseBase:
         )
         return redirect(request.path)
     answers = queries.join_answers(debrief)
-    details = [*privacy.find_listed_names(ctx.room, answers), *privacy.find_private_details(answers)]
+    details = [*privacy.find_listed_names(ctx.room, answers), *signals_privacy.find_private_details(answers)]
     context = {
         **build_debrief_context(debrief.activation, is_staff=False),
         "seen": debriefs.get_debrief_version(debrief),

@@ -9,8 +9,8 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis.alerts import named_shelters
 from boucle.during.crisis.enums import CapMessageType, Topic, ZoneKind
+from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Notice, PublicAlert, Zone
-from boucle.during.crisis.zones import engine
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories import queries as territories_queries
@@ -58,10 +58,10 @@ def list_changes(alert: PublicAlert, steps: Sequence[str] = ()) -> list[Change]:
 def list_named_places(alert: PublicAlert, zone: Zone) -> list[str]:
     """Return the zone's streets that the alert names, or the zone's own name if the alert is about that zone."""
     where = zone.title.partition(":")[2].strip()
-    if streets := [each for each in zone.streets if _is_named(alert, engine.extract_street_name(each))]:
+    if streets := [each for each in zone.streets if _is_named(alert, shapes.extract_street_name(each))]:
         return streets
-    drawing = engine.load_shape(zone.geometry) if zone.is_drawn and zone.geometry else None
-    is_same_area = drawing is not None and alert.polygon == engine.format_alert_polygon(drawing)
+    drawing = shapes.load_shape(zone.geometry) if zone.is_drawn and zone.geometry else None
+    is_same_area = drawing is not None and alert.polygon == shapes.format_alert_polygon(drawing)
     return [where] if is_same_area or _is_named(alert, where) else []
 
 
@@ -109,7 +109,7 @@ def _list_road_notices(territory: Territory, alert: PublicAlert) -> list[tuple[s
         contribution__nature__in=PUBLIC_NATURES,
     )
     rows = notices.values_list("contribution__address", "until")
-    return [(ZoneKind.ROAD, name, end) for name, end in rows if _is_named(alert, engine.extract_street_name(name))]
+    return [(ZoneKind.ROAD, name, end) for name, end in rows if _is_named(alert, shapes.extract_street_name(name))]
 
 
 def _get_first_written_at(alert: PublicAlert) -> datetime:
@@ -118,7 +118,7 @@ def _get_first_written_at(alert: PublicAlert) -> datetime:
 
 
 def _build_key(name: str) -> str:
-    return named_shelters.normalize(engine.extract_street_name(name))
+    return named_shelters.normalize(shapes.extract_street_name(name))
 
 
 def _is_named(alert: PublicAlert, name: str) -> bool:

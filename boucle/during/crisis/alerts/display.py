@@ -12,8 +12,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.during.crisis.alerts import changes, named_shelters, queries
-from boucle.during.crisis.alerts.engine import areas, paste_texts, phrases
+from boucle.during.crisis.alerts.engine import paste_texts, phrases
 from boucle.during.crisis.enums import CapMessageType, CapStatus
+from boucle.during.crisis.maps.engine import areas
 from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.shelters.queries import list_real_shelters
 from boucle.foundation.core import clock, formatting

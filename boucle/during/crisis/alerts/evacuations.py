@@ -4,9 +4,9 @@ from typing import TypedDict
 
 from boucle.during.crisis.alerts import display, queries
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import PublicAlert, Room, Zone
 from boucle.during.crisis.queries import is_exercise
-from boucle.during.crisis.zones import engine as zones_engine
 from boucle.foundation.core.text import fold
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories import queries as territories_queries
@@ -60,12 +60,12 @@ def is_announced(zone: Zone, alerts: list[PublicAlert]) -> bool:
 
 
 def describe_zone(zone: Zone) -> Exclusion:
-    drawing = zones_engine.load_shape(zone.geometry) if zone.is_drawn and zone.geometry else None
-    streets = [] if drawing else [zones_engine.extract_street_name(each) for each in zone.streets]
+    drawing = shapes.load_shape(zone.geometry) if zone.is_drawn and zone.geometry else None
+    streets = [] if drawing else [shapes.extract_street_name(each) for each in zone.streets]
     return Exclusion(
         name=", ".join(streets) or zone.title.partition(":")[2].strip() or zone.title,
         streets=streets,
-        polygon=zones_engine.format_alert_polygon(drawing) if drawing else "",
+        polygon=shapes.format_alert_polygon(drawing) if drawing else "",
         circle="",
         communes=[zone.room.situation.territory_id],
     )

@@ -15,8 +15,9 @@ from django.utils import timezone
 
 from boucle.commons.opendata.exports import atom
 from boucle.during.crisis.alerts import display, queries
-from boucle.during.crisis.alerts.engine import areas, cap_xml
+from boucle.during.crisis.alerts.engine import cap_xml
 from boucle.during.crisis.enums import CapStatus
+from boucle.during.crisis.maps.engine import areas
 from boucle.during.crisis.models import PublicAlert
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Outline, Territory

@@ -11,9 +11,11 @@ from django.utils.translation import gettext_lazy
 
 from boucle.during.crisis.alerts import initial_data, queries
 from boucle.during.crisis.alerts.actions.publication import AlertDraft
-from boucle.during.crisis.alerts.engine import areas, phrases, responses
+from boucle.during.crisis.alerts.engine import phrases, responses
 from boucle.during.crisis.alerts.evacuations import Exclusion
 from boucle.during.crisis.enums import CapCertainty, CapSeverity, CapUrgency
+from boucle.during.crisis.maps import queries as maps_queries
+from boucle.during.crisis.maps.engine import areas
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.core.fields import DateTimeField, LineField, TextField
 from boucle.foundation.core.params import parse_int
@@ -290,7 +292,7 @@ class AlertForm(forms.Form):
             return
         data["polygon"], data["covered_communes"] = (
             areas.format_ring(polygon),
-            queries.list_communes_in_polygon(self.place, polygon),
+            maps_queries.list_communes_in_polygon(self.place, polygon),
         )
         if not data["covered_communes"]:
             self.add_error("polygon", _("This place is outside %(place)s.") % {"place": self.place.name})

@@ -12,8 +12,9 @@ from boucle.before.plans.entries.presets import PresetMessage
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Scenario
 from boucle.during.crisis.alerts import queries
-from boucle.during.crisis.alerts.engine import areas, phrases
+from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.enums import CapCertainty, CapMessageType, CapSeverity, CapUrgency
+from boucle.during.crisis.maps.engine import areas
 from boucle.during.crisis.models import PublicAlert, Room
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import clock, ids

@@ -6,11 +6,11 @@ from functools import reduce
 from operator import or_
 from uuid import UUID, uuid5
 
-import shapely
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
-from boucle.during.crisis.alerts.engine import areas, phrases, responses
+from boucle.during.crisis.alerts.engine import phrases, responses
 from boucle.during.crisis.enums import CapMessageType, CapSeverity, CapStatus, Topic, ZoneKind
+from boucle.during.crisis.maps.engine import areas
 from boucle.during.crisis.models import LogEntry, Notice, PublicAlert, Room, Shelter, Zone
 from boucle.during.crisis.shelters.queries import match_evacuated
 from boucle.during.crisis.sources.queries import list_warnings
@@ -256,18 +256,5 @@ def list_communes_in_circle(territory: Territory, circle: areas.Circle) -> list[
             return outlines.distance_to_border(outline_by_id[commune.pk].geometry, circle.lat, circle.lon) <= metres
         distance = tiles.distance_metres(circle.lat, circle.lon, commune.lat or 0, commune.lon or 0)
         return distance <= metres + territories_queries.estimate_reach(commune.radius)
-
-    return [each for each in communes if intersects(each)]
-
-
-def list_communes_in_polygon(territory: Territory, polygon: shapely.Polygon) -> list[Territory]:
-    communes = list(territories_queries.list_communes(territory))
-    outline_by_id, geometry = Outline.objects.in_bulk([each.pk for each in communes]), outlines.to_geojson(polygon)
-
-    def intersects(commune: Territory) -> bool:
-        if commune.pk in outline_by_id:
-            return bool(polygon.intersects(shapely.geometry.shape(outline_by_id[commune.pk].geometry)))
-        distance = outlines.distance_to_border(geometry, commune.lat or 0, commune.lon or 0)
-        return distance <= territories_queries.estimate_reach(commune.radius)
 
     return [each for each in communes if intersects(each)]

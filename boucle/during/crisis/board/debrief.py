@@ -10,7 +10,7 @@ from django.utils.translation import ngettext
 
 from boucle.during.crisis.board import delays
 from boucle.during.crisis.enums import CapMessageType, VerificationLevel
-from boucle.during.crisis.log.handover import queries as handover_queries
+from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.models import PublicAlert, Room
 from boucle.during.crisis.people import queries as people_queries
 from boucle.during.crisis.reports.figures import CASUALTY_LABELS, format_number
@@ -90,7 +90,7 @@ def _build_activity_figure(timestamps: list[datetime]) -> Figure:
 
 def _list_unfinished(room: Room) -> list[tuple[int, Any, str]]:
     """Return (count, label, URL) for the unverified signals and for the open log entries, omitting zero counts."""
-    entry_count = handover_queries.select_open_entries(room).count()
+    entry_count = log_queries.select_open_entries(room).count()
     waiting = Q(rung__in=(VerificationLevel.REPORTED, VerificationLevel.CHECKING)) & queue.OPEN
     signals = room.signals.filter(waiting).count()
     unfinished = [

@@ -6,8 +6,8 @@ from django.template.loader import render_to_string
 from django.views.decorators.http import require_safe
 
 from boucle.during.crisis import queries
-from boucle.during.crisis.board import key_figures, overview, places
-from boucle.during.crisis.log.handover import queries as handover_queries
+from boucle.during.crisis.board import key_figures, overview
+from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.open_items import summary
 from boucle.during.crisis.open_items.queries import count_emergencies
@@ -16,6 +16,7 @@ from boucle.during.crisis.open_items.scope import ScopedCount
 from boucle.during.crisis.sources import coverage
 from boucle.during.crisis.sources import queries as sources_queries
 from boucle.during.crisis.sources.gauges import queries as gauges_queries
+from boucle.during.crisis.team import queries as team_queries
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import clock, ids
 from boucle.foundation.live.summaries import Reader
@@ -43,7 +44,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
     }
     if "part" in request.GET:
         return render(request, "crisis/board/fragment.html", context)
-    role_seats = reader.get("role seats", lambda: handover_queries.list_role_seats(room))
+    role_seats = reader.get("role seats", lambda: team_queries.list_role_seats(room))
     shortcuts = {
         "entry_key": ids.uuid7(),
         "first_steps": reader.get("first steps", lambda: key_figures.get_first_steps(room)),

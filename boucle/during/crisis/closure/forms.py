@@ -9,8 +9,8 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.moderation.forms.situation_close import CloseForm, IdSetField
 from boucle.during.crisis.closure.actions.situation import ClosingChoices
-from boucle.during.crisis.closure.duplicates import select_mergeable
 from boucle.during.crisis.closure.queries import Inventory
+from boucle.during.crisis.open_items.duplicate_crises import select_mergeable
 from boucle.foundation.core import formatting
 from boucle.foundation.situations.models import Situation
 

@@ -13,10 +13,11 @@ from boucle.commons.moderation.actions import close, reopen
 from boucle.commons.moderation.queries import situation as moderation_situation
 from boucle.commons.moderation.views import situation_context
 from boucle.during.crisis import actions
-from boucle.during.crisis.closure import duplicates, queries
+from boucle.during.crisis.closure import queries
 from boucle.during.crisis.closure.actions import merge
 from boucle.during.crisis.closure.actions import situation as closure_situation
 from boucle.during.crisis.closure.forms import ClosingForm, MergeForm
+from boucle.during.crisis.open_items import duplicate_crises
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.views import get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
@@ -42,7 +43,7 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     context = {
         **situation_context.set_situation_context(request, situation),
         "form": form,
-        "can_merge": duplicates.select_mergeable(situation).exists,
+        "can_merge": duplicate_crises.select_mergeable(situation).exists,
         "inventory": inventory,
         "choices": choices,
         "is_exercise": is_exercise(room),
@@ -118,7 +119,7 @@ def merge_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     """Merge a crisis into another of its territory."""
     territory, user = situation_context.require_coordinator(request, slug)
     situation = situation_context.get_own_situation_or_404(territory, name)
-    if situation.is_closed or not duplicates.select_mergeable(situation).exists():
+    if situation.is_closed or not duplicate_crises.select_mergeable(situation).exists():
         return redirect("crisis:board", situation.merged_into_id or situation.pk)
     return form_actions.form_page(
         request,

@@ -1,1 +1,1 @@
-"""The room's log: writing, correcting, acknowledging and resolving entries, and shift handovers."""
+"""The room's log: writing, correcting, acknowledging and resolving entries."""

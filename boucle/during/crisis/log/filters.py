@@ -11,9 +11,9 @@ from django.http import QueryDict
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.during.crisis.enums import Channel, Direction, EntryKind, Priority
+from boucle.during.crisis.log import queries
 from boucle.during.crisis.log.actions.entries import normalize_roles
 from boucle.during.crisis.log.forms import INVALID_DATETIME_ERROR
-from boucle.during.crisis.log.handover import queries as handover_queries
 from boucle.during.crisis.models import LogEntry, Room, Tick
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import DateTimeField, LineField
@@ -65,7 +65,7 @@ class LogFilter(forms.Form):
         if not self.is_valid():
             return room.entries.none()
         data = self.cleaned_data
-        entries = handover_queries.select_open_entries(room) if data["open"] else room.entries.all()
+        entries = queries.select_open_entries(room) if data["open"] else room.entries.all()
         exact = {name: data[name] for name in ("kind", "direction", "channel") if data[name]}
         entries = entries.filter(**exact).order_by("-number")
         if data["urgent"]:

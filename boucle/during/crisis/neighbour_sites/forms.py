@@ -7,10 +7,10 @@ from django.conf import settings
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.crisis.enums import RequestStepKind
+from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.models import NeighbourSite
 from boucle.during.crisis.neighbour_sites import engine
 from boucle.during.crisis.resources.forms import MAX_QUANTITY
-from boucle.during.crisis.workspace.forms import KeyedForm
 from boucle.foundation.core import http_client
 from boucle.foundation.core.fields import IdField, LineField, PhoneField
 from boucle.foundation.core.forms import ButtonForm

@@ -12,10 +12,9 @@ from django.urls import reverse
 
 from boucle.before.plans.activation import open_items
 from boucle.during.crisis.alerts import open_items as alerts_open_items
-from boucle.during.crisis.closure import duplicates
 from boucle.during.crisis.models import Escalation
 from boucle.during.crisis.neighbour_sites import queries as neighbour_sites_queries
-from boucle.during.crisis.open_items import sources
+from boucle.during.crisis.open_items import duplicate_crises, sources
 from boucle.during.crisis.open_items.scope import ScopedCount, match_other_situations
 from boucle.during.crisis.people import open_items as people_open_items
 from boucle.during.crisis.resources import queries as resources_queries
@@ -95,7 +94,7 @@ def _list_sources() -> list[ItemSource]:
         *subscribers_open_items.list_item_sources(),
         *open_items.list_item_sources(),
         *rest,
-        *duplicates.list_item_sources(),
+        *duplicate_crises.list_item_sources(),
         *shelters_queries.list_item_sources(),
         *resources_queries.list_item_sources(),
         *neighbour_sites_queries.list_item_sources(),

@@ -11,8 +11,8 @@ from django.utils.translation import pgettext
 
 from boucle.during.crisis.enums import OPEN_ENTRY_KINDS, EntryKind, MessageCategory, Origin, Priority, Urgency
 from boucle.during.crisis.models import LogEntry, Message, Room, Signal
+from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals import queue
-from boucle.during.crisis.verification import queries as verification_queries
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.lifecycle.enums import State
@@ -86,7 +86,7 @@ def _build_signal_item(signal: Any) -> OpenItem:
         is_urgent=is_urgent,
         is_danger=is_urgent or (signal.is_borderline and bool(signal.unread)),
         author_id=signal.unread[0].entered_by_id if signal.unread else None,
-        owner=str(signal.holder) if verification_queries.is_claimed(signal) else signal.task_role or "",
+        owner=str(signal.holder) if signals_queries.is_claimed(signal) else signal.task_role or "",
         unattended_since=if_past(due_at),
     )
 

@@ -10,8 +10,8 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.enums import EntryKind, OrderKind
+from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.log.handover import queries as handover_queries
 from boucle.during.crisis.models import MunicipalOrder, Room
 from boucle.during.crisis.orders import wording
 from boucle.foundation.accounts.models import User
@@ -76,7 +76,7 @@ def _log_order(order: MunicipalOrder, user: User, role: str, reason: str) -> Non
     settled = None
     if order.repeals is not None:
         text += " " + _("It lifts order no. %(reference)s.") % {"reference": order.repeals.reference}
-        settled = handover_queries.select_open_entries(order.room).filter(uid=order.repeals.uid).first()
+        settled = log_queries.select_open_entries(order.room).filter(uid=order.repeals.uid).first()
     draft = entries.EntryDraft(
         text,
         uid=order.uid,

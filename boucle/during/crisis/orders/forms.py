@@ -7,7 +7,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.crisis.enums import OrderKind
-from boucle.during.crisis.workspace.forms import KeyedForm
+from boucle.during.crisis.forms import KeyedForm
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateTimeField, LineField, TextField, textarea
 

@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from django.db.models import QuerySet
 
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps import streets
 from boucle.during.crisis.models import Party, Zone
-from boucle.during.crisis.subscribers import streets
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import text
 from boucle.foundation.privacy import addresses as privacy_addresses

@@ -9,10 +9,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.during.crisis.enums import PartyKind, PartyStatus, StatusSource
+from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.people import engine
 from boucle.during.crisis.people.actions.reports import PartyDraft, Report
 from boucle.during.crisis.people.display import UNANSWERED
-from boucle.during.crisis.workspace.forms import KeyedForm
 from boucle.during.mutual_aid.calls.views import CampaignForm
 from boucle.foundation.core.fields import LineField, TextField, UncheckedPhoneField, textarea
 from boucle.foundation.guard.forms import HelpRequestForm

@@ -3,7 +3,7 @@
 from dataclasses import dataclass, replace
 
 from boucle.commons.maps.queries import background
-from boucle.during.crisis.board import places
+from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.people import engine, queries
 from boucle.foundation.core import tiles

@@ -8,7 +8,8 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis.enums import VerificationLevel
 from boucle.during.crisis.models import Check, LogEntry, Room, SituationReport
 from boucle.during.crisis.reports import privacy, sections
-from boucle.during.crisis.verification.queries import DECIDED_LEVELS
+from boucle.during.crisis.signals import privacy as signals_privacy
+from boucle.during.crisis.signals.queries import DECIDED_LEVELS
 from boucle.foundation.core.languages import site_gettext, site_language
 
 
@@ -22,9 +23,11 @@ def get_quotable_text(entry: LogEntry) -> str:
     if privacy.is_publication(entry):
         return entry.text
     if entry.signal is None:
-        return "" if privacy.find_private_details(f"{entry.sender}\n{entry.text}") else entry.text
+        return "" if signals_privacy.find_private_details(f"{entry.sender}\n{entry.text}") else entry.text
     signal = entry.signal
-    is_shareable = privacy.can_share_title(signal, (*privacy.PUBLIC_ORIGINS, *privacy.STAFF_ORIGINS))
+    is_shareable = signals_privacy.can_share_title(
+        signal, (*signals_privacy.PUBLIC_ORIGINS, *signals_privacy.STAFF_ORIGINS)
+    )
     topic = signal.get_topic_display()
     topic = topic if signal.is_sorted else _("%(subject)s (automatic estimate)") % {"subject": topic}
     subject = signal.title if is_shareable else topic
@@ -34,7 +37,9 @@ def get_quotable_text(entry: LogEntry) -> str:
     return _("Signal %(number)d, %(status)s: %(subject)s") % {
         "number": signal.pk,
         "status": _("to check again after a denial") if is_reopened else level.label,
-        "subject": ", ".join(filter(None, [subject, "" if is_shareable else privacy.get_shareable_street(signal)])),
+        "subject": ", ".join(
+            filter(None, [subject, "" if is_shareable else signals_privacy.get_shareable_street(signal)])
+        ),
     }
 
 

@@ -17,7 +17,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.during.crisis import queries
 from boucle.during.crisis.enums import EntryKind, MessageCategory, Priority, Topic, VerificationLevel
-from boucle.during.crisis.log.handover import queries as handover_queries
+from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.models import Room, SituationReport
 from boucle.during.crisis.open_items.queries import count_emergencies, count_open, list_open_items
 from boucle.during.crisis.open_items.scope import ScopedCount, format_other_crises
@@ -240,7 +240,7 @@ def _build_log_figures(room: Room, since: datetime, now: datetime) -> Iterator[F
         urgent=Count("pk", filter=Q(priority=Priority.URGENT)),
         decisions=Count("pk", filter=Q(kind=EntryKind.DECISION)),
     )
-    waiting = handover_queries.select_open_entries(room).count()
+    waiting = log_queries.select_open_entries(room).count()
     page = reverse("crisis:log", args=[room.pk])
     period = {"since": _format_filter_datetime(since), "until": _format_filter_datetime(now)}
     urgent, decisions = {**period, "urgent": "on"}, {**period, "kind": EntryKind.DECISION.value}

@@ -11,8 +11,9 @@ from boucle.during.crisis.open_items.queries import count_open, select_open
 from boucle.during.crisis.open_items.scope import ScopedCount
 from boucle.during.crisis.people import queries as people_queries
 from boucle.during.crisis.shelters import vulnerable
-from boucle.during.crisis.shelters.queries import build_note_message_id, count_received, select_shelters
+from boucle.during.crisis.shelters.queries import count_received, select_shelters
 from boucle.during.crisis.signals import queue
+from boucle.during.crisis.signals.queries import build_note_message_id
 from boucle.during.mutual_aid.models import Need, RegisteredPerson
 
 IS_RUMOUR = Q(reading=MessageCategory.RUMOUR)

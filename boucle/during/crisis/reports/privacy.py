@@ -1,38 +1,25 @@
 """Decide which of a crisis room's texts may be copied to people outside it."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from django.db.models import Q
 
-from boucle.during.crisis.enums import Channel, Direction, MessageCategory, Origin, Urgency
-from boucle.during.crisis.models import Household, LogEntry, Room, Signal, StatusUpdate
+from boucle.during.crisis.enums import Channel, Direction
+from boucle.during.crisis.models import Household, LogEntry, Room, StatusUpdate
 from boucle.during.crisis.reports.sections import CITATION
 from boucle.during.crisis.shelters.queries import build_name_key, select_real_shelters
+from boucle.during.crisis.signals.privacy import PUBLIC_ORIGINS
 from boucle.during.mutual_aid.models import Callee, Need, RegisteredPerson
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.privacy import addresses as privacy_addresses
-from boucle.foundation.privacy import detector
 from boucle.foundation.territories.queries import match_within
 
 RUN_LENGTH = 7  # in words; shorter phrases, such as "de la cellule de crise", recur by chance
 MIN_TEXT_LENGTH = 4  # in words; a shorter text may be repeated by chance
-PUBLIC_ORIGINS = (Origin.WATCHED, Origin.INJECT)
-STAFF_ORIGINS = (Origin.FIELD, Origin.LOG)
-PRIVATE_DETAILS = re.compile(
-    r"\b(?:digicode|code (?:de la |de |d.)?(?:porte|entree|portail|acces|immeuble)|(?:door|entry) code"
-    r"|code\W{1,3}[a-z]?\d"
-    r"|oxygen|dialys|diabet|insulin|alzheimer|cancer|chimio|epilep|cardiaque|respirateur|grabataire|est enceinte)"
-)
 IS_PUBLICATION = Q(channel=Channel.WEB) & ~Q(direction=Direction.IN)
 
 Words = tuple[str, ...]
-
-
-def find_private_details(text: str) -> list[str]:
-    """Return the names, addresses, contact details, door codes and illnesses that the text seems to hold."""
-    return [*detector.list_texts(text), *dict.fromkeys(PRIVATE_DETAILS.findall(fold(text)))]
 
 
 def find_listed_names(room: Room, text: str) -> list[str]:
@@ -52,24 +39,6 @@ def find_listed_names(room: Room, text: str) -> list[str]:
 
 def is_publication(entry: LogEntry) -> bool:
     return entry.channel == Channel.WEB and entry.direction != Direction.IN
-
-
-def can_share_title(signal: Signal, origins: Iterable[str] = PUBLIC_ORIGINS) -> bool:
-    """Return whether the title of a signal (a group of messages about one event) may be shown outside the room.
-
-    All of these must be true:
-    - The signal is not a request for help.
-    - The title holds no personal data.
-    - Every message of the signal comes from one of `origins`.
-    """
-    is_personal = signal.reading == MessageCategory.REQUEST or find_private_details(signal.title)
-    return not is_personal and not signal.messages.exclude(origin__in=origins).exists()
-
-
-def get_shareable_street(signal: Signal) -> str:
-    """Return the signal's street without its number, or "" if it could lead to a person in danger."""
-    street = privacy_addresses.strip_house_number(signal.place)
-    return "" if signal.urgency == Urgency.HIGH or find_private_details(street) else street
 
 
 def list_copied_lines(room: Room, text: str) -> list[str]:

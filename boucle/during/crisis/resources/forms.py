@@ -5,8 +5,8 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
+from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.workspace.forms import KeyedForm
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.tasks.models import Task
 

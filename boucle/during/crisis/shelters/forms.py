@@ -8,11 +8,11 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from boucle.during.crisis.forms import CountryPhoneForm, KeyedForm
 from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.shelters import paper
 from boucle.during.crisis.shelters.actions.opening import ShelterDraft
 from boucle.during.crisis.shelters.actions.register import HouseholdDraft
-from boucle.during.crisis.workspace.forms import CountryPhoneForm, KeyedForm
 from boucle.foundation.core import phones
 from boucle.foundation.core.fields import LineField, PhoneField, TextField, textarea
 from boucle.foundation.territories.engine import points

@@ -5,7 +5,6 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
-from uuid import UUID, uuid5
 
 from django.db.models import (
     BooleanField,
@@ -28,7 +27,7 @@ from django.utils.translation import ngettext
 from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Refuge
 from boucle.during.crisis.enums import Instruction
-from boucle.during.crisis.models import Household, Party, Room, Shelter, Signal
+from boucle.during.crisis.models import Household, Party, Room, Shelter
 from boucle.during.crisis.queries import is_exercise
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
@@ -40,7 +39,6 @@ from boucle.foundation.territories.queries import cache_by_revision, match_conta
 MIN_PHONE_DIGITS = 6
 # Not `core.honorifics`: name keys are stored, so this list cannot change without a migration.
 TITLES = frozenset({"famille", "family", "m", "mr", "mrs", "mme", "mlle", "monsieur", "madame", "et"})
-MESSAGE_PREFIX = "shelter:"
 # This includes households that have left, because they may still need help, for example to find a relative.
 HAS_UNMET_NEEDS = Q(needs_met_at=None, is_superseded=False) & ~Q(needs="")
 NEED_DEADLINE = timedelta(minutes=30)
@@ -197,23 +195,6 @@ def search_households(shelters: list[Shelter], query: str) -> QuerySet[Household
     stays = Household.objects.alias(digits=Replace("phone", Value(" ")))
     found = stays.filter(matches, shelter__in=shelters, is_superseded=False).exclude(name="")
     return found.select_related("shelter").order_by(F("left_at").desc(nulls_first=True), "name_key", "id")
-
-
-def build_message_id(key: UUID) -> str:
-    """Return the `external_id` of the message that alerts the room to an alarming check-in note."""
-    return f"{MESSAGE_PREFIX}{key}"
-
-
-def build_note_message_id(household: Household) -> str:
-    """Return the `external_id` of the message sent for the household's current note, if it was alarming."""
-    return build_message_id(uuid5(household.form_key, household.needs))
-
-
-def list_signal_households(signal: Signal) -> list[Household]:
-    """Return the households whose alarming check-in note is a message of this signal (a reported event)."""
-    ids = set(signal.messages.filter(external_id__startswith=MESSAGE_PREFIX).values_list("external_id", flat=True))
-    needy = Household.objects.filter(shelter__room=signal.room_id).exclude(needs="")
-    return [each for each in needy if build_note_message_id(each) in ids] if ids else []
 
 
 def count_received(room: Room) -> int | None:

@@ -14,6 +14,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 from boucle.commons.imports.views import import_page
 from boucle.during.crisis.enums import SourceType
 from boucle.during.crisis.models import Source
+from boucle.during.crisis.signals.rooms import list_open_situations
 from boucle.during.crisis.sources import coverage, discovery, error_messages, footprints, presets, queries
 from boucle.during.crisis.sources.actions import file_import
 from boucle.during.crisis.sources.actions import sources as sources_actions
@@ -21,7 +22,6 @@ from boucle.during.crisis.sources.fetchers import FetchError
 from boucle.during.crisis.sources.forms import CommandForm, MessageImportForm, SourceForm, SourceUrlForm
 from boucle.during.crisis.sources.proposals import actions as proposals_actions
 from boucle.during.crisis.sources.proposals import queries as proposals_queries
-from boucle.during.crisis.sources.rooms import list_open_situations
 from boucle.during.crisis.views import room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right

@@ -13,11 +13,11 @@ import shapely
 
 from boucle.during.crisis.alerts import display
 from boucle.during.crisis.alerts import queries as alerts_queries
-from boucle.during.crisis.alerts.engine import areas
 from boucle.during.crisis.alerts.evacuations import Exclusion
 from boucle.during.crisis.enums import AlertChannel, CapMessageType
+from boucle.during.crisis.maps import streets
+from boucle.during.crisis.maps.engine import areas
 from boucle.during.crisis.models import AlertSubscriber, PublicAlert
-from boucle.during.crisis.subscribers import streets
 from boucle.foundation.core import text, tiles
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType

@@ -17,6 +17,7 @@ from boucle.during.crisis.models import (
     PublicAlert,
     Unsubscription,
 )
+from boucle.during.crisis.subscribers import audience
 from boucle.foundation.core import clock, phones, tokens
 from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.messages.models import OutgoingEmail
@@ -55,6 +56,13 @@ def get_batch(alert_id: int) -> str:
 
 def select_emails(alert_id: int) -> QuerySet[OutgoingEmail]:
     return OutgoingEmail.objects.filter(dedupe__startswith=f"{get_batch(alert_id)}:")
+
+
+def describe_sending(alert: PublicAlert) -> dict[str, object]:
+    """Return, for an alert's page, whom it would reach or whom it has reached."""
+    if alert.sent_at is None:
+        return {"audience": None if alert.is_silent else audience.preview_audience(alert)}
+    return {"delivery": load_delivery(alert)}
 
 
 def load_delivery(alert: PublicAlert) -> Delivery | None:

@@ -11,7 +11,8 @@ from dataclasses import dataclass, field, replace
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis.alerts.engine import phrases
-from boucle.during.crisis.subscribers import consent, streets
+from boucle.during.crisis.maps import streets
+from boucle.during.crisis.subscribers import consent
 from boucle.during.mutual_aid.register import columns, labels, parser
 from boucle.foundation.core import phones, text
 from boucle.foundation.files.cells import refusals, scalars

@@ -11,8 +11,8 @@ from boucle.during.crisis import actions
 from boucle.during.crisis.alerts import approvers
 from boucle.during.crisis.models import FieldMember, Household, PublicAlert, Room
 from boucle.during.crisis.shelters import vulnerable
-from boucle.during.crisis.workspace import queries
-from boucle.during.crisis.workspace.forms import TaskForm
+from boucle.during.crisis.team import queries as team_queries
+from boucle.during.crisis.team.forms import TaskForm
 from boucle.during.mutual_aid.models import Callee, Campaign
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
@@ -28,13 +28,13 @@ from boucle.foundation.tasks.models import Task
 register = template.Library()
 
 
-@register.inclusion_tag("crisis/workspace/new_task.html")
+@register.inclusion_tag("crisis/team/new_task.html")
 def new_task_form(situation: Situation, form: BaseForm | None) -> dict[str, Any]:
-    roles = queries.list_roles(actions.get_or_create_room(situation))
+    roles = team_queries.list_roles(actions.get_or_create_room(situation))
     return {"situation": situation, "form": form or TaskForm(), "roles": roles}
 
 
-@register.inclusion_tag("crisis/workspace/tasks_to_confirm.html", takes_context=True)
+@register.inclusion_tag("crisis/team/tasks_to_confirm.html", takes_context=True)
 def tasks_to_confirm(context: template.Context, situation: Situation) -> dict[str, Any]:
     return {"tasks": situation.tasks.open().exclude(evidence=""), "here": context["request"].get_full_path()}
 
@@ -51,20 +51,20 @@ def start_buttons(user: User) -> dict[str, Any]:
     return {"territories": list(dict.fromkeys(scope.territory for scope in scopes))}
 
 
-@register.inclusion_tag("crisis/workspace/field_contacts.html")
+@register.inclusion_tag("crisis/team/field_contacts.html")
 def field_contacts(contact: Contact) -> dict[str, Any]:
     member = FieldMember.objects.filter(contact=contact).select_related("room__situation__territory").first()
     if member is None:
         return {}
     return {
         "member": member,
-        "team": [each for each in queries.list_field_members(member.room, member.role) if each != member],
+        "team": [each for each in team_queries.list_field_members(member.room, member.role) if each != member],
     }
 
 
-@register.inclusion_tag("crisis/workspace/task_messages.html")
+@register.inclusion_tag("crisis/team/task_messages.html")
 def signal_messages(task: Task) -> dict[str, list[str]]:
-    return {"texts": queries.list_task_messages(task) if task.situation_id and task.is_open else []}
+    return {"texts": team_queries.list_task_messages(task) if task.situation_id and task.is_open else []}
 
 
 @register.simple_tag

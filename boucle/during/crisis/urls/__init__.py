@@ -3,6 +3,7 @@
 from django.urls import path
 
 from boucle.during.crisis import views
+from boucle.during.crisis.handover import views as handover_views
 from boucle.during.crisis.urls import (
     alerts,
     board,
@@ -25,7 +26,7 @@ app_name = "crisis"
 
 patterns = [  # staff routes
     path("rooms/", views.room_list, name="rooms"),
-    path("room/<int:number>/role/", views.choose_role, name="role"),
+    path("room/<int:number>/role/", handover_views.choose_role, name="role"),
     *board.patterns,
     *workspace.patterns,
     *people.patterns,

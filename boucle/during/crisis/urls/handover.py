@@ -2,7 +2,7 @@
 
 from django.urls import URLPattern, path
 
-from boucle.during.crisis.log.handover import views as handover_views
+from boucle.during.crisis.handover import views as handover_views
 from boucle.during.crisis.log.offline import views as offline_views
 from boucle.foundation.offline.views import serve_worker
 

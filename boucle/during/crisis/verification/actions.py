@@ -15,8 +15,12 @@ from boucle.during.crisis.enums import CLAIM_DURATION, FirstHand, Origin, Verifi
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import Check, Message, Notice, PublicAlert, Room, Signal, Zone
+from boucle.during.crisis.signals import locks
+from boucle.during.crisis.signals import queries as signals_queries
+from boucle.during.crisis.signals import rules as signals_rules
 from boucle.during.crisis.signals.actions import attention, source_counts
-from boucle.during.crisis.verification import engine, locks, notifications, queries, rules
+from boucle.during.crisis.signals.engine import independence
+from boucle.during.crisis.verification import notifications, rules
 from boucle.during.crisis.verification.notices import actions as notices_actions
 from boucle.during.crisis.verification.notices import contradictions
 from boucle.foundation.accounts.models import User
@@ -56,10 +60,12 @@ def claim_signal(*, signal: Signal, user: User, role: str = "", is_taking_over: 
     locked = locks.lock_signal(signal, user)
     rules.check_undecided(locked)
     if not is_taking_over:
-        rules.check_not_claimed_by_other(locked, user)
+        signals_rules.check_not_claimed_by_other(locked, user)
     attention.mark_read(locked)
-    was_mine = queries.is_claimed(locked) and locked.holder_id == user.pk
-    previous_holder = rules.get_claimant_name(locked) if queries.is_claimed(locked) and not was_mine else ""
+    was_mine = signals_queries.is_claimed(locked) and locked.holder_id == user.pk
+    previous_holder = (
+        signals_rules.get_claimant_name(locked) if signals_queries.is_claimed(locked) and not was_mine else ""
+    )
     locked.holder, locked.held_until = user, clock.now() + CLAIM_DURATION
     if was_mine:
         locked.save(update_fields=["held_until"])
@@ -114,7 +120,7 @@ def _decide_signal(
     if locked.rung == level and last is not None and last.by_id == user.pk:
         return locked  # the same form, sent twice
     rules.check_undecided(locked)
-    rules.check_not_claimed_by_other(locked, user)
+    signals_rules.check_not_claimed_by_other(locked, user)
     if seen is not None and seen != (last.pk if last else 0):
         raise NotAllowedError(
             _("This signal has changed since you opened the page. Your input is kept: review the changes.")
@@ -156,7 +162,7 @@ def retract_decision(*, signal: Signal, user: User, reason: str, role: str = "")
     Raises NotAllowedError without a reason, or if there is no verdict.
     """
     locked = locks.lock_signal(signal, user)
-    if locked.rung not in queries.DECIDED_LEVELS:
+    if locked.rung not in signals_queries.DECIDED_LEVELS:
         raise NotAllowedError(_("No decision has been made on this signal: there is nothing to reverse."))
     clean_reason = core_text.clean_line(reason)[:MAX_NOTE_LENGTH]
     if not clean_reason:
@@ -176,7 +182,7 @@ def publish_replacing_notices(
     notice = notices_actions.publish_notice(signal=signal, user=user, content=content, role=role)
     reason = _("Contradicted by “%(title)s”.") % {"title": notice.contribution.title}
     for other in [each.signal for each in replaced if each.signal]:
-        if other.rung in queries.DECIDED_LEVELS:
+        if other.rung in signals_queries.DECIDED_LEVELS:
             retract_decision(signal=other, user=user, reason=reason, role=role)
         else:
             notices_actions.retract_notices(signal=locks.lock_signal(other, user), user=user, role=role)
@@ -193,7 +199,13 @@ def reopen_denials_of_zone(zone: Zone) -> None:
     _reopen_similar(contradictions.list_zone_denials(zone))
 
 
-def reopen_denials_of_messages(room: Room, messages: Collection[Message]) -> None:
+def suspend_denial(reopened: Signal, **kwargs: Any) -> None:
+    """Stop presenting as false a signal that is being checked again."""
+    notices_actions.invalidate_public_pages(reopened)
+    notifications.cancel_unsent_verdict_emails(reopened)
+
+
+def reopen_denials_of_messages(room: Room, messages: Collection[Message], **kwargs: Any) -> None:
     """Reopen the denied signals that these messages resemble, even if the messages joined another signal."""
     if messages:
         _reopen_similar(contradictions.list_message_denials(room, messages))
@@ -220,9 +232,9 @@ def _release_if_expired(pk: int, room_id: int) -> bool:
     room = actions.lock_room(Room(pk=room_id))
     locked = Signal.objects.select_for_update(of=("self",)).select_related("holder").get(pk=pk)
     locked.room = room
-    if locked.rung != VerificationLevel.CHECKING or queries.is_claimed(locked):
+    if locked.rung != VerificationLevel.CHECKING or signals_queries.is_claimed(locked):
         return False
-    note = _("%(name)s did not end the check in time.") % {"name": rules.get_claimant_name(locked)}
+    note = _("%(name)s did not end the check in time.") % {"name": signals_rules.get_claimant_name(locked)}
     locked.holder = locked.held_until = None
     _set_level(locked, VerificationLevel.REPORTED, user=None, note=note)
     return True
@@ -253,7 +265,7 @@ def _set_level(
         VerificationLevel.REPORTED: site_gettext("No longer being checked: “%(title)s”."),
         VerificationLevel.CHECKING: site_gettext("Being checked: “%(title)s”."),
         VerificationLevel.CONFIRMED: site_gettext("Confirmed, first reported as a rumour: “%(title)s”.")
-        if engine.is_hearsay(signal.title)
+        if independence.is_hearsay(signal.title)
         else site_gettext("Confirmed: “%(title)s”."),
         VerificationLevel.DENIED: site_gettext("Denied: “%(title)s”."),
     }[level]

@@ -4,7 +4,7 @@ from django.db.models import Q, QuerySet
 
 from boucle.during.crisis import queries
 from boucle.during.crisis.models import Signal
-from boucle.during.crisis.verification.queries import DECIDED_LEVELS
+from boucle.during.crisis.signals.queries import DECIDED_LEVELS
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import actions as messages_actions

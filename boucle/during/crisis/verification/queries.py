@@ -1,18 +1,14 @@
 """Query the verification state and the independent sources of a signal (a group of messages about one event)."""
 
-from collections.abc import Iterator
 from dataclasses import dataclass
-
-from django.db.models import QuerySet
 
 from boucle.during.crisis.enums import VerificationLevel
 from boucle.during.crisis.models import Check, Message, Notice, Signal
-from boucle.during.crisis.verification import engine
+from boucle.during.crisis.signals.engine import independence
+from boucle.during.crisis.signals.queries import DECIDED_LEVELS, is_claimed, iter_message_refs
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
 
 MIN_INDEPENDENT_SOURCES = 2
-DECIDED_LEVELS = (VerificationLevel.CONFIRMED, VerificationLevel.DENIED)
 
 MAX_MESSAGE_OPTIONS = 40
 
@@ -70,7 +66,7 @@ class MessageOption:
 
 def list_message_options(signal: Signal) -> list[MessageOption]:
     sources = map_messages_to_sources(signal)
-    repeats = engine.count_messages_by_source(sources)
+    repeats = independence.count_messages_by_source(sources)
     chosen = sorted(sources, key=lambda id_: (sources[id_] != id_, id_))[:MAX_MESSAGE_OPTIONS]
     found = Message.objects.filter(signal=signal).select_related("source").defer("photo").in_bulk(chosen)
     return [
@@ -80,16 +76,6 @@ def list_message_options(signal: Signal) -> list[MessageOption]:
     ]
 
 
-def is_claimed(signal: Signal) -> bool:
-    return signal.holder_id is not None and signal.held_until is not None and signal.held_until > clock.now()
-
-
 def map_messages_to_sources(signal: Signal) -> dict[int, int]:
     """Map each message's id to the id of its independent source. All the articles of one feed count as one source."""
-    return engine.group_by_source(ref for _signal, ref in iter_message_refs(signal.messages.all()))
-
-
-def iter_message_refs(messages: QuerySet[Message]) -> Iterator[tuple[int, engine.MessageRef]]:
-    rows = messages.order_by("id").values_list("signal_id", "id", "author", "copies_id", "source_id")
-    for signal, id_, author, copies, source in rows.iterator():
-        yield signal, engine.MessageRef(id_, author or (f"source {source}" if source else ""), copies)
+    return independence.group_by_source(ref for _signal, ref in iter_message_refs(signal.messages.all()))

@@ -5,40 +5,10 @@ from collections.abc import Collection
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis.models import Signal
-from boucle.during.crisis.verification import engine
-from boucle.during.crisis.verification.queries import (
-    DECIDED_LEVELS,
-    MIN_INDEPENDENT_SOURCES,
-    is_claimed,
-    map_messages_to_sources,
-)
-from boucle.foundation.accounts.models import User
-from boucle.foundation.core import formatting
+from boucle.during.crisis.signals.engine import independence
+from boucle.during.crisis.signals.queries import DECIDED_LEVELS
+from boucle.during.crisis.verification.queries import MIN_INDEPENDENT_SOURCES, map_messages_to_sources
 from boucle.foundation.lifecycle.rules import NotAllowedError
-
-
-def _format_claim(signal: Signal) -> str:
-    assert signal.held_until is not None, "the database refuses a claim without an end"
-    return _("%(name)s is checking this until %(time)s.") % {
-        "name": get_claimant_name(signal),
-        "time": formatting.format_time(signal.held_until),
-    }
-
-
-def get_claimant_name(signal: Signal) -> str:
-    return (signal.holder.name if signal.holder else "") or _("A colleague")
-
-
-def check_not_claimed_by_other(signal: Signal, user: User) -> None:
-    if is_claimed(signal) and signal.holder_id != user.pk:
-        raise NotAllowedError(
-            _("%(held)s Take over from them first, if you know more.") % {"held": _format_claim(signal)}
-        )
-
-
-def check_not_merged(signal: Signal) -> None:
-    if signal.merged_into_id is not None:
-        raise NotAllowedError(_("This signal was merged with another: open that one."))
 
 
 def check_undecided(signal: Signal) -> None:
@@ -68,7 +38,7 @@ def _format_missing_evidence(source_count: int, *, has_witness: bool) -> str:
 def check_enough_evidence(signal: Signal, messages: Collection[int], *, has_witness: bool) -> None:
     """Raise NotAllowedError unless there are enough independent sources or a first-hand one (`has_witness`)."""
     missing = _format_missing_evidence(
-        engine.count_sources(map_messages_to_sources(signal), messages), has_witness=has_witness
+        independence.count_sources(map_messages_to_sources(signal), messages), has_witness=has_witness
     )
     if missing:
         raise NotAllowedError(missing)

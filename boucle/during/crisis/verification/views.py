@@ -12,9 +12,11 @@ from django.views.decorators.http import require_http_methods, require_POST
 from boucle.during.crisis import rules as crisis_rules
 from boucle.during.crisis.enums import VerificationLevel
 from boucle.during.crisis.models import Signal
+from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals import queue
+from boucle.during.crisis.signals.engine import independence
 from boucle.during.crisis.signals.views.pages import get_signal_or_404
-from boucle.during.crisis.verification import actions, engine, notifications, queries, rules
+from boucle.during.crisis.verification import actions, notifications, queries, rules
 from boucle.during.crisis.verification.forms import ClaimForm, DecisionForm, RetractionForm
 from boucle.during.crisis.verification.notices import actions as notices_actions
 from boucle.during.crisis.verification.notices import contradictions
@@ -76,7 +78,7 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
         form_actions.get_post_data(request),
         message_options=message_options,
         is_denial=rung == VerificationLevel.DENIED,
-        is_rumour=engine.is_hearsay(found.title) or found.checks.filter(target=VerificationLevel.DENIED).exists(),
+        is_rumour=independence.is_hearsay(found.title) or found.checks.filter(target=VerificationLevel.DENIED).exists(),
         has_reporters=notifications.has_reporters(found),
         denials=contradictions.list_denials_to_ask_about(found) if rung == VerificationLevel.CONFIRMED else [],
         initial={"seen": last},
@@ -97,7 +99,7 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
         message_options=message_options,
         last_message=last_message,
         is_true=rung == VerificationLevel.CONFIRMED,
-        is_held=queries.is_claimed(found) and found.holder_id != ctx.user.pk,
+        is_held=signals_queries.is_claimed(found) and found.holder_id != ctx.user.pk,
         ticked=set(form["messages"].value() or ()),
         **build_page_context(ctx),
     )
@@ -125,7 +127,7 @@ def publish_notice(request: HttpRequest, number: int, signal: int) -> HttpRespon
     ctx = get_room_context(request, number)
     crisis_rules.check_publish(ctx.room, ctx.user)
     found = get_signal_or_404(request, ctx, signal)
-    if found.rung not in queries.DECIDED_LEVELS:
+    if found.rung not in signals_queries.DECIDED_LEVELS:
         messages.error(request, rules.get_unverified_error())
         return redirect("crisis:signal", number, signal)
     notice = notices_actions.find_correctable_notice(found)

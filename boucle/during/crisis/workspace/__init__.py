@@ -1,1 +1,1 @@
-"""The workspace of a crisis: its start page, its menu, its tasks and its field staff."""
+"""The workspace of a crisis: its start page and its menu."""

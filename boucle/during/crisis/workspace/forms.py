@@ -1,8 +1,7 @@
-"""Forms to start a crisis, add a task and join the field staff."""
+"""The form that starts a crisis."""
 
 from datetime import datetime, timedelta
 from typing import Any
-from uuid import UUID, uuid4
 
 from django import forms
 from django.utils.translation import gettext as _
@@ -10,36 +9,20 @@ from django.utils.translation import gettext_lazy
 
 from boucle.before.plans.activation.forms import NATURE_HELP_TEXTS
 from boucle.before.plans.models import Scenario
-from boucle.during.crisis.workspace.actions.start import CrisisDraft
+from boucle.during.crisis.forms import KeyedForm
+from boucle.during.crisis.workspace.actions import CrisisDraft
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.core import clock, formatting
-from boucle.foundation.core.fields import DateTimeField, FlagField, IdField, LineField, PhoneField
-from boucle.foundation.core.forms import ButtonForm
+from boucle.foundation.core.fields import DateTimeField, LineField, PhoneField
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Template
-from boucle.foundation.tasks.actions import TaskDraft
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
 
 MAX_COMMUNE_CHECKBOXES = 80
 MAX_START_DELAY = timedelta(days=7)
 OTHER = "other"
-
-
-class KeyedForm(forms.Form):
-    """A form with an idempotency key, so that a double tap or a retry saves once."""
-
-    form_key = forms.UUIDField(required=False, widget=forms.HiddenInput, initial=uuid4)
-
-    def __init__(self, *args: Any, **options: Any) -> None:
-        super().__init__(*args, **options)
-        # Django would add a hidden copy, because the initial value is callable.
-        self.fields["form_key"].show_hidden_initial = False
-
-    def clean_form_key(self) -> UUID:
-        return self.cleaned_data["form_key"] or uuid4()
 
 
 class StartForm(KeyedForm):
@@ -128,67 +111,3 @@ class StartForm(KeyedForm):
             phone=data.get("phone", ""),
             distinct_from=data["distinct_from"],
         )
-
-
-class TaskForm(KeyedForm):
-    title = LineField(label=gettext_lazy("What to do"), max_length=160)
-    role = LineField(
-        label=gettext_lazy("Team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "task-roles"})
-    )
-    place = LineField(
-        label=gettext_lazy("Where"),
-        help_text=gettext_lazy("An address, or a latitude and longitude: 45.7712, 4.8803"),
-        max_length=200,
-        required=False,
-    )
-    minutes = forms.TypedChoiceField(
-        coerce=int,
-        label=gettext_lazy("Deadline"),
-        initial=60,
-        choices=[
-            (15, gettext_lazy("in 15 minutes")),
-            (60, gettext_lazy("in 1 hour")),
-            (240, gettext_lazy("in 4 hours")),
-            (1440, gettext_lazy("in 24 hours")),
-        ],
-    )
-
-    def build_draft(self, territory: Territory) -> TaskDraft:
-        data = self.cleaned_data
-        return TaskDraft(
-            title=data["title"],
-            role=data["role"],
-            due_at=clock.now() + timedelta(minutes=data["minutes"]),
-            place=data["place"],
-            point=geocoder.find_point(data["place"], inside=territory) if data["place"] else None,
-            form_key=data["form_key"],
-        )
-
-
-class CountryPhoneForm(forms.Form):
-    def __init__(self, *args: Any, country: str, **options: Any) -> None:
-        super().__init__(*args, **options)
-        self.phone_country = country
-
-
-class FieldStaffCommandForm(ButtonForm):
-    close = FlagField()
-    remove = IdField()
-    phone = FlagField()  # posted by `LinkForm`
-
-
-class LinkForm(CountryPhoneForm):
-    phone = PhoneField(label=gettext_lazy("Number for field staff to reach the crisis team"), allows_short=True)
-
-
-class JoinForm(CountryPhoneForm, KeyedForm):
-    name = LineField(
-        label=gettext_lazy("Your name"), max_length=80, widget=forms.TextInput(attrs={"autocomplete": "name"})
-    )
-    phone = PhoneField(
-        label=gettext_lazy("Your telephone"),
-        help_text=gettext_lazy(
-            "The crisis team and your team see your name and number. They are deleted after about three months."
-        ),
-    )
-    role = LineField(label=gettext_lazy("Your team"), max_length=60, widget=forms.TextInput(attrs={"list": "roles"}))

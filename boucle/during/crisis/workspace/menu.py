@@ -27,7 +27,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.queries import match_within
 
-WATCH, EXCHANGE = "boucle.during.crisis", "boucle.during.mutual_aid"
+CRISIS, MUTUAL_AID = "boucle.during.crisis", "boucle.during.mutual_aid"
 ACTIVATION_VIEWS = "boucle.before.plans.activation.views"
 
 
@@ -54,12 +54,12 @@ SECTIONS = (
         _("Overview"),
         "layout-dashboard",
         (
-            Page(_("Overview"), "crisis:board", (f"{WATCH}.board.views", f"{WATCH}.open_items")),
-            Page(_("Handover"), "crisis:handover", (f"{WATCH}.log.handover",)),
+            Page(_("Overview"), "crisis:board", (f"{CRISIS}.board.views", f"{CRISIS}.open_items")),
+            Page(_("Handover"), "crisis:handover", (f"{CRISIS}.handover",)),
             Page(
                 _("End of the crisis"),
                 "moderation:situation_close",
-                (f"{WATCH}.closure",),
+                (f"{CRISIS}.closure",),
                 ("territory", "slug"),
                 is_for_coordinators=True,
             ),
@@ -74,7 +74,7 @@ SECTIONS = (
             Page(
                 _("Signals"),
                 "crisis:signals",
-                (f"{WATCH}.signals.views", f"{WATCH}.classification", f"{WATCH}.verification.views"),
+                (f"{CRISIS}.signals.views", f"{CRISIS}.classification", f"{CRISIS}.verification.views"),
             ),
         ),
     ),
@@ -86,38 +86,38 @@ SECTIONS = (
                 _("Tasks"),
                 "crisis:tasks",
                 (
-                    f"{WATCH}.workspace.views.tasks",
+                    f"{CRISIS}.team.views.tasks",
                     "boucle.foundation.tasks.views.task_detail",
                     "boucle.foundation.tasks.views.update_task",
                     f"{ACTIVATION_VIEWS}.activations",
                     f"{ACTIVATION_VIEWS}.control",
                 ),
             ),
-            Page(_("Field staff"), "crisis:field_staff", (f"{WATCH}.workspace.views.field_staff.field_staff_list",)),
+            Page(_("Field staff"), "crisis:field_staff", (f"{CRISIS}.team.views.field_staff.field_staff_list",)),
         ),
     ),
-    Section(_("Map"), "map", (Page(_("Map"), "crisis:map", (f"{WATCH}.zones",)),)),
+    Section(_("Map"), "map", (Page(_("Map"), "crisis:map", (f"{CRISIS}.zones",)),)),
     Section(
         pgettext_lazy("workspace", "People"),
         "users",
         (
-            Page(_("Who is where"), "crisis:people", (f"{WATCH}.people",)),
+            Page(_("Who is where"), "crisis:people", (f"{CRISIS}.people",)),
             Page(
                 _("Emergency shelters"),
                 "crisis:shelters",
-                (f"{WATCH}.shelters.views.shelters", f"{WATCH}.shelters.views.register.shelter_register"),
+                (f"{CRISIS}.shelters.views.shelters", f"{CRISIS}.shelters.views.register.shelter_register"),
             ),
             Page(
                 _("Requests for help"),
                 "mutual_aid:board",
-                (f"{EXCHANGE}.board", f"{EXCHANGE}.volunteers"),
+                (f"{MUTUAL_AID}.board", f"{MUTUAL_AID}.volunteers"),
                 ("territory",),
                 is_real_only=True,
             ),
             Page(
                 _("Welfare calls"),
                 "mutual_aid:campaigns",
-                (f"{EXCHANGE}.calls", f"{EXCHANGE}.register"),
+                (f"{MUTUAL_AID}.calls", f"{MUTUAL_AID}.register"),
                 ("territory",),
                 is_real_only=True,
             ),
@@ -127,17 +127,17 @@ SECTIONS = (
         pgettext_lazy("workspace", "Resources"),
         "truck",
         (
-            Page(pgettext_lazy("workspace", "Resources"), "crisis:resources", (f"{WATCH}.resources",)),
-            Page(_("Neighbouring sites"), "crisis:room_neighbour_sites", (f"{WATCH}.neighbour_sites",)),
+            Page(pgettext_lazy("workspace", "Resources"), "crisis:resources", (f"{CRISIS}.resources",)),
+            Page(_("Neighbouring sites"), "crisis:room_neighbour_sites", (f"{CRISIS}.neighbour_sites",)),
         ),
     ),
     Section(
         _("Communication"),
         "megaphone",
         (
-            Page(_("Alerts"), "crisis:alerts", (f"{WATCH}.alerts.views.staff",)),
-            Page(_("Municipal orders"), "crisis:orders", (f"{WATCH}.orders",)),
-            Page(_("Situation reports"), "crisis:reports", (f"{WATCH}.reports.views",)),
+            Page(_("Alerts"), "crisis:alerts", (f"{CRISIS}.alerts.views.staff",)),
+            Page(_("Municipal orders"), "crisis:orders", (f"{CRISIS}.orders",)),
+            Page(_("Situation reports"), "crisis:reports", (f"{CRISIS}.reports.views",)),
             Page(
                 _("Public instructions"),
                 "moderation:situation",
@@ -147,7 +147,7 @@ SECTIONS = (
             ),
         ),
     ),
-    Section(_("Log"), "scroll-text", (Page(_("Log"), "crisis:log", (f"{WATCH}.log",)),)),
+    Section(_("Log"), "scroll-text", (Page(_("Log"), "crisis:log", (f"{CRISIS}.log",)),)),
 )
 
 

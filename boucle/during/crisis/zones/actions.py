@@ -9,19 +9,19 @@ from django.utils.text import Truncator, capfirst
 from django.utils.translation import gettext as _
 
 from boucle.before.dominos.models import Service
-from boucle.during.crisis import actions, rules
-from boucle.during.crisis.alerts import queries as alerts_queries
-from boucle.during.crisis.alerts.actions import outdated
+from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.enums import Channel, Direction, Topic, ZoneKind
 from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.maps import queries as maps_queries
+from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Room, Zone
 from boucle.during.crisis.people.actions import orders
 from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.team.actions import evidence, tasks
+from boucle.during.crisis.team.engine import Act
 from boucle.during.crisis.verification import actions as verification_actions
 from boucle.during.crisis.verification.notices import actions as notices_actions
-from boucle.during.crisis.workspace.actions import evidence, tasks
-from boucle.during.crisis.workspace.engine import Act
-from boucle.during.crisis.zones import engine, follow_up
+from boucle.during.crisis.zones import follow_up
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.enums import SAFE_OUTCOMES
@@ -42,7 +42,7 @@ class ZoneDraft:
     kind: ZoneKind
     where: str  # names the zone in its title
     streets: list[str] = field(default_factory=list)
-    shape: engine.Shape | None = None
+    shape: shapes.Shape | None = None
     is_drawn: bool = False
     service: Service | None = None
 
@@ -104,9 +104,9 @@ def publish_zone(*, zone: Zone, user: User, role: str = "") -> None:
         content["text"] = ", ".join(zone.streets)
     point = None
     if zone.geometry:
-        shape = engine.load_shape(zone.geometry)
-        point = engine.find_centre(shape)
-        communes = alerts_queries.list_communes_in_polygon(territory, engine.add_margin(shape).convex_hull)
+        shape = shapes.load_shape(zone.geometry)
+        point = shapes.find_centre(shape)
+        communes = maps_queries.list_communes_in_polygon(territory, shapes.add_margin(shape).convex_hull)
         content["territory"] = (communes[0] if len(communes) == 1 else territory).code
     notices_actions.publish_zone_notice(zone=zone, user=user, content=content, point=point)
     verification_actions.reopen_denials_of_zone(zone)
@@ -137,7 +137,7 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
     zone.save(update_fields=["ended_at"])
     invalidate_pages(zone.room.situation)  # an alert may name it, even if it has no notice
     if not is_held:
-        outdated.review_after_zone_end(zone)
+        events.zone_ended.send(Zone, zone=zone)
 
 
 @transaction.atomic

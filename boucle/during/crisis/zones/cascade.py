@@ -12,8 +12,8 @@ from boucle.before.dominos.engine import run, timeline
 from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.models import Inventory, Service
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Zone
-from boucle.during.crisis.zones import engine
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.models import Territory
 
@@ -88,7 +88,7 @@ def _list_outages(town: inventory_queries.Town, zone: Zone, origin: datetime) ->
     rows = [town.rows[zone.service_id]] if zone.service_id in town.rows else []
     if zone.geometry and zone.kind in (ZoneKind.FLOOD, ZoneKind.EVACUATED) and town.services:
         lons, lats = np.array([(service.lon, service.lat) for service in town.services], dtype=float).T
-        area = engine.add_margin(engine.load_shape(zone.geometry))
+        area = shapes.add_margin(shapes.load_shape(zone.geometry))
         rows = np.flatnonzero(shapely.contains_xy(area, lons, lats)).tolist()
     return [(row, _count_minutes(origin, zone.created_at)) for row in rows]
 

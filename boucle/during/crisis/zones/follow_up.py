@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from boucle.before.dominos.models import Service
 from boucle.before.plans.enums import NEVER_OPEN_STAKES
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.zones import engine
+from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_language
@@ -50,7 +50,7 @@ def list_task_drafts(impact: Impact, role: str) -> list[TaskDraft]:
             form_key=uuid5(zone.uid, key),
         )
 
-    centre = engine.find_centre(impact.shape) if impact.shape else None
+    centre = shapes.find_centre(impact.shape) if impact.shape else None
     drafts = [build("zone", _("Secure and check on site: %(name)s") % {"name": zone.title}, point=centre)]
     for site in impact.sites.inside:
         if site.variety in NEVER_OPEN_STAKES:
@@ -77,6 +77,6 @@ def build_alert_initial(impact: Impact) -> dict[str, Any]:
         "headline": zone.title,
         "ready": ALERT_STEPS[ZoneKind(zone.kind)],
         "communes": [],
-        "polygon": engine.format_alert_polygon(impact.shape) if zone.is_drawn else "",
-        "streets": "" if zone.is_drawn else "\n".join(map(engine.extract_street_name, zone.streets)),
+        "polygon": shapes.format_alert_polygon(impact.shape) if zone.is_drawn else "",
+        "streets": "" if zone.is_drawn else "\n".join(map(shapes.extract_street_name, zone.streets)),
     }

@@ -10,10 +10,12 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.before.dominos.models import Service
-from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.workspace.forms import KeyedForm
-from boucle.during.crisis.zones import address_base, cascade, engine, follow_up
+from boucle.during.crisis.forms import KeyedForm
+from boucle.during.crisis.maps import address_base
+from boucle.during.crisis.maps import queries as maps_queries
+from boucle.during.crisis.maps.engine import shapes
+from boucle.during.crisis.zones import cascade, follow_up
 from boucle.during.crisis.zones.actions import ZoneDraft
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
@@ -67,7 +69,7 @@ class ZoneForm(KeyedForm):
         if data["drawing"]:
             data["shape"] = self._parse_drawing(data["drawing"], is_line=data["kind"] == ZoneKind.ROAD)
             if not names:
-                counts = address_base.count_addresses(self.territory, engine.add_margin(data["shape"]))
+                counts = address_base.count_addresses(self.territory, shapes.add_margin(data["shape"]))
                 limit = 1 if data["kind"] == ZoneKind.ROAD else MAX_NAMED_STREETS
                 nearest = ", ".join(name for name, _count in counts.most_common(limit))
                 names = [_("around %(streets)s") % {"streets": nearest}] if nearest else []
@@ -80,13 +82,13 @@ class ZoneForm(KeyedForm):
             self.add_error("streets", _("Name the street or the place, so that everybody knows where it is."))
         return {**data, "where": ", ".join(names)}
 
-    def _parse_drawing(self, drawing: str, *, is_line: bool) -> engine.Shape:
+    def _parse_drawing(self, drawing: str, *, is_line: bool) -> shapes.Shape:
         try:
-            shape, is_crossing = engine.parse_drawing(drawing, is_line=is_line)
+            shape, is_crossing = shapes.parse_drawing(drawing, is_line=is_line)
         except ValueError as error:
             message = _("A road needs 2 points, and a zone 3 that are not in a line. Draw it again, or erase it.")
             raise forms.ValidationError(message) from error
-        if not alerts_queries.list_communes_in_polygon(self.territory, engine.add_margin(shape).convex_hull):
+        if not maps_queries.list_communes_in_polygon(self.territory, shapes.add_margin(shape).convex_hull):
             raise forms.ValidationError(_("This place is outside %(place)s.") % {"place": self.territory.name})
         if is_crossing:
             self.warnings.append(_("The outline crosses itself: every part that it encloses was kept."))

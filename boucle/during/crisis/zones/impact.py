@@ -13,9 +13,10 @@ from django.db.models import Q, QuerySet
 from boucle.before.plans.entries.presets import ACTIVE_STATES
 from boucle.before.plans.models import Stake
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps import address_base, streets
+from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import AlertSubscriber, Zone
-from boucle.during.crisis.subscribers import streets
-from boucle.during.crisis.zones import address_base, cascade, engine
+from boucle.during.crisis.zones import cascade
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
@@ -54,10 +55,10 @@ class Impact:
 
     def __init__(self, zone: Zone, user: User | None = None) -> None:
         self.zone, self.user, self.territory = zone, user, zone.room.situation.territory
-        self.shape = engine.load_shape(zone.geometry) if zone.geometry else None
-        self.area = engine.add_margin(self.shape) if self.shape else None
+        self.shape = shapes.load_shape(zone.geometry) if zone.geometry else None
+        self.area = shapes.add_margin(self.shape) if self.shape else None
         self.is_outage, self.is_drawn = zone.kind == ZoneKind.OUTAGE, zone.is_drawn
-        named = [streets.list_key_words(engine.extract_street_name(name)) for name in zone.streets]
+        named = [streets.list_key_words(shapes.extract_street_name(name)) for name in zone.streets]
         # Cached, because thousands of addresses share the same words.
         self._names_a_street = cache(lambda word: any(streets.is_in_street([word], each) for each in named))
 
@@ -130,11 +131,11 @@ class Impact:
         houses = []
         if self.shape is not None:
             # The shape of named streets is their houses, so a margin would add those of other streets.
-            area = self.area if self.is_drawn else engine.add_margin(self.shape, metres=1)
+            area = self.area if self.is_drawn else shapes.add_margin(self.shape, metres=1)
             houses = address_base.list_houses(self.territory, area)
         known = [text.tokenize(street) for street in {house.street for house in houses}]
         for name in () if self.is_drawn and houses else self.zone.streets:
-            key_words = streets.list_key_words(engine.extract_street_name(name))
+            key_words = streets.list_key_words(shapes.extract_street_name(name))
             if not any(streets.is_in_street(words, key_words) for words in known):
                 houses.append(address_base.House(name, name, 0, None, None))
         return houses

@@ -10,12 +10,12 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from boucle.during.crisis import queries
-from boucle.during.crisis.board import places
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps import address_base, places
 from boucle.during.crisis.models import Zone
+from boucle.during.crisis.team import queries as team_queries
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
-from boucle.during.crisis.workspace import queries as workspace_queries
-from boucle.during.crisis.zones import actions, address_base, cascade, follow_up
+from boucle.during.crisis.zones import actions, cascade, follow_up
 from boucle.during.crisis.zones import queries as zones_queries
 from boucle.during.crisis.zones.forms import OutageForm, TaskRoleForm, ZoneForm
 from boucle.during.crisis.zones.impact import Impact
@@ -116,7 +116,7 @@ def _build_impact_context(ctx: RoomContext, impact: Impact) -> dict[str, Any]:
         "failures": impact.cascade.failures[:MAX_FAILURES],
         "horizon": cascade.HORIZON_HOURS,
         "drafts": [draft for draft in drafts if draft.form_key not in existing_keys],
-        "roles": workspace_queries.list_roles(ctx.room),
+        "roles": team_queries.list_roles(ctx.room),
         "can_assign": accounts_rules.can_coordinate(ctx.user, impact.territory.pk),
         "can_be_published": actions.can_be_published(impact.zone),
         "map": places.build_zone_map(impact.zone),

@@ -7,9 +7,9 @@ from django.db.models import Max, Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.crisis.enums import Topic, ZoneKind
+from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Notice
 from boucle.during.crisis.verification.notices import queries as notices_queries
-from boucle.during.crisis.zones import engine as zones_engine
 from boucle.foundation.territories.models import Territory
 from boucle.site.catalogue import engine
 from boucle.site.catalogue.engine import Field, Row, Selection, Summary
@@ -46,7 +46,7 @@ def iter_rows(territory: Territory, selection: Selection) -> Iterator[Row]:
 
 def _build_row(notice: Notice) -> Row:
     public, zone = notice.contribution, getattr(notice, "zone", None)
-    shape = zones_engine.load_shape(zone.geometry) if zone and zone.geometry else None
+    shape = shapes.load_shape(zone.geometry) if zone and zone.geometry else None
     since = notice.since or public.published_at
     values = {
         "id": str(public.uid),

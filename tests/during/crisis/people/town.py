@@ -6,11 +6,11 @@ from django.urls import reverse
 
 from boucle.before.plans.enums import Content, StakeType
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps import address_base
 from boucle.during.crisis.models import Party, Shelter
 from boucle.during.crisis.people import queries
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.zones import actions as zones_actions
-from boucle.during.crisis.zones import address_base
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.core import clock

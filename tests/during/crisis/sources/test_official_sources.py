@@ -235,7 +235,7 @@ def test_a_gauge_is_charted_in_metres_and_shown_in_the_room(bron: Territory, ser
     poll()
     assert list(GaugeReading.objects.values_list("height_mm", flat=True)) == [-120, 2310, 2350]
     page = get_page(client, f"{GAUGES}{Source.objects.get().pk}/")
-    assert "2,35 m le 12/01, 09:05" in page and "<svg" in page and "-0,12 m" in page
+    assert "2,35 m le 12/01 09:05" in page and "<svg" in page and "-0,12 m" in page
     assert "2,35&nbsp;m" in get_page(client, reverse("crisis:board", args=[situations.exercise(bron).pk]))
     with clock.freeze(clock.now() + timedelta(days=31)):
         assert gauges_actions.purge_readings() == 3

@@ -4,8 +4,8 @@ import io
 
 import pytest
 
+from boucle.during.crisis.maps import streets
 from boucle.during.crisis.models import AlertSubscriber
-from boucle.during.crisis.subscribers import streets
 from boucle.during.crisis.subscribers.actions import importer
 from boucle.foundation.territories.models import Street
 from tests import import_pages, scenes

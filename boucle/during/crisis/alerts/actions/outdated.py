@@ -1,22 +1,23 @@
 """Ask staff to update an alert that is out of date or has two conflicting versions. The request goes in the log."""
 
 from collections import Counter
+from typing import Any
 from uuid import UUID, uuid5
 
 from django.db.models import Exists
 from django.utils.translation import gettext as _
 
+from boucle.during.crisis import events
 from boucle.during.crisis.alerts import changes, named_shelters, queries
 from boucle.during.crisis.enums import EntryKind, Priority
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import LogEntry, PublicAlert, Room, Shelter, Zone
 from boucle.during.crisis.queries import is_exercise
-from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_language
 
 
-def review_after_shelter_change(shelter: Shelter) -> None:
+def review_after_shelter_change(shelter: Shelter, **kwargs: Any) -> None:
     """Update the queued messages of every alert that names this shelter.
 
     If the shelter is full, evacuated or closed, also ask staff to update those alerts.
@@ -27,13 +28,13 @@ def review_after_shelter_change(shelter: Shelter) -> None:
         alerts = queries.list_current(shelter.territory)
     for alert in alerts:
         if named := next((each for each in named_shelters.list_named(alert) if each == shelter), None):
-            dispatch.rewrite_unsent(alert)
+            events.alert_text_changed.send(PublicAlert, alert=alert)
             if named_shelters.is_unavailable(named):
                 _ask_for_update(alert, named)
 
 
 @site_language()
-def review_after_zone_end(zone: Zone) -> None:
+def review_after_zone_end(zone: Zone, **kwargs: Any) -> None:
     """Ask staff to update the alerts in force that name this ended zone or one of its streets."""
     for alert in filter(queries.is_in_force, queries.list_room_alerts(zone.room)):
         text = alert.texts[0]

@@ -15,7 +15,7 @@ from django.db import transaction
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.during.crisis import actions, rules
+from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.alerts import approvers, display, initial_data, named_shelters, queries
 from boucle.during.crisis.alerts.actions import outdated
 from boucle.during.crisis.alerts.engine import phrases
@@ -31,10 +31,9 @@ from boucle.during.crisis.enums import (
 )
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import PublicAlert, Room
-from boucle.during.crisis.subscribers.actions import dispatch
+from boucle.during.crisis.team.actions import evidence
+from boucle.during.crisis.team.engine import Act
 from boucle.during.crisis.verification import actions as verification_actions
-from boucle.during.crisis.workspace.actions import evidence
-from boucle.during.crisis.workspace.engine import Act
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.languages import site_language
@@ -155,7 +154,7 @@ def approve_alert(
     approvers.cancel_approval_emails(locked.uid)
     verification_actions.reopen_contradicted_denials(locked)
     _log_publication(locked, user, role)
-    dispatch.start_dispatch(locked)
+    events.alert_approved.send(PublicAlert, alert=locked)
     situation.invalidate_pages(locked.room.situation)
     live_actions.broadcast(locked.room.channel, what="alert", id=locked.pk)
     return locked

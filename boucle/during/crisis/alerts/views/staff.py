@@ -14,7 +14,6 @@ from boucle.during.crisis.alerts.forms import AlertForm, ApprovalForm
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.queries import is_exercise
-from boucle.during.crisis.subscribers import audience
 from boucle.during.crisis.subscribers import queries as subscribers_queries
 from boucle.during.crisis.verification.notices import contradictions
 from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, render_room, room_view
@@ -108,9 +107,7 @@ def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
     if alert.sent_at is None:
         context["approvers"] = approvers.list_approvers(ctx.room, uid=alert.uid, writer_id=alert.written_by_id)
         context["unavailable_shelters"] = named_shelters.list_unavailable(alert)
-        context["audience"] = None if alert.is_silent else audience.preview_audience(alert)
-    else:
-        context["delivery"] = subscribers_queries.load_delivery(alert)
+    context |= subscribers_queries.describe_sending(alert)
     return render_room(request, ctx, "crisis/alerts/alert.html", context)
 
 

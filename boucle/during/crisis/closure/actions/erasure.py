@@ -8,7 +8,9 @@ from django.db.models.functions import Cast, Concat, StrIndex, Substr
 
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import DoorTeam, Household, Message, Party, PartyAccess, RegisterAccess, Signal
+from boucle.during.crisis.rules import NAME_RETENTION
 from boucle.during.crisis.shelters import queries as shelters_queries
+from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions import membership, quotations
 from boucle.foundation.core import clock
@@ -20,7 +22,6 @@ from boucle.foundation.personal_data.engine import MASK
 from boucle.foundation.sms.models import IncomingSms
 from boucle.foundation.tasks.models import Task
 
-NAME_RETENTION = timedelta(days=30)  # after a household leaves, or the crisis of a listed person closes
 UNRESOLVED_RETENTION = timedelta(days=730)  # of what nobody marked as dealt with, emergencies apart
 ACCESS_LOG_RETENTION = timedelta(days=365)
 
@@ -62,9 +63,7 @@ def erase_messages(messages: QuerySet[Message]) -> None:
 
 
 def erase_households(households: QuerySet[Household]) -> None:
-    notes = Message.objects.filter(
-        external_id__in=[shelters_queries.build_note_message_id(each) for each in households]
-    )
+    notes = Message.objects.filter(external_id__in=[signals_queries.build_note_message_id(each) for each in households])
     erase_messages(notes.exclude(match_emergency("signal")))
     Household.objects.filter(similar_to__in=households).update(similar_to=None)
     columns.blank(households)

@@ -10,10 +10,10 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.models import Activation
 from boucle.commons.moderation.actions import close
 from boucle.during.crisis import actions, models
-from boucle.during.crisis.closure.duplicates import select_mergeable
 from boucle.during.crisis.enums import PartyKind
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import LogEntry, LogFile, Party, Room
+from boucle.during.crisis.open_items.duplicate_crises import select_mergeable
 from boucle.during.crisis.people import queries as people_queries
 from boucle.during.crisis.people.actions import listing, status
 from boucle.during.initiatives.models import PendingProposal

@@ -1,6 +1,7 @@
 """Order an evacuation or the return home, start a round, and give streets to teams."""
 
 from collections.abc import Sequence
+from typing import Any
 
 from django.db import connection, transaction
 from django.db.models import Exists, OuterRef, Q
@@ -53,7 +54,7 @@ def list_earlier_evacuations() -> int:
 
 
 @transaction.atomic
-def place_shelter(*, shelter: Shelter, user: User) -> None:
+def place_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
     """Apply the orders in force to a shelter that has just opened or moved."""
     lists = [shelter.room.situation, *queries.select_overlapping(shelter.room.situation)]
     zones = [zone for each in lists for zone in addresses.select_evacuated_zones(each)]

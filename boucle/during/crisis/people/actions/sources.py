@@ -64,7 +64,7 @@ def record_welfare_call(
     status.add_updates([update])
 
 
-def add_alert_calls(*, situation: Situation, subscriber_ids: Sequence[int]) -> None:
+def add_alert_calls(*, situation: Situation, subscriber_ids: Sequence[int], **kwargs: Any) -> None:
     """List the subscribers who must be phoned about an alert."""
     subscribers = AlertSubscriber.objects.filter(pk__in=subscriber_ids)
     drafts = [listing.build_subscriber(situation, each) for each in subscribers]
@@ -74,14 +74,14 @@ def add_alert_calls(*, situation: Situation, subscriber_ids: Sequence[int]) -> N
         status.ask_again(parties=Party.objects.filter(pk__in=at_home), source=StatusSource.ORDER)
 
 
-def drop_alert_calls(*, situation: Situation, subscriber_ids: Iterable[int]) -> None:
+def drop_alert_calls(*, situation: Situation, subscriber_ids: Iterable[int], **kwargs: Any) -> None:
     """Take off the list those who were only on it for a call that is no longer needed."""
     unused = Party.objects.filter(situation=situation, instruction="", updates=None, merged=None, merged_into=None)
     called = AlertCall.objects.filter(alert__room=situation.pk).values("subscriber")
     unused.filter(subscriber__in=subscriber_ids).exclude(subscriber__in=called).delete()
 
 
-def record_alert_call(*, call: AlertCall, user: User, is_reached: bool) -> None:
+def record_alert_call(*, call: AlertCall, user: User, is_reached: bool, **kwargs: Any) -> None:
     situation = call.alert.room.situation
     [party] = listing.add_parties(situation=situation, drafts=[listing.build_subscriber(situation, call.subscriber)])
     update = StatusUpdate(
@@ -93,7 +93,7 @@ def record_alert_call(*, call: AlertCall, user: User, is_reached: bool) -> None:
 
 
 @transaction.atomic
-def sync_stays(*, situation: Situation, stays: Sequence[Household], user: User | None = None) -> None:
+def sync_stays(*, situation: Situation, stays: Sequence[Household], user: User | None = None, **kwargs: Any) -> None:
     """Follow these entries of a shelter's register: arrivals, corrections, transfers and departures."""
     _list_stays(situation, stays)
     parties, by_id = list(Party.objects.filter(stay__in=stays)), {stay.pk: stay for stay in stays}
@@ -152,14 +152,14 @@ def _build_stay_update(party: Party, stay: Household, *, is_first: bool) -> Stat
     return update
 
 
-def close_shelter(*, shelter: Shelter, user: User) -> None:
+def close_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
     """End the emergency of a shelter that was inside an evacuated zone."""
     closed = {"status": PartyStatus.LEFT, "source": StatusSource.STAFF, "user": user, "at": clock.now()}
     parties = Party.objects.filter(status__in=engine.GRAVE, key=f"shelter:{shelter.pk}")
     status.add_updates([StatusUpdate(party=party, seen_at=party.status_at, **closed) for party in parties])
 
 
-def merge_stays(*, kept: Household, other: Household) -> None:
+def merge_stays(*, kept: Household, other: Household, **kwargs: Any) -> None:
     """Follow a shelter's confirmation that two entries are one household."""
     parties = list(Party.objects.filter(stay__in=[kept, other]).order_by("situation", "pk"))
     for first, second in pairwise(parties):
@@ -168,7 +168,7 @@ def merge_stays(*, kept: Household, other: Household) -> None:
     status.refresh(party.pk for party in parties)
 
 
-def record_sms(*, number: str, message: str, is_urgent: bool) -> None:
+def record_sms(*, number: str, message: str, is_urgent: bool, **kwargs: Any) -> None:
     """Add an SMS to the history of the parties that have its sender's number."""
     running = Party.objects.filter(situation__closed_at=None, situation__nature__in=PUBLIC_NATURES)
     parties = running.filter(phones__contains=number, merged_into=None).exclude(kind=PartyKind.SITE)

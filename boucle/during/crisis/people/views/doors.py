@@ -145,4 +145,4 @@ def _render(
 
 
 def _render_closed(request: HttpRequest) -> HttpResponseBase:
-    return page_cache.mark_private(render(request, "crisis/workspace/join_closed.html", status=404))
+    return page_cache.mark_private(render(request, "crisis/team/join_closed.html", status=404))

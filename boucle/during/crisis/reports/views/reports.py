@@ -16,10 +16,11 @@ from boucle.during.crisis import rules
 from boucle.during.crisis.alerts import approvers
 from boucle.during.crisis.enums import CapCertainty, CapSeverity
 from boucle.during.crisis.models import SituationReport
-from boucle.during.crisis.reports import citations, figures, privacy, queries, sections
+from boucle.during.crisis.reports import citations, figures, queries, sections
 from boucle.during.crisis.reports.actions import drafts, emails, signatures
 from boucle.during.crisis.reports.exports import edxl, pdf
 from boucle.during.crisis.reports.forms import CONFIDENCES, SEVERITIES, ReportForm
+from boucle.during.crisis.signals import privacy
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import downloads, page_cache
 from boucle.foundation.core.params import get_post_int

@@ -7,16 +7,13 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.models import Refuge
-from boucle.during.crisis import actions, rules
-from boucle.during.crisis.alerts.actions import outdated
+from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.models import Household, Room, Shelter
-from boucle.during.crisis.people.actions import orders
-from boucle.during.crisis.people.actions import sources as people_sources
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters import queries
 from boucle.during.crisis.shelters.actions import publication, register
-from boucle.during.crisis.workspace.actions import evidence
-from boucle.during.crisis.workspace.engine import Act
+from boucle.during.crisis.team.actions import evidence
+from boucle.during.crisis.team.engine import Act
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
@@ -95,7 +92,7 @@ def _save_and_publish(shelter: Shelter, user: User) -> Shelter:
     shelter.phone = shelter.phone or find_help_phone(shelter.territory)[:30]
     shelter.opened_at = clock.now()
     shelter.save()
-    orders.place_shelter(shelter=shelter, user=user)
+    events.shelter_placed.send(Shelter, shelter=shelter, user=user)
     opened = site_gettext("Shelter opened.")
     _publish_and_log(shelter, opened, user)
     evidence.add_task_evidence(
@@ -126,7 +123,7 @@ def _assign_commune(shelter: Shelter) -> None:
 def _publish_and_log(shelter: Shelter, text: str, user: User) -> None:
     publication.sync_fiche(shelter)
     register.log(shelter, text, user, is_published=not is_exercise(shelter.room))
-    outdated.review_after_shelter_change(shelter)
+    events.shelter_changed.send(Shelter, shelter=shelter)
 
 
 @transaction.atomic
@@ -146,7 +143,7 @@ def update_shelter(*, shelter: Shelter, user: User, draft: ShelterDraft, point: 
         _assign_commune(locked)
         locked.save()
         if any(getattr(locked, name) != before[name] for name in ("address", "lat", "lon")):
-            orders.place_shelter(shelter=locked, user=user)
+            events.shelter_placed.send(Shelter, shelter=locked, user=user)
         _publish_and_log(
             locked,
             site_gettext("Details updated.") + (f" {site_gettext('Shelter full')}." if locked.is_full else ""),
@@ -183,8 +180,8 @@ def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destinati
         present.update(left_at=clock.now())
         sentences.append(site_gettext("People who left: %(count)d.") % {"count": departing})
     stays = Household.objects.filter(pk__in=moved).select_related("shelter")
-    people_sources.sync_stays(situation=locked.room.situation, stays=list(stays), user=user)
-    people_sources.close_shelter(shelter=locked, user=user)
+    events.stays_changed.send(Household, situation=locked.room.situation, stays=list(stays), user=user)
+    events.shelter_closed.send(Shelter, shelter=locked, user=user)
     locked.closed_at, locked.occupancy = locked.closed_at or clock.now(), 0
     locked.save()
     _publish_and_log(locked, " ".join(sentences), user)
@@ -203,7 +200,7 @@ def reopen_shelter(*, shelter: Shelter, user: User) -> Shelter:
         locked.link_key = ""
     locked.closed_at, locked.is_declared_full = None, False
     locked.save()
-    orders.place_shelter(shelter=locked, user=user)
+    events.shelter_placed.send(Shelter, shelter=locked, user=user)
     _publish_and_log(locked, site_gettext("Shelter opened."), user)
     return locked
 

@@ -12,16 +12,14 @@ from django.db import transaction
 from django.db.models import Sum
 from django.utils.translation import gettext as _
 
-from boucle.during.crisis import actions
-from boucle.during.crisis.alerts.actions import outdated
-from boucle.during.crisis.closure.actions import erasure
+from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.enums import Channel, Direction, Origin
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Household, RegisterAccess, Shelter
-from boucle.during.crisis.people.actions import sources as people_sources
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters import queries
 from boucle.during.crisis.shelters.actions import publication
+from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals.actions import ingest, triage
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -83,7 +81,7 @@ def recount(shelter: Shelter, text: str, user: User | None) -> None:
     log(shelter, f"{text} {queries.format_occupancy(shelter)}.{full}", user)
     if shelter.is_full != was_full:
         publication.sync_fiche(shelter)
-        outdated.review_after_shelter_change(shelter)
+        events.shelter_changed.send(Shelter, shelter=shelter)
     elif not is_exercise(shelter.room):
         invalidate_pages(shelter.room.situation)
 
@@ -106,7 +104,7 @@ def check_in(
         _report_danger(household, draft)
         saved.append(household)
     if count := sum(household.size for household in saved):
-        people_sources.sync_stays(situation=locked.room.situation, stays=saved, user=user)
+        events.stays_changed.send(Household, situation=locked.room.situation, stays=saved, user=user)
         recount(locked, site_gettext("People checked in: %(count)d.") % {"count": count}, user)
     return locked
 
@@ -140,12 +138,12 @@ def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID) -> None:
     details = lifecycle_actions.ContactDetails(name=draft.name[:80], phone=draft.phone[:30], street=draft.address[:200])
     contact = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
     if contact is not None:
-        contact.keep_until = max(shelter.room.situation.end_review_on, clock.today()) + erasure.NAME_RETENTION
+        contact.keep_until = max(shelter.room.situation.end_review_on, clock.today()) + rules.NAME_RETENTION
         contact.save(update_fields=["keep_until"])
     message = ingest.MessageDraft(
         text=f"{draft.needs or site_gettext('Somebody may be in danger.')}\n({shelter.name})",
         origin=Origin.FIELD,
-        external_id=queries.build_message_id(key),
+        external_id=signals_queries.build_message_id(key),
         place=draft.address[:200],
         contact=contact,
         is_urgent=True,
@@ -168,7 +166,7 @@ def update_household(*, household: Household, user: User | None, draft: Househol
         _report_danger(locked, draft)
     _copy_draft_fields(locked, draft)
     locked.save()
-    people_sources.sync_stays(situation=locked.shelter.room.situation, stays=[locked], user=user)
+    events.stays_changed.send(Household, situation=locked.shelter.room.situation, stays=[locked], user=user)
     recount(locked.shelter, site_gettext("Register corrected."), user)
 
 
@@ -179,7 +177,7 @@ def set_presence(*, household: Household, user: User | None, is_present: bool) -
     if (locked.left_at is None) != is_present:
         locked.left_at = None if is_present else max(clock.acted_at(), locked.arrived_at)
         locked.save(update_fields=["left_at"])
-        people_sources.sync_stays(situation=locked.shelter.room.situation, stays=[locked], user=user)
+        events.stays_changed.send(Household, situation=locked.shelter.room.situation, stays=[locked], user=user)
         text = (
             site_gettext("People checked in: %(count)d.") if is_present else site_gettext("People who left: %(count)d.")
         )
@@ -202,7 +200,9 @@ def _end_signal(household: Household, user: User) -> None:
 
     Do nothing if the signal has other messages or an open task.
     """
-    signals = household.shelter.room.signals.filter(messages__external_id=queries.build_note_message_id(household))
+    signals = household.shelter.room.signals.filter(
+        messages__external_id=signals_queries.build_note_message_id(household)
+    )
     signal = signals.first()
     if signal is not None and signal.messages.count() == 1 and not signal.tasks.open().exists():
         triage.end_signal(signal=signal, user=user, outcome=site_gettext("The needs of a household are met."))
@@ -239,7 +239,7 @@ def _merge_households(kept: Household, other: Household) -> None:
     other.is_superseded, other.similar_to, other.left_at = True, None, other.left_at or clock.now()
     other.save()
     Household.objects.filter(similar_to=other).update(similar_to=kept)
-    people_sources.merge_stays(kept=kept, other=other)
+    events.stays_merged.send(Household, kept=kept, other=other)
 
 
 def log_access(*, households: Sequence[Household], user: User | None, is_search: bool = False) -> None:

@@ -9,13 +9,12 @@ from datetime import timedelta
 from django.db.models import Min, QuerySet
 from django.utils.translation import gettext as _
 
+from boucle.during.crisis import events
 from boucle.during.crisis.classification.classifier import Classification
 from boucle.during.crisis.enums import CLAIM_DURATION, MessageCategory, Origin, Priority, Urgency, VerificationLevel
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Check, Message, Signal
 from boucle.during.crisis.signals.queue import MAX_SHOWN, UNREAD_ORDER
-from boucle.during.crisis.verification import notifications
-from boucle.during.crisis.verification.notices import actions as notices_actions
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
@@ -63,8 +62,7 @@ def reopen_denied(signal: Signal) -> None:
     # Once the denial is public, the next report and handover must mention the doubt.
     priority = Priority.URGENT if signal.notices.exists() else Priority.NORMAL
     entries.create_entry(room=signal.room, draft=entries.EntryDraft(text, signal=signal, priority=priority))
-    notices_actions.invalidate_public_pages(signal)
-    notifications.cancel_unsent_verdict_emails(signal)
+    events.denial_reopened.send(Signal, reopened=signal)
 
 
 def mark_message_as_new(message: Message, signal: Signal, suggested: Classification) -> None:

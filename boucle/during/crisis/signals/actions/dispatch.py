@@ -11,7 +11,7 @@ from boucle.during.crisis.enums import Origin, Priority, Urgency
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.signals.actions import ingest
-from boucle.during.crisis.workspace.actions import tasks as workspace_tasks
+from boucle.during.crisis.team.actions import tasks
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.tasks import actions as tasks_actions
@@ -32,7 +32,7 @@ def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
     situation, draft = signal.room.situation, build_task_draft(signal, title, role)
     task = tasks_actions.create_task(territory=situation.territory, draft=draft, by=user, situation=situation)
     signal.tasks.add(task)
-    workspace_tasks.notify_role(room=signal.room, task=task)
+    tasks.notify_role(room=signal.room, task=task)
     return task
 
 
@@ -53,7 +53,7 @@ def notify_address_change(*, signal: Signal, former: str) -> None:
         )
         task.detail = text
         task.save(update_fields=["detail"])
-        workspace_tasks.notify_assignees(task=task, text=entry.text, update=str(entry.number))
+        tasks.notify_assignees(task=task, text=entry.text, update=str(entry.number))
 
 
 def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:

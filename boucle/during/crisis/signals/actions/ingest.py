@@ -10,7 +10,7 @@ from django.db import connection, transaction
 from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
-from boucle.during.crisis import actions
+from boucle.during.crisis import actions, events
 from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.classification.classifier import GeocodedPlace
 from boucle.during.crisis.enums import Origin, Urgency
@@ -19,7 +19,6 @@ from boucle.during.crisis.signals import similarity_index
 from boucle.during.crisis.signals.actions import attention, indexing, source_counts
 from boucle.during.crisis.signals.engine.grouping import SignalIndex
 from boucle.during.crisis.signals.engine.tokenizer import TextFeatures
-from boucle.during.crisis.verification import actions as verification_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, fast_select, phones
@@ -143,7 +142,7 @@ def _save_alone(message: Message, classification: classifier.Classification, eme
     core_actions.bulk_insert([message])
     if emergency:
         indexing.index_signals(room, [(signal, emergency.features)])
-        verification_actions.reopen_denials_of_messages(room, [message])
+        events.emergencies_received.send(Message, room=room, messages=[message])
     live_actions.broadcast(room.channel, what="signal", id=signal.pk, count=1)
 
 
@@ -212,8 +211,8 @@ def _create_messages(room: Room, items: list[AnalysedDraft], candidates: SignalI
         room, ((message.signal, item.features) for message, item in zip(messages, items, strict=True))
     )
     source_counts.count_new_messages({signal.pk: signal for signal in signals.values()}, messages)
-    verification_actions.reopen_denials_of_messages(
-        room, [each for each in messages if each.is_urgent and each.origin in DIRECT_ORIGINS]
+    events.emergencies_received.send(
+        Message, room=room, messages=[each for each in messages if each.is_urgent and each.origin in DIRECT_ORIGINS]
     )
     live_actions.broadcast(room.channel, what="signal", id=messages[-1].signal_id, count=len(messages))
     return messages

@@ -11,12 +11,10 @@ from boucle.during.crisis import actions
 from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.enums import MessageCategory, Urgency, VerificationLevel
 from boucle.during.crisis.models import Message, Notice, Room, Signal, SimilarityKey
-from boucle.during.crisis.signals import similarity_index
+from boucle.during.crisis.signals import queries, rules, similarity_index
 from boucle.during.crisis.signals.actions import attention, dispatch, quotations, source_counts
 from boucle.during.crisis.signals.actions.indexing import index_signals
-from boucle.during.crisis.verification import queries as verification_queries
-from boucle.during.crisis.verification import rules as verification_rules
-from boucle.during.crisis.verification.locks import lock_signal
+from boucle.during.crisis.signals.locks import lock_signal
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -37,11 +35,11 @@ def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
     target, absorbed = lock_signal(signal, user), lock_signal(other, user)
     if target.pk == absorbed.pk or target.room_id != absorbed.room_id:
         raise NotAllowedError(_("Choose another signal of this room."))
-    if absorbed.rung in verification_queries.DECIDED_LEVELS and target.rung not in verification_queries.DECIDED_LEVELS:
+    if absorbed.rung in queries.DECIDED_LEVELS and target.rung not in queries.DECIDED_LEVELS:
         target, absorbed = absorbed, target
-    if absorbed.rung in verification_queries.DECIDED_LEVELS and absorbed.rung != target.rung:
+    if absorbed.rung in queries.DECIDED_LEVELS and absorbed.rung != target.rung:
         raise NotAllowedError(_("One is confirmed and the other denied: reverse one of these decisions first."))
-    verification_rules.check_not_claimed_by_other(absorbed, user)
+    rules.check_not_claimed_by_other(absorbed, user)
     _merge_unread_and_urgency(target, absorbed)
     absorbed.messages.update(signal=target)
     Notice.objects.filter(signal=absorbed).update(signal=target)

@@ -9,15 +9,14 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.models import Recipient
-from boucle.during.crisis import actions, rules
+from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import AlertSubscriber, Message, Reply, Signal
-from boucle.during.crisis.people.actions import sources as people_sources
 from boucle.during.crisis.signals import queue, senders
 from boucle.during.crisis.signals.actions import calls
 from boucle.during.crisis.signals.actions.ingest import MessageDraft, ingest_messages
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
-from boucle.during.crisis.sources.rooms import list_open_situations
+from boucle.during.crisis.signals.rooms import list_open_situations
 from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.during.mutual_aid.register import sms as register_sms
 from boucle.foundation.accounts.models import User
@@ -66,7 +65,7 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
             signal_id=conversation.signal_id if conversation else None,
         )
         [received] = ingest_messages(room=room, drafts=[draft])
-        people_sources.record_sms(number=message.number, message=text, is_urgent=received.is_urgent)
+        events.sms_received.send(None, number=message.number, message=text, is_urgent=received.is_urgent)
         _answer(message, received, territory or situation.territory)
         return True
     territory = territory or territories_queries.list_open_territories().first()

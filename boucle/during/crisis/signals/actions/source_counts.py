@@ -6,9 +6,9 @@ from django.db.models import Count, QuerySet
 
 from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.signals import similarity_index
+from boucle.during.crisis.signals.engine import independence
 from boucle.during.crisis.signals.engine.similarity import is_duplicate
-from boucle.during.crisis.verification import engine
-from boucle.during.crisis.verification.queries import iter_message_refs
+from boucle.during.crisis.signals.queries import iter_message_refs
 from boucle.foundation.core import actions as core_actions
 
 MAX_COMPARED = 200  # messages, compared pairwise
@@ -52,5 +52,5 @@ def recount_sources(signals: dict[int, Signal]) -> None:
         by_signal[signal_id].append(message)
     for signal_id, signal in signals.items():
         signal.messages_count = len(by_signal[signal_id])
-        signal.voices = len(set(engine.group_by_source(by_signal[signal_id]).values()))
+        signal.voices = len(set(independence.group_by_source(by_signal[signal_id]).values()))
     core_actions.bulk_update(list(signals.values()), ["messages_count", "voices"])

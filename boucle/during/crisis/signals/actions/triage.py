@@ -12,10 +12,10 @@ from boucle.during.crisis.enums import Direction, MessageCategory, Topic, Urgenc
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import Household, Signal
-from boucle.during.crisis.shelters import queries as shelters_queries
+from boucle.during.crisis.signals import queries
 from boucle.during.crisis.signals.actions import attention, dispatch
-from boucle.during.crisis.verification.locks import lock_signal
-from boucle.during.crisis.workspace.actions import tasks as workspace_tasks
+from boucle.during.crisis.signals.locks import lock_signal
+from boucle.during.crisis.team.actions import tasks
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
@@ -113,7 +113,7 @@ def assign_task(*, signal: Signal, user: User, role: str = "", title: str, to: s
     attention.mark_read(locked)  # do this before creating the task, because the team gets only the read messages
     if refused := locked.tasks.open().filter(is_refused=True).first():
         draft = dispatch.build_task_draft(locked, title, to)
-        workspace_tasks.reassign_task(room=locked.room, task=refused, draft=draft, user=user)
+        tasks.reassign_task(room=locked.room, task=refused, draft=draft, user=user)
         return
     task = dispatch.create_task(signal=locked, user=user, title=title, role=to)
     text = _("Task assigned: %(title)s") % {"title": task.title}
@@ -178,5 +178,5 @@ def _sync_shelter_needs(signal: Signal) -> None:
 
     The needs count as met when the signal ends, and as unmet again if the signal is reopened.
     """
-    households = [each.pk for each in shelters_queries.list_signal_households(signal)]
+    households = [each.pk for each in queries.list_signal_households(signal)]
     Household.objects.filter(pk__in=households).update(needs_met_at=signal.ended_at)

@@ -14,7 +14,7 @@ from django.views.decorators.http import require_http_methods
 from boucle.during.crisis.models import Observation
 from boucle.during.crisis.signals.reporting import actions, progress
 from boucle.during.crisis.signals.reporting.forms import CorrectReportForm, ReportForm
-from boucle.during.crisis.sources.rooms import list_open_situations
+from boucle.during.crisis.signals.rooms import list_open_situations
 from boucle.during.crisis.views import get_watched_territory
 from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.during.mutual_aid.needs.views import PAGES as NEED_PAGES

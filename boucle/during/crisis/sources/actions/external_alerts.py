@@ -17,7 +17,8 @@ from boucle.during.crisis import actions
 from boucle.during.crisis.enums import CapSeverity, CapStatus, Channel, Direction, Priority
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import ExternalAlert, Source
-from boucle.during.crisis.sources import footprints, queries, rooms
+from boucle.during.crisis.signals import rooms
+from boucle.during.crisis.sources import footprints, queries
 from boucle.during.crisis.sources.engine import areas, cap
 from boucle.foundation.core import clock
 from boucle.foundation.territories import actions as territories_actions

@@ -17,8 +17,9 @@ from django.db.models.functions import Left
 
 from boucle.during.crisis.enums import OFFICIAL_SOURCE_TYPES, WARNING_SOURCE_TYPES, Origin, SourceType
 from boucle.during.crisis.models import ServiceQuota, Source
+from boucle.during.crisis.signals import rooms
 from boucle.during.crisis.signals.actions import ingest
-from boucle.during.crisis.sources import clients, coverage, fetchers, footprints, rooms
+from boucle.during.crisis.sources import clients, coverage, fetchers, footprints
 from boucle.during.crisis.sources.actions import external_alerts, levels
 from boucle.during.crisis.sources.engine import areas, backoff, kiwis, revisions
 from boucle.during.crisis.sources.engine.feeds import Entry

@@ -7,7 +7,7 @@ from django.db import transaction
 from django.db.models import Max
 
 from boucle.before.plans.triggers import actions as triggers_actions
-from boucle.during.crisis.board import actions as board_actions
+from boucle.during.crisis import actions
 from boucle.during.crisis.enums import SourceType
 from boucle.during.crisis.models import GaugeReading, Source
 from boucle.during.crisis.sources.gauges import queries
@@ -39,7 +39,7 @@ def save_heights(*, source: Source, heights: Mapping[datetime, int]) -> str:
         readings, update_conflicts=True, unique_fields=["source", "measured_at"], update_fields=["height_mm"]
     )
     if readings:
-        board_actions.announce_change(lambda: source.territory_id)
+        actions.announce_change(lambda: source.territory_id)
     return "" if any(now - each.measured_at <= queries.MAX_AGE for each in readings) else "outdated"
 
 

@@ -18,7 +18,8 @@ from django.utils.translation import gettext as _
 from boucle.before.plans import rules as plans_rules
 from boucle.before.plans.models import Scenario, Trigger
 from boucle.during.crisis.models import ExternalAlert, Proposal, Worsening
-from boucle.during.crisis.sources import coverage, rooms
+from boucle.during.crisis.signals import rooms
+from boucle.during.crisis.sources import coverage
 from boucle.during.crisis.sources import queries as sources_queries
 from boucle.during.crisis.sources.engine import awareness
 from boucle.during.crisis.sources.proposals import on_call, queries

@@ -2,17 +2,18 @@
 
 import hashlib
 from collections import defaultdict
+from typing import Any
 
 from django.conf import settings
 from django.db import transaction
 from django.db.models import Q
 from django.urls import reverse
 
+from boucle.during.crisis import events
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.alerts.display import AlertText
 from boucle.during.crisis.enums import AlertChannel, CapMessageType, CapStatus
 from boucle.during.crisis.models import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, PublicAlert
-from boucle.during.crisis.people.actions import sources as people_sources
 from boucle.during.crisis.subscribers import queries
 from boucle.during.crisis.subscribers.audience import (
     CHUNK_SIZE,
@@ -35,7 +36,7 @@ from boucle.foundation.sms.models import MAX_PENDING, OutgoingSms
 Group = tuple[str, AlertText, list[Recipient]]  # a channel, a text, and those who get it that way
 
 
-def start_dispatch(alert: PublicAlert) -> None:
+def start_dispatch(alert: PublicAlert, **kwargs: Any) -> None:
     """Start sending an alert, in the transaction that approves it. An exercise's alert is sent to nobody."""
     cancel_replaced(alert)
     if alert.status == CapStatus.ACTUAL and alert.room.situation.nature in PUBLIC_NATURES and not alert.is_silent:
@@ -142,7 +143,9 @@ def _add_calls(alert: PublicAlert, recipients: list[Recipient]) -> int:
         AlertCall.objects.bulk_create(
             (AlertCall(alert=alert, subscriber_id=each.id) for each in new), ignore_conflicts=True
         )
-        people_sources.add_alert_calls(situation=alert.room.situation, subscriber_ids=[each.id for each in new])
+        events.alert_calls_added.send(
+            AlertCall, situation=alert.room.situation, subscriber_ids=[each.id for each in new]
+        )
         count += len(new)
     return count
 
@@ -185,7 +188,7 @@ def _build_email_context(alert: PublicAlert, text: AlertText) -> dict[str, str]:
     }
 
 
-def rewrite_unsent(alert: PublicAlert) -> None:
+def rewrite_unsent(alert: PublicAlert, **kwargs: Any) -> None:
     """Update the text of an alert's queued SMS and emails, after a shelter that the alert names closes or reopens."""
     audience, territory = Audience(alert), alert.room.situation.territory
     for language in AlertSubscriber.objects.order_by().values_list("language", flat=True).distinct():
@@ -220,7 +223,7 @@ def _update_call_list(alert: PublicAlert) -> int:
     needless = alert.calls.filter(is_reached=False, subscriber__destination__in=reached)
     if dropped := list(needless.values_list("subscriber", flat=True)):
         needless.delete()
-        people_sources.drop_alert_calls(situation=alert.room.situation, subscriber_ids=dropped)
+        events.alert_calls_dropped.send(AlertCall, situation=alert.room.situation, subscriber_ids=dropped)
     return added + len(dropped)
 
 
@@ -237,4 +240,4 @@ def record_call(*, call: AlertCall, user: User, is_reached: bool) -> None:
     AlertCall.objects.filter(pk=call.pk, is_reached=False).update(
         is_reached=is_reached, unanswered=call.unanswered + (not is_reached), called_at=clock.acted_at(), called_by=user
     )
-    people_sources.record_alert_call(call=call, user=user, is_reached=is_reached)
+    events.alert_call_made.send(AlertCall, call=call, user=user, is_reached=is_reached)

@@ -12,8 +12,8 @@ from boucle.during.crisis.enums import Channel, Direction, VerificationLevel
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import Notice, Room, Signal, Zone
-from boucle.during.crisis.verification import locks
-from boucle.during.crisis.verification import queries as verification_queries
+from boucle.during.crisis.signals import locks
+from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.verification import rules as verification_rules
 from boucle.during.crisis.verification.notices.content import DATETIME_FIELDS, PLAIN_FIELDS
 from boucle.foundation.accounts.models import User
@@ -43,7 +43,7 @@ def publish_notice(*, signal: Signal, user: User, content: dict[str, Any], role:
     """
     locked = locks.lock_signal(signal, user)
     rules.check_publish(locked.room, user)
-    if locked.rung not in verification_queries.DECIDED_LEVELS:
+    if locked.rung not in signals_queries.DECIDED_LEVELS:
         raise NotAllowedError(verification_rules.get_unverified_error())
     cleaned = _clean_content(locked, content)
     if locked.rung == VerificationLevel.CONFIRMED and locked.notices.published().filter(is_denial=True).exists():

@@ -9,9 +9,8 @@ from django.utils.translation import gettext_lazy
 
 from boucle.during.crisis.enums import MessageCategory, Topic, VerificationLevel
 from boucle.during.crisis.models import Notice, Signal
-from boucle.during.crisis.reports import privacy
-from boucle.during.crisis.signals import similarity_index
-from boucle.during.crisis.verification import engine
+from boucle.during.crisis.signals import privacy, similarity_index
+from boucle.during.crisis.signals.engine import independence
 from boucle.during.crisis.verification.notices import contradictions
 from boucle.during.crisis.verification.notices.actions import DECIMALS
 from boucle.foundation.core import clock
@@ -180,7 +179,7 @@ def _suggest_fact(signal: Signal) -> str:
     if not any(similarity_index.build_title(text) == signal.title for text in texts):
         return signal.title if signal.reading != MessageCategory.REQUEST else ""
     denial = signal.notices.filter(is_denial=True).order_by("-pk").first()
-    return denial.said if denial and not engine.is_hearsay(denial.said) else ""
+    return denial.said if denial and not independence.is_hearsay(denial.said) else ""
 
 
 def _get_commune_name(place: Territory, home: Territory) -> str:

@@ -13,8 +13,8 @@ from boucle.commons.maps import views as maps_views
 from boucle.commons.maps.queries import static_map
 from boucle.commons.opendata import exports
 from boucle.commons.search.lists import filters, pagination, parser
-from boucle.during.crisis.board import places
 from boucle.during.crisis.enums import Topic
+from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import Notice
 from boucle.during.crisis.verification.notices import queries
 from boucle.during.crisis.views import get_public_home

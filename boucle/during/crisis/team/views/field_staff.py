@@ -11,10 +11,10 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
 from boucle.during.crisis.models import FieldMember, Room
+from boucle.during.crisis.team import queries
+from boucle.during.crisis.team.actions import field_staff
+from boucle.during.crisis.team.forms import FieldStaffCommandForm, JoinForm, LinkForm
 from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, room_view
-from boucle.during.crisis.workspace import queries
-from boucle.during.crisis.workspace.actions import field_staff
-from boucle.during.crisis.workspace.forms import FieldStaffCommandForm, JoinForm, LinkForm
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.core import page_cache, tokens
 from boucle.foundation.core.shortcuts import build_shared_url
@@ -46,7 +46,7 @@ def field_staff_list(request: HttpRequest, number: int) -> HttpResponseBase:
         form_options={"country": territory.country, "initial": {"phone": phone}},
         save=lambda data: field_staff.open_link(room=room, user=ctx.user, phone=data["phone"]),
         next_url=request.path,
-        template="crisis/workspace/field_staff.html",
+        template="crisis/team/field_staff.html",
         get_context=lambda: _build_context(request, ctx),
     )
 
@@ -67,7 +67,7 @@ def join_field_staff(request: HttpRequest, number: int, key: str) -> HttpRespons
     """Join a team without an account. A phone that has already joined goes straight to its tasks."""
     room = Room.objects.select_related("situation__territory").filter(pk=number).first() if number < 2**63 else None
     if room is None or room.situation.is_closed or not constant_time_compare(room.join_key, key):
-        return page_cache.mark_private(render(request, "crisis/workspace/join_closed.html", status=404))
+        return page_cache.mark_private(render(request, "crisis/team/join_closed.html", status=404))
     known = tasks_queries.find_contact_by_token(request.COOKIES.get(COOKIE, ""))
     if known is not None and room.field_members.filter(contact=known).exists():
         return redirect(tasks_queries.build_contact_path(known))
@@ -78,7 +78,7 @@ def join_field_staff(request: HttpRequest, number: int, key: str) -> HttpRespons
         form_options={"country": room.situation.territory.country},
         save=lambda data: field_staff.join(room=room, **data),
         next_url=lambda member: _redirect_to_tasks(request, member),
-        template="crisis/workspace/join.html",
+        template="crisis/team/join.html",
         roles=queries.list_roles(room),
     )
     return page_cache.mark_private(response)

@@ -2,10 +2,14 @@
 
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
+from django.views.decorators.http import require_http_methods, require_POST
 
-from boucle.during.crisis.log.handover import actions, briefing, exports, queries
+from boucle.during.crisis import actions as crisis_actions
+from boucle.during.crisis.handover import actions, briefing, exports, queries
+from boucle.during.crisis.handover import actions as handover_actions
+from boucle.during.crisis.team import queries as team_queries
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.documents.responses import send_document
@@ -25,7 +29,7 @@ def handover_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     state = briefing.load_briefing(ctx.room, handover)
     if is_pdf:
         return send_document(exports.build_document(ctx.room, handover, state), "handover")
-    context = {"handover": handover, "briefing": state, "places": queries.list_role_seats(ctx.room)}
+    context = {"handover": handover, "briefing": state, "places": team_queries.list_role_seats(ctx.room)}
     return render_room(request, ctx, "crisis/handover/handover.html", context)
 
 
@@ -38,3 +42,20 @@ def _take_over_role(request: HttpRequest, ctx: RoomContext) -> None:
         success_message,
         lambda: actions.take_over_role(room=ctx.room, user=ctx.user, role=role, seat=seat),
     )
+
+
+@require_POST
+@room_view
+def choose_role(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Take or leave a role in the room, then return to the previous page."""
+    ctx = get_room_context(request, number)
+    if "leave" in request.POST:
+        crisis_actions.leave_seat(room=ctx.room, user=ctx.user)
+    else:
+        role = request.POST.get("role", "")
+        form_actions.run_with_message(
+            request, "", lambda: handover_actions.take_role(room=ctx.room, user=ctx.user, role=role)
+        )
+    back = request.POST.get("back", "")
+    board = reverse("crisis:board", args=[number])
+    return redirect(back if back.startswith(board) else board)

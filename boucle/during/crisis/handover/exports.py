@@ -5,11 +5,12 @@ from collections.abc import Sequence
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
-from boucle.during.crisis.log.handover import queries
-from boucle.during.crisis.log.handover.briefing import Briefing, Line
+from boucle.during.crisis.handover import queries
+from boucle.during.crisis.handover.briefing import Briefing, Line
 from boucle.during.crisis.models import LogEntry, Room
 from boucle.during.crisis.open_items import ranking
 from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.team import queries as team_queries
 from boucle.foundation.core import formatting
 from boucle.foundation.documents.blocks import (
     Boxes,
@@ -50,7 +51,7 @@ def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing) -
     others = [_describe_item(row) for row in rows if not row.item.is_urgent]
     entries = [*handover.urgent, *handover.decisions, *handover.promises, *handover.questions]
     entries += [each.line for each in handover.asked if each.line not in entries]
-    seats = [f"{seat.user} ({each.role})" for each in queries.list_role_seats(room) for seat in each.seats]
+    seats = [f"{seat.user} ({each.role})" for each in team_queries.list_role_seats(room) for seat in each.seats]
     return [
         _build_section(_("Emergencies"), urgent, urgent_count, weight=3),
         _build_section(_("Alerts, orders and notices in force"), briefing.in_force, weight=2),

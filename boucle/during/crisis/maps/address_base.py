@@ -11,7 +11,7 @@ import shapely
 from django.db.models import QuerySet
 from django.db.models.functions import Length
 
-from boucle.during.crisis.zones import engine
+from boucle.during.crisis.maps.engine import shapes
 from boucle.foundation.core import text, tiles
 from boucle.foundation.territories.addresses import geocoder, house_numbers
 from boucle.foundation.territories.models import Street, Territory
@@ -59,17 +59,17 @@ def trace_streets(territory: Territory, box: tiles.Box) -> list[StreetLine]:
     """
     inside = _select_streets(territory).filter(lat__range=(box.south, box.north), lon__range=(box.west, box.east))
     return [
-        StreetLine(str(street), street.lat, street.lon, engine.trace_street(_list_houses(street)))
+        StreetLine(str(street), street.lat, street.lon, shapes.trace_street(_list_houses(street)))
         for street in inside.order_by(Length("numbers").desc(), "pk")[:MAX_TRACED_STREETS]
     ]
 
 
-def locate_streets(territory: Territory, names: list[str]) -> tuple[engine.Shape | None, list[str]]:
+def locate_streets(territory: Territory, names: list[str]) -> tuple[shapes.Shape | None, list[str]]:
     """Return (the houses of the named streets as one shape, the names that are unknown or ambiguous)."""
     points, unknown = [], []
     for name in names if geocoder.has_addresses(territory) else ():
         found = geocoder.geocode(name, inside=territory).only
-        found = found or geocoder.geocode(engine.extract_street_name(name), inside=territory).only
+        found = found or geocoder.geocode(shapes.extract_street_name(name), inside=territory).only
         if found is None:
             unknown.append(name)
             continue
@@ -79,7 +79,7 @@ def locate_streets(territory: Territory, names: list[str]) -> tuple[engine.Shape
     return shapely.MultiPoint(points) if points else None, unknown
 
 
-def _select_near(territory: Territory, area: engine.Shape) -> QuerySet[Street]:
+def _select_near(territory: Territory, area: shapes.Shape) -> QuerySet[Street]:
     west, south, east, north = area.bounds
     return _select_streets(territory).filter(
         lat__range=(south - STREET_REACH_DEGREES, north + STREET_REACH_DEGREES),
@@ -87,7 +87,7 @@ def _select_near(territory: Territory, area: engine.Shape) -> QuerySet[Street]:
     )
 
 
-def list_houses(territory: Territory, area: engine.Shape) -> list[House]:
+def list_houses(territory: Territory, area: shapes.Shape) -> list[House]:
     """Return the houses in the area. A street without numbers is one house."""
     houses = []
     columns = ("names", "locality", "territory", "territory__name", "lat", "lon", "numbers")
@@ -102,7 +102,7 @@ def list_houses(territory: Territory, area: engine.Shape) -> list[House]:
     return list(compress(houses, are_inside))
 
 
-def count_addresses(territory: Territory, area: engine.Shape) -> Counter[str]:
+def count_addresses(territory: Territory, area: shapes.Shape) -> Counter[str]:
     rows = list(_select_near(territory, area).values_list("names", "lat", "lon", "numbers"))
     if not rows:
         return Counter()

@@ -9,7 +9,7 @@ from boucle.before.plans.activation.recipients import find_role_contacts
 from boucle.during.crisis import actions
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.workspace import queries
+from boucle.during.crisis.team import queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.core.text import fold

@@ -16,10 +16,11 @@ from boucle.commons.maps.queries import background, streets
 from boucle.commons.maps.queries.background import Background, Point
 from boucle.commons.search.lists import clusters
 from boucle.during.crisis.enums import Topic, Urgency, VerificationLevel
+from boucle.during.crisis.maps import address_base
+from boucle.during.crisis.maps.engine import shapes as maps_shapes
 from boucle.during.crisis.models import Notice, Room, Signal, Zone
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.signals import queue
-from boucle.during.crisis.zones import address_base, engine
 from boucle.during.mutual_aid.board import queries as board_queries
 from boucle.foundation.core import tiles
 from boucle.foundation.lifecycle import registry
@@ -145,7 +146,7 @@ def _select_zones(room: Room) -> QuerySet[Zone]:
 def _locate_zone(zone: Zone) -> Place | None:
     service = zone.service
     if zone.geometry:
-        lat, lon = engine.find_centre(engine.load_shape(zone.geometry))
+        lat, lon = maps_shapes.find_centre(maps_shapes.load_shape(zone.geometry))
     elif service and service.lat is not None and service.lon is not None and not service.must_be_private:
         lat, lon = service.lat, service.lon
     else:
@@ -274,7 +275,7 @@ def build_zone_map(zone: Zone) -> Map | None:
 def _list_corners(place: Place) -> list[Point]:
     if place.geometry is None:
         return [(place.lat, place.lon)]
-    west, south, east, north = engine.load_shape(place.geometry).bounds
+    west, south, east, north = maps_shapes.load_shape(place.geometry).bounds
     return [(south, west), (north, east)]
 
 
@@ -292,7 +293,10 @@ def _draw_map(territory: Territory, box: tiles.Box, places: list[Place], help_po
         street_tiles,
         _trace_streets(territory, box) if has_addresses and not street_tiles else TracedStreets(),
         [
-            (place.shape, engine.format_path(shapely.transform(engine.load_shape(place.geometry), view.project)))
+            (
+                place.shape,
+                maps_shapes.format_path(shapely.transform(maps_shapes.load_shape(place.geometry), view.project)),
+            )
             for place in places
             if place.geometry
         ],
@@ -313,7 +317,7 @@ def _trace_streets(territory: Territory, box: tiles.Box) -> TracedStreets:
         is_free = all(abs(y - other.y) > 30 or abs(x - other.x) > half + 4 * len(other.name) for other in labels)
         if is_free and half < x < WIDTH - half and 16 < y < HEIGHT and len(labels) < MAX_STREET_LABELS:
             labels.append(background.TownLabel(street.name, x, y))
-    return TracedStreets(engine.format_path(lines), tuple(labels))
+    return TracedStreets(maps_shapes.format_path(lines), tuple(labels))
 
 
 def _place_markers(view: outlines.Viewport, places: list[Place]) -> list[Marker]:

@@ -7,9 +7,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from boucle.before.plans.activation.views.activations import render_board
+from boucle.during.crisis.team.actions import tasks
+from boucle.during.crisis.team.forms import TaskForm
 from boucle.during.crisis.views import get_room_context, room_view
-from boucle.during.crisis.workspace.actions import tasks
-from boucle.during.crisis.workspace.forms import TaskForm
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.sms import queries as sms_queries

@@ -6,8 +6,7 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.commons.moderation.views import situation_context
 from boucle.during.crisis.views import room_view
-from boucle.during.crisis.workspace import queries
-from boucle.during.crisis.workspace.actions import start
+from boucle.during.crisis.workspace import actions, queries
 from boucle.during.crisis.workspace.forms import StartForm
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.sms import queries as sms_queries
@@ -27,8 +26,8 @@ def start_crisis(request: HttpRequest, slug: str) -> HttpResponseBase:
     same, status = None, form_actions.get_form_status(form)
     if form.is_valid():
         try:
-            situation = start.start_crisis(territory=territory, user=user, draft=form.build_draft())
-        except start.SameCrisisError as error:
+            situation = actions.start_crisis(territory=territory, user=user, draft=form.build_draft())
+        except actions.SameCrisisError as error:
             same, status = error.situation, form_actions.STATUS_CONFLICT
         else:
             return redirect("crisis:board", situation.pk)

@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis.alerts import display
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.enums import CapMessageType
-from boucle.during.crisis.log.handover.queries import Handover
+from boucle.during.crisis.handover.queries import Handover
 from boucle.during.crisis.models import PublicAlert, Room, SituationReport
 from boucle.during.crisis.orders import queries as orders_queries
 from boucle.during.crisis.reports import figures

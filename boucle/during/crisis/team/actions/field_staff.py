@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import FieldMember, Room
-from boucle.during.crisis.workspace import queries
+from boucle.during.crisis.team import queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.lifecycle import actions as lifecycle_actions

@@ -2,7 +2,7 @@
 
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.models import Signal
-from boucle.during.crisis.verification import rules as verification_rules
+from boucle.during.crisis.signals import rules as signals_rules
 from boucle.foundation.accounts.models import User
 
 
@@ -12,5 +12,5 @@ def lock_signal(signal: Signal, user: User) -> Signal:
     room = actions.lock_room(signal.room)
     locked = Signal.objects.select_for_update(of=("self",)).select_related("holder").get(pk=signal.pk)
     locked.room, locked.last_seen_message = room, signal.last_seen_message
-    verification_rules.check_not_merged(locked)
+    signals_rules.check_not_merged(locked)
     return locked

@@ -1,20 +1,20 @@
 """Load the open items that one shift hands over to the next, most urgent first."""
 
-from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models import Q
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.enums import OPEN_ENTRY_KINDS, EntryKind, Priority
-from boucle.during.crisis.models import LogEntry, Notice, PublicAlert, Room, Seat, Tick
+from boucle.during.crisis.log.queries import select_open_entries
+from boucle.during.crisis.models import LogEntry, Notice, PublicAlert, Room, Tick
 from boucle.during.crisis.open_items.queries import ItemGroup, list_open_items
 from boucle.during.crisis.verification.notices import queries as notices_queries
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
@@ -26,15 +26,6 @@ URGENT_WINDOW = timedelta(hours=6)  # older urgent entries are already known, or
 class PendingAcknowledgement:
     line: LogEntry
     roles: list[str]
-
-
-@dataclass(frozen=True)
-class RoleSeats:
-    """A role and its current holders. A seat records that one member holds one role."""
-
-    role: str
-    seats: list[Seat]
-    left: Seat | None  # the last holder's seat, if the role is now vacant
 
 
 @dataclass(frozen=True)
@@ -93,16 +84,6 @@ def load_handover(room: Room, *, limit: int = 10) -> Handover:
     )
 
 
-def select_open_entries(room: Room) -> QuerySet[LogEntry]:
-    """Return the unresolved decisions, promises and questions, sorted by priority, then due date, then age.
-
-    A question reopens if its answer is struck out, and likewise for the other kinds.
-    """
-    settled = LogEntry.objects.filter(settles=OuterRef("pk"), strike=None)
-    entries = room.entries.filter(~Exists(settled), kind__in=OPEN_ENTRY_KINDS, strike=None)
-    return entries.order_by("-priority", F("due_at").asc(nulls_last=True), "number")
-
-
 def _list_pending_acknowledgements(room: Room) -> list[PendingAcknowledgement]:
     found = []
     asked = room.entries.filter(strike=None).exclude(asked_roles=[])
@@ -117,15 +98,3 @@ def _list_pending_acknowledgements(room: Room) -> list[PendingAcknowledgement]:
 def _list_recent_urgent(room: Room, now: datetime, *, exclude: Iterable[LogEntry] = ()) -> list[LogEntry]:
     entries = room.entries.filter(priority=Priority.URGENT, happened_at__gte=now - URGENT_WINDOW, strike=None)
     return list(entries.exclude(pk__in=[entry.pk for entry in exclude]).order_by("-happened_at", "-number"))
-
-
-def list_role_seats(room: Room) -> list[RoleSeats]:
-    seats: defaultdict[str, list[Seat]] = defaultdict(list)
-    for seat in room.seats.select_related("user").order_by("since", "id"):
-        seats[seat.role].append(seat)
-    roles = []
-    for role in seats:
-        current = [seat for seat in seats[role] if seat.until is None]
-        last_seat = None if current else max(seats[role], key=lambda seat: (seat.until, seat.pk))
-        roles.append(RoleSeats(role, current, last_seat))
-    return sorted(roles, key=lambda each: (not each.seats, text.fold(each.role)))

@@ -5,8 +5,8 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.activation.actions import activations
 from boucle.during.crisis import actions
+from boucle.during.crisis.handover import queries
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.log.handover import queries
 from boucle.during.crisis.models import LogEntry, Room, Seat
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock

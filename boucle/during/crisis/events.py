@@ -1,0 +1,25 @@
+"""Django signals through which a subject of the crisis informs the subjects above it.
+
+Each is sent inside the sender's transaction, with the arguments named beside it. `apps.py` connects the receivers.
+"""
+
+from django.dispatch import Signal
+
+emergencies_received = Signal()  # room, messages
+sms_received = Signal()  # number, message, is_urgent
+denial_reopened = Signal()  # reopened: the signal that must be checked again
+
+shelter_placed = Signal()  # shelter, user: it has opened or moved
+shelter_changed = Signal()  # shelter
+shelter_closed = Signal()  # shelter, user
+stays_changed = Signal()  # situation, stays, user
+stays_merged = Signal()  # kept, other
+
+zone_ended = Signal()  # zone
+
+alert_approved = Signal()  # alert
+alert_text_changed = Signal()  # alert: a shelter that it names has closed or reopened
+
+alert_calls_added = Signal()  # situation, subscriber_ids
+alert_calls_dropped = Signal()  # situation, subscriber_ids
+alert_call_made = Signal()  # call, user, is_reached

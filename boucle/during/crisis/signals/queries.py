@@ -1,0 +1,42 @@
+"""Read who is checking a signal, and where its messages come from."""
+
+from collections.abc import Iterator
+from uuid import UUID, uuid5
+
+from django.db.models import QuerySet
+
+from boucle.during.crisis.enums import VerificationLevel
+from boucle.during.crisis.models import Household, Message, Signal
+from boucle.during.crisis.signals.engine import independence
+from boucle.foundation.core import clock
+
+MESSAGE_PREFIX = "shelter:"
+
+DECIDED_LEVELS = (VerificationLevel.CONFIRMED, VerificationLevel.DENIED)
+
+
+def is_claimed(signal: Signal) -> bool:
+    return signal.holder_id is not None and signal.held_until is not None and signal.held_until > clock.now()
+
+
+def iter_message_refs(messages: QuerySet[Message]) -> Iterator[tuple[int, independence.MessageRef]]:
+    rows = messages.order_by("id").values_list("signal_id", "id", "author", "copies_id", "source_id")
+    for signal, id_, author, copies, source in rows.iterator():
+        yield signal, independence.MessageRef(id_, author or (f"source {source}" if source else ""), copies)
+
+
+def build_note_message_id(household: Household) -> str:
+    """Return the `external_id` of the message sent for the household's current note, if it was alarming."""
+    return build_message_id(uuid5(household.form_key, household.needs))
+
+
+def list_signal_households(signal: Signal) -> list[Household]:
+    """Return the households whose alarming check-in note is a message of this signal (a reported event)."""
+    ids = set(signal.messages.filter(external_id__startswith=MESSAGE_PREFIX).values_list("external_id", flat=True))
+    needy = Household.objects.filter(shelter__room=signal.room_id).exclude(needs="")
+    return [each for each in needy if build_note_message_id(each) in ids] if ids else []
+
+
+def build_message_id(key: UUID) -> str:
+    """Return the `external_id` of the message that alerts the room to an alarming check-in note."""
+    return f"{MESSAGE_PREFIX}{key}"

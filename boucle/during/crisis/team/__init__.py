@@ -1,0 +1,1 @@
+"""The crisis team: its tasks, and the field staff who work without an account."""

@@ -1,0 +1,72 @@
+"""The forms of tasks and of field staff."""
+
+from datetime import timedelta
+
+from django import forms
+from django.utils.translation import gettext_lazy
+
+from boucle.during.crisis.forms import CountryPhoneForm, KeyedForm
+from boucle.foundation.core import clock
+from boucle.foundation.core.fields import FlagField, IdField, LineField, PhoneField
+from boucle.foundation.core.forms import ButtonForm
+from boucle.foundation.tasks.actions import TaskDraft
+from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.models import Territory
+
+
+class TaskForm(KeyedForm):
+    title = LineField(label=gettext_lazy("What to do"), max_length=160)
+    role = LineField(
+        label=gettext_lazy("Team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "task-roles"})
+    )
+    place = LineField(
+        label=gettext_lazy("Where"),
+        help_text=gettext_lazy("An address, or a latitude and longitude: 45.7712, 4.8803"),
+        max_length=200,
+        required=False,
+    )
+    minutes = forms.TypedChoiceField(
+        coerce=int,
+        label=gettext_lazy("Deadline"),
+        initial=60,
+        choices=[
+            (15, gettext_lazy("in 15 minutes")),
+            (60, gettext_lazy("in 1 hour")),
+            (240, gettext_lazy("in 4 hours")),
+            (1440, gettext_lazy("in 24 hours")),
+        ],
+    )
+
+    def build_draft(self, territory: Territory) -> TaskDraft:
+        data = self.cleaned_data
+        return TaskDraft(
+            title=data["title"],
+            role=data["role"],
+            due_at=clock.now() + timedelta(minutes=data["minutes"]),
+            place=data["place"],
+            point=geocoder.find_point(data["place"], inside=territory) if data["place"] else None,
+            form_key=data["form_key"],
+        )
+
+
+class FieldStaffCommandForm(ButtonForm):
+    close = FlagField()
+    remove = IdField()
+    phone = FlagField()  # posted by `LinkForm`
+
+
+class LinkForm(CountryPhoneForm):
+    phone = PhoneField(label=gettext_lazy("Number for field staff to reach the crisis team"), allows_short=True)
+
+
+class JoinForm(CountryPhoneForm, KeyedForm):
+    name = LineField(
+        label=gettext_lazy("Your name"), max_length=80, widget=forms.TextInput(attrs={"autocomplete": "name"})
+    )
+    phone = PhoneField(
+        label=gettext_lazy("Your telephone"),
+        help_text=gettext_lazy(
+            "The crisis team and your team see your name and number. They are deleted after about three months."
+        ),
+    )
+    role = LineField(label=gettext_lazy("Your team"), max_length=60, widget=forms.TextInput(attrs={"list": "roles"}))

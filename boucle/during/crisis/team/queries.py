@@ -1,0 +1,60 @@
+"""Queries on the roles of a crisis, their holders and their tasks."""
+
+from collections import defaultdict
+from dataclasses import dataclass
+
+from boucle.before.plans.activation import recipients
+from boucle.during.crisis.models import FieldMember, Message, Room, Seat
+from boucle.foundation.core import text
+from boucle.foundation.tasks.models import Task
+
+MAX_TASK_MESSAGES = 20
+
+
+def list_roles(room: Room) -> list[str]:
+    """Return the roles known in this crisis: those of its tasks, its field staff, its room and the plan."""
+    plan = recipients.find_own_plan(room.situation.territory)
+    roles = [
+        *room.situation.tasks.order_by("id").values_list("role", flat=True),
+        *room.field_members.values_list("role", flat=True),
+        *room.roles,
+        *(person.function[:60] for person in (recipients.list_people(plan) if plan else ())),
+    ]
+    return sorted({text.fold(role): role for role in reversed(roles) if role}.values(), key=text.fold)
+
+
+def list_task_messages(task: Task) -> list[str]:
+    """Return the texts of the incoming messages that led to an open task, urgent ones first.
+
+    Messages that staff have not read are left out. The texts are not copied into the task, so that erasing a resident's
+    report leaves no trace.
+    """
+    messages = Message.objects.filter(signal__tasks=task, is_unread=False, copies=None).order_by("-is_urgent", "pk")
+    texts = messages.values_list("text", flat=True)[:MAX_TASK_MESSAGES] if task.is_open else ()
+    return [each for each in dict.fromkeys(texts) if text.clean_line(each) != task.title]
+
+
+def list_field_members(room: Room, role: str) -> list[FieldMember]:
+    members = room.field_members.select_related("contact")
+    return [member for member in members if text.fold(member.role) == text.fold(role)]
+
+
+@dataclass(frozen=True)
+class RoleSeats:
+    """A role and its current holders. A seat records that one member holds one role."""
+
+    role: str
+    seats: list[Seat]
+    left: Seat | None  # the last holder's seat, if the role is now vacant
+
+
+def list_role_seats(room: Room) -> list[RoleSeats]:
+    seats: defaultdict[str, list[Seat]] = defaultdict(list)
+    for seat in room.seats.select_related("user").order_by("since", "id"):
+        seats[seat.role].append(seat)
+    roles = []
+    for role in seats:
+        current = [seat for seat in seats[role] if seat.until is None]
+        last_seat = None if current else max(seats[role], key=lambda seat: (seat.until, seat.pk))
+        roles.append(RoleSeats(role, current, last_seat))
+    return sorted(roles, key=lambda each: (not each.seats, text.fold(each.role)))
