@@ -62,7 +62,7 @@ def _seed_searches(number: int, rows: list[Any]) -> None:
     contacts = [
         Contact(purpose="subscriber", email="a@b.example", consent_at=now, keep_until=day) for _ in range(number)
     ]
-    dates = {"created_at": now, "confirmed_at": now, "told_until": now, "next_at": now}
+    dates = {"created_at": now, "confirmed_at": now, "notified_until": now, "next_at": now}
     generated = list(_generate_searches(number, rows))
     unsaved = [
         Subscription(contact=contact, territory_id=territory_id, language="fr", search="?q=a", **dates)

@@ -163,7 +163,7 @@ def _build_initiative(row: Any, rng: random.Random) -> Any:
     return Initiative(
         contribution=row,
         side=rng.choice(["need", "need", "give", "both"]),
-        variety=rng.choice(["initiative", "resource"]),
+        type=rng.choice(["initiative", "resource"]),
         audiences=rng.choice([0, 0, 0, 1, 2, 4, 8]),
         hours="Mo-Fr 09:00-18:00",
         organisation=rng.choice(ORGANISATIONS),

@@ -102,7 +102,7 @@ def _seed_participants(consultation: Any, items: list[Any]) -> None:
     ]
     Participant.objects.bulk_create(participants)
     cast = [
-        Vote(consultation=consultation, voice=participant, item=item, value=rng.choice((1, 0, -1)))
+        Vote(consultation=consultation, participant=participant, item=item, value=rng.choice((1, 0, -1)))
         for participant in participants
         for item in rng.sample(items, SEED_VOTES_EACH)
     ]

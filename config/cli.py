@@ -123,7 +123,8 @@ def _print_help() -> None:
     ours = sorted(name for name, app in get_commands().items() if str(app).startswith("boucle."))
     sys.stdout.write("boucle COMMAND, or boucle COMMAND --help for its options\n\n")
     for name in ours:
-        sys.stdout.write(f"  {name:<12} {load_command_class(str(get_commands()[name]), name).help}\n")
+        if summary := load_command_class(str(get_commands()[name]), name).help:
+            sys.stdout.write(f"  {name:<12} {summary}\n")
     sys.stdout.write("\nDjango's own commands answer too: boucle help --commands lists them all.\n")
 
 

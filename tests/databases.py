@@ -23,11 +23,11 @@ from django.db.backends.utils import CursorWrapper
 from django.utils import timezone, translation
 
 ROOT = Path(__file__).resolve().parents[1]
-KEPT = ROOT / "var" / "tests"
-BRANCHES = 6  # each may have its own migrations
+CACHE_FOLDER = ROOT / "var" / "tests"
+MAX_TEMPLATES = 6  # each branch may have its own migrations
 MIGRATIONS = ("boucle/**/migrations/*.py", "boucle/foundation/server/schema.py", "boucle/**/tables.sql")
 # Files that determine the demo data.
-TELLING = (
+DEMO_INPUTS = (
     "boucle/**/*.py",
     "boucle/**/data/**/*.*",
     "boucle/**/*.po",
@@ -46,16 +46,16 @@ def fingerprint(patterns: tuple[str, ...] = MIGRATIONS) -> str:
     return digest.hexdigest()[:16]
 
 
-def list_stale_templates(kept: Iterable[Path]) -> list[Path]:
+def list_stale_templates(templates: Iterable[Path]) -> list[Path]:
     """List the least recently used templates, sparing enough for several active branches."""
-    return sorted(kept, key=lambda path: path.stat().st_mtime)[:-BRANCHES]
+    return sorted(templates, key=lambda path: path.stat().st_mtime)[:-MAX_TEMPLATES]
 
 
 @contextmanager
 def locked(name: str) -> Iterator[None]:
     """Hold a file lock: one process builds what is missing while the others wait."""
-    KEPT.mkdir(parents=True, exist_ok=True)
-    with (KEPT / f"{name}.lock").open("w") as lock:
+    CACHE_FOLDER.mkdir(parents=True, exist_ok=True)
+    with (CACHE_FOLDER / f"{name}.lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         yield
 
@@ -73,18 +73,18 @@ def clone_sqlite(worker: str) -> str:
 
 def ensure_sqlite_template() -> Path:
     """Return the migrated SQLite file, building it if needed."""
-    kept = KEPT / f"sqlite-{fingerprint()}.sqlite3"
-    with locked(kept.stem):
-        if not kept.exists():
-            unfinished = KEPT / f"unfinished-{kept.name}"
-            for rest in KEPT.glob(f"{unfinished.name}*"):  # left by an interrupted run
-                rest.unlink()
+    template = CACHE_FOLDER / f"sqlite-{fingerprint()}.sqlite3"
+    with locked(template.stem):
+        if not template.exists():
+            unfinished = CACHE_FOLDER / f"unfinished-{template.name}"
+            for leftover in CACHE_FOLDER.glob(f"{unfinished.name}*"):  # left by an interrupted run
+                leftover.unlink()
             migrate(str(unfinished))
-            unfinished.rename(kept)
-        kept.touch()
-        for old in list_stale_templates(KEPT.glob("sqlite-*.sqlite3")):
+            unfinished.rename(template)
+        template.touch()
+        for old in list_stale_templates(CACHE_FOLDER.glob("sqlite-*.sqlite3")):
             old.unlink()
-    return kept
+    return template
 
 
 def clone_postgresql(worker: str) -> str:
@@ -97,12 +97,12 @@ def clone_postgresql(worker: str) -> str:
 
 def ensure_postgresql_template(cursor: CursorWrapper) -> str:
     """Return the name of the migrated database on the current server, building it if needed."""
-    kept = f"migrated_{fingerprint()}"
-    cursor.execute("SELECT 1 FROM pg_database WHERE datname = %s", [kept])
+    template = f"migrated_{fingerprint()}"
+    cursor.execute("SELECT 1 FROM pg_database WHERE datname = %s", [template])
     if cursor.fetchone() is None:
-        cursor.execute(f"CREATE DATABASE {kept}")
-        migrate(kept)
-    return kept
+        cursor.execute(f"CREATE DATABASE {template}")
+        migrate(template)
+    return template
 
 
 @contextmanager
@@ -128,16 +128,16 @@ def demo(worker: str) -> Iterator[None]:
 
 def get_demo_path(extension: str) -> Path:
     """Return the file of today's demo, whose dates are relative to the day of seeding. The caller holds its lock."""
-    name = f"demo-{timezone.localdate()}-{fingerprint(TELLING)}.{extension}"
-    kept = KEPT / name
-    if not kept.exists():
-        unfinished = KEPT / f"unfinished-{name}"
+    name = f"demo-{timezone.localdate()}-{fingerprint(DEMO_INPUTS)}.{extension}"
+    template = CACHE_FOLDER / name
+    if not template.exists():
+        unfinished = CACHE_FOLDER / f"unfinished-{name}"
         (seed_sqlite_demo if extension == "sqlite3" else seed_postgresql_demo)(unfinished)
-        unfinished.rename(kept)
-    kept.touch()
-    for old in list_stale_templates(KEPT.glob(f"demo-*.{extension}")):
+        unfinished.rename(template)
+    template.touch()
+    for old in list_stale_templates(CACHE_FOLDER.glob(f"demo-*.{extension}")):
         old.unlink()
-    return kept
+    return template
 
 
 def seed_sqlite_demo(path: Path) -> None:
@@ -147,24 +147,24 @@ def seed_sqlite_demo(path: Path) -> None:
 
 def clone_postgresql_demo(copy: str) -> None:
     """Clone this server's demo database, itself restored from the cached dump."""
-    told = f"told_{fingerprint(TELLING)}"
+    seeded = f"seeded_{fingerprint(DEMO_INPUTS)}"
     with locked("demo-postgresql"), connection.creation._nodb_cursor() as cursor:
-        cursor.execute("SELECT 1 FROM pg_database WHERE datname = %s", [told])
+        cursor.execute("SELECT 1 FROM pg_database WHERE datname = %s", [seeded])
         if cursor.fetchone() is None:
             dump = get_demo_path("dump")
-            cursor.execute(f"CREATE DATABASE {told}")
-            run_postgresql_tool("pg_restore", "--no-owner", "--dbname", told, str(dump))
+            cursor.execute(f"CREATE DATABASE {seeded}")
+            run_postgresql_tool("pg_restore", "--no-owner", "--dbname", seeded, str(dump))
         cursor.execute(f"DROP DATABASE IF EXISTS {copy} WITH (FORCE)")
-        cursor.execute(f"CREATE DATABASE {copy} TEMPLATE {told}")
+        cursor.execute(f"CREATE DATABASE {copy} TEMPLATE {seeded}")
 
 
 def seed_postgresql_demo(path: Path) -> None:
     with connection.creation._nodb_cursor() as cursor:
-        cursor.execute("DROP DATABASE IF EXISTS telling WITH (FORCE)")
-        cursor.execute(f"CREATE DATABASE telling TEMPLATE {ensure_postgresql_template(cursor)}")
-        seed_demo_database("telling")
-        run_postgresql_tool("pg_dump", "--format=custom", "--compress=1", "--file", str(path), "telling")
-        cursor.execute("DROP DATABASE telling")
+        cursor.execute("DROP DATABASE IF EXISTS seeding WITH (FORCE)")
+        cursor.execute(f"CREATE DATABASE seeding TEMPLATE {ensure_postgresql_template(cursor)}")
+        seed_demo_database("seeding")
+        run_postgresql_tool("pg_dump", "--format=custom", "--compress=1", "--file", str(path), "seeding")
+        cursor.execute("DROP DATABASE seeding")
 
 
 def run_postgresql_tool(program: str, *arguments: str) -> None:
@@ -183,7 +183,7 @@ def seed_demo_database(name: str) -> None:
     from config import translations
     from tests.factories import demo as demo_factories
 
-    original, watching = connection.settings_dict["NAME"], connection.execute_wrappers
+    original, wrappers = connection.settings_dict["NAME"], connection.execute_wrappers
     switch_database(name)
     connection.execute_wrappers = []  # seeding does not count towards a test's query limit
     try:
@@ -191,7 +191,7 @@ def seed_demo_database(name: str) -> None:
         with translation.override("fr"):
             demo_factories.seed_full_demo()
     finally:
-        connection.execute_wrappers = watching
+        connection.execute_wrappers = wrappers
         switch_database(original)
 
 
@@ -209,9 +209,9 @@ def migrate(name: str) -> None:
 def empty_tables() -> None:
     """Delete all our rows, bypassing the append-only triggers."""
     tables = list_model_tables()
-    asked = " UNION ALL ".join(f"SELECT '{table}' WHERE EXISTS (SELECT 1 FROM \"{table}\")" for table in tables)
+    query = " UNION ALL ".join(f"SELECT '{table}' WHERE EXISTS (SELECT 1 FROM \"{table}\")" for table in tables)
     with connection.cursor() as cursor, connection.constraint_checks_disabled():
-        cursor.execute(asked)
+        cursor.execute(query)
         filled = [table for (table,) in cursor.fetchall()]
         if connection.vendor == "postgresql":
             cursor.execute("SET session_replication_role = replica")  # disables triggers and foreign keys
@@ -248,7 +248,7 @@ def switch_database(name: str) -> None:
 
 
 if __name__ == "__main__":
-    os.environ.update(DJANGO_SETTINGS_MODULE="config.settings_test", BOUCLE_DATA=str(KEPT))
+    os.environ.update(DJANGO_SETTINGS_MODULE="config.settings_test", BOUCLE_DATA=str(CACHE_FOLDER))
     django.setup()
     gc.freeze()  # as in conftest.py: migrations create many objects, and collecting them is slow
     gc.set_threshold(50_000, 20, 50)

@@ -102,10 +102,10 @@ def migrated_data() -> Path:
     """Return a data folder with the migrated database, rebuilt when the migrations change."""
     from tests import databases
 
-    kept = databases.KEPT / f"postgresql-{databases.fingerprint()}"
+    kept = databases.CACHE_FOLDER / f"postgresql-{databases.fingerprint()}"
     with databases.locked(kept.name):
         if not kept.exists():
-            unfinished = databases.KEPT / f"unfinished-{kept.name}"
+            unfinished = databases.CACHE_FOLDER / f"unfinished-{kept.name}"
             shutil.rmtree(unfinished, ignore_errors=True)  # left by an interrupted run
             with server(*WITHOUT_DISK, keep_data_in=unfinished) as url:
                 subprocess.run(
@@ -115,7 +115,7 @@ def migrated_data() -> Path:
                 subprocess.run(make, env={**os.environ, "DATABASE_URL": url}, check=True)
             unfinished.rename(kept)
         os.utime(kept)
-        for old in databases.list_stale_templates(databases.KEPT.glob("postgresql-*/")):
+        for old in databases.list_stale_templates(databases.CACHE_FOLDER.glob("postgresql-*/")):
             shutil.rmtree(old)
     return kept
 

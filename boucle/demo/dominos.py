@@ -15,7 +15,7 @@ from boucle.before.dominos.inventory import actions as inventory_actions
 from boucle.before.dominos.measures import actions as measures_actions
 from boucle.before.dominos.measures.actions import MeasureChange
 from boucle.before.dominos.models import Challenge, Dependency, Inventory
-from boucle.before.dominos.models.challenge import Fate
+from boucle.before.dominos.models.challenge import Resolution
 from boucle.before.dominos.schedules import actions as schedules_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -127,7 +127,7 @@ def _seed_challenges(inventory: Inventory, user: User) -> None:
     lifecycle_actions.publish(contribution=proposed.contribution, by=by_user)
     challenge = Challenge.objects.select_related("contribution", "service__inventory").get(pk=proposed.contribution.pk)
     challenges_actions.answer_challenge(
-        challenge=challenge, user=user, fate=Fate.CHANGED, reason="La direction de la maison le confirme."
+        challenge=challenge, user=user, resolution=Resolution.CHANGED, reason="La direction de la maison le confirme."
     )
     mast = dependencies.get(service__code="m-ry", supplier__code="f-trooz")
     other = challenges_actions.submit_challenge(

@@ -99,7 +99,7 @@ def _seed_need(commune: Territory, user: User, row: dict[str, Any], offers: list
             workflow.record_outcome(match=match, is_helper=False, happened=True)
     elif row["end"]:
         workflow.close_need(need, Stage(row["end"]), service=row.get("service", ""), outcome=row["outcome"])
-    for notification in need.notifications.filter(letter=None, is_obsolete=False):
+    for notification in need.notifications.filter(email=None, is_obsolete=False):
         record_call(need=notification.need, ids=[notification.pk], user=user, is_reached=True)
 
 

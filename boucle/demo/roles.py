@@ -50,5 +50,5 @@ def build_landing_url(role: str, flood: Situation) -> str:
     if role == "facilitator":
         workshops = Workshop.objects.filter(facilitator__email=context.FACILITATOR.email)
         reference = workshops.order_by("pk").values_list("contribution__reference", flat=True).first()
-        return reverse("workshops:lead", args=[reference]) if reference else reverse("accounts:space")
+        return reverse("workshops:lead", args=[reference]) if reference else reverse("accounts:account")
     return reverse("crisis:board" if role == "mayor" else "crisis:signals", args=[flood.pk])

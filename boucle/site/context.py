@@ -48,7 +48,7 @@ def layout(request: HttpRequest) -> dict[str, Any]:
         "banner_situations": SimpleLazyObject(lambda: _list_banner_situations(request, home)),
         "emergency": territory.country.lower() if territory else SimpleLazyObject(lambda: _guess_country(request)),
         "other_languages": SimpleLazyObject(lambda: _list_other_languages(request)),
-        "my_space_url": reverse("accounts:space"),
+        "my_space_url": reverse("accounts:account"),
         "page_date": clock.now(),
         "workspace": SimpleLazyObject(lambda: build_workspace(request)),
         "staff_menu": SimpleLazyObject(lambda: staff_menu.build_staff_menu(request)),

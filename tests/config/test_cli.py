@@ -8,7 +8,7 @@ from importlib import metadata
 from pathlib import Path
 
 import pytest
-from django.core.management import BaseCommand
+from django.core.management import BaseCommand, get_commands, load_command_class
 from pytest_django import Settings
 
 from boucle.foundation.server.backups import archive
@@ -103,3 +103,12 @@ def test_an_unknown_command_suggests_an_existing_one(
     assert insert_no_break_spaces(f"La commande « {entered} » n’existe pas.") in output and output.endswith(
         f"{meant}\n"
     )
+
+
+@pytest.mark.parametrize(("former", "name"), [("letter", "testemail"), ("closeness", "embeddings")])
+def test_a_former_command_name_works_but_is_not_listed(capsys, former, name):
+    cli.run_command(["help"])
+    listed = [line.split()[0] for line in capsys.readouterr().out.splitlines() if line]
+    assert (name in listed, former in listed) == (True, False)
+    app = get_commands()[name]
+    assert isinstance(load_command_class(app, former), type(load_command_class(app, name)))

@@ -42,9 +42,10 @@ def test_the_searches_suggested_in_the_architecture_page_have_matches() -> None:
         assert any(words in path.read_text("utf-8") for path in (ROOT / folder).rglob("*.py")), words
 
 
-def test_every_page_is_linked_from_the_readme() -> None:
-    table = (ROOT / "README.md").read_text("utf-8")
-    assert [name(page) for page in sorted(DOCS.rglob("*.md")) if f"]({name(page)})" not in table] == []
+def test_every_page_is_linked_from_the_index() -> None:
+    index = (DOCS / "README.md").read_text("utf-8")
+    pages = [page.relative_to(DOCS).as_posix() for page in sorted(DOCS.rglob("*.md"))]
+    assert [page for page in pages if f"]({page})" not in index] == ["README.md"]
 
 
 def test_the_example_of_a_kind_matches_the_code() -> None:

@@ -37,7 +37,7 @@ def note(section: Section, **fields: Any) -> Note:
 
 
 def change(section: Section, proposed: str = OTHER_TEXT, **fields: Any) -> Note:
-    return note(section, variety=NoteType.CHANGE, proposed=proposed, **fields)
+    return note(section, type_=NoteType.CHANGE, proposed=proposed, **fields)
 
 
 def section_owner(section: Section) -> User:

@@ -52,13 +52,15 @@ def signal(room: Room, *texts: str, copied: str = "", origin: Origin = Origin.RE
     Message.objects.filter(pk__in=[message.pk for message in received]).update(signal=one, copies=None)
     if copied:
         Message.objects.filter(pk=received[-1].pk).update(copies=received[texts.index(copied)])
-    Signal.objects.filter(pk=one.pk).update(messages_count=len(received), voices=len(texts))
+    Signal.objects.filter(pk=one.pk).update(messages_count=len(received), source_count=len(texts))
     return Signal.objects.select_related("room__situation__territory").get(pk=one.pk)
 
 
 def confirmed(territory: Territory) -> Signal:
     """A signal that two people reported, and that was found true; the same one again for the same territory."""
-    found = Signal.objects.filter(room__situation__territory=territory, rung=VerificationLevel.CONFIRMED).first()
+    found = Signal.objects.filter(
+        room__situation__territory=territory, verification_level=VerificationLevel.CONFIRMED
+    ).first()
     if found is not None:
         return found
     made = signal(actions.get_or_create_room(contributions.situation(territory)), "Pas d’eau", "Le robinet est à sec")

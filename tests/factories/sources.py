@@ -24,9 +24,9 @@ BRON = "<area><areaDesc>Bron</areaDesc><circle>45.73,4.91 5</circle></area>"
 BREST = "<area><areaDesc>Brest</areaDesc><circle>48.39,-4.49 5</circle></area>"
 
 
-def watch(territory: Territory, address: str, variety: SourceType = SourceType.FEED, query: str = "") -> Source:
+def watch(territory: Territory, address: str, type_: SourceType = SourceType.FEED, query: str = "") -> Source:
     return Source.objects.create(
-        territory=territory, variety=variety, name="Source", address=address, query=query, next_at=clock.now()
+        territory=territory, type=type_, name="Source", address=address, query=query, next_at=clock.now()
     )
 
 

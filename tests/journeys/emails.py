@@ -13,7 +13,7 @@ from django.urls import reverse
 from boucle.after.lessons.loop import reminders as loop_reminders
 from boucle.after.lessons.models import Lesson
 from boucle.after.lessons.testimonies import emails
-from boucle.before.plans.enums import NoteFate
+from boucle.before.plans.enums import NoteResolution
 from boucle.before.plans.law.actions import reminders
 from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import actions as notes_actions
@@ -219,14 +219,16 @@ def queue_visitor_emails(basin: Territory, user: User) -> None:
         )
     assert made is not None
     messages_actions.confirm_subscription(subscription=made)
-    Subscription.objects.filter(pk=made.pk).update(told_until=clock.now() - timedelta(days=30))
+    Subscription.objects.filter(pk=made.pk).update(notified_until=clock.now() - timedelta(days=30))
 
 
 def queue_plan_and_lesson_emails(user: User) -> None:
     section = Section.objects.filter(contribution__state=State.PUBLISHED, plan__opened_at__isnull=False).latest("pk")
     brought = notes_actions.submit_note(section=section, text="La clé est au club.", contact=AWA).contribution
     lifecycle_actions.publish(contribution=brought, by=rules.Principal(user=user))
-    notes_actions.answer_note(note=Note.objects.get(pk=brought.pk), user=user, fate=NoteFate.ANSWERED, words="Merci.")
+    notes_actions.answer_note(
+        note=Note.objects.get(pk=brought.pk), user=user, resolution=NoteResolution.ANSWERED, words="Merci."
+    )
     for lesson in Lesson.objects.filter(stage="verified"):
         for testimony in emails.list_source_testimonies(lesson):
             lifecycle_actions.save_contact(contribution=testimony.contribution, purpose=Purpose.AUTHOR, details=AWA)

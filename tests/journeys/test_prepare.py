@@ -51,7 +51,7 @@ def tick(page: Page, plan: Plan) -> None:
     expect(page.get_by_text("Fait : 2 sur 11.")).to_be_visible()
     page.get_by_role("button", name=f"C’est fait : {TASK}").click()
     expect(page.get_by_text("Fait : 3 sur 11.")).to_be_visible()
-    assert Task.objects.get(situation=activation.situation, title=TASK).standing == TaskStatus.DONE
+    assert Task.objects.get(situation=activation.situation, title=TASK).status == TaskStatus.DONE
 
 
 def test_the_demo_plan_is_read_and_ticked_with_scripts(page: Page, plan: Plan) -> None:

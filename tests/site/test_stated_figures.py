@@ -10,7 +10,7 @@ from boucle.before.dominos.files import forms as files_forms
 from boucle.before.plans.activation.actions.exercises import FIRST_INJECT_MINUTE, INJECT_INTERVAL_MINUTES, MAX_LESSONS
 from boucle.before.plans.law import deadlines
 from boucle.before.plans.law.actions import reminders
-from boucle.commons.moderation.queries import dashboard_searches
+from boucle.commons.moderation.queries import dashboard
 from boucle.commons.opendata import forms as opendata_forms
 from boucle.commons.search import enums as search_enums
 from boucle.during.initiatives.actions.proposals import CONFIRMATION_TIMEOUT
@@ -58,7 +58,7 @@ STATED: dict[str, tuple[Any, Any]] = {
     "To accept, follow this link. It works once, for seven days:": (7, accounts_actions.INVITATION_DAYS),
     "Searches made at least five times in a fortnight, with no result. None is linked to a person.": (
         (5, 14),
-        (search_enums.MIN_SEARCHERS, dashboard_searches.SEARCH_DAYS),
+        (search_enums.MIN_SEARCHERS, dashboard.SEARCH_DAYS),
     ),
     "Nobody is handling it. Claim it to reserve it for twenty minutes.": (timedelta(minutes=20), CLAIM_DURATION),
     "Tick what will still be useful: these fiches continue outside the situation and are checked again in six months."

@@ -160,11 +160,11 @@ class Actor:
 
     def finish_task(self, mark):
         tasks.finish_task(task=self.pick_task(), by=self.user, evidence=mark)
-        yield "tasks.Task", {"evidence": mark, "standing": "done"}
+        yield "tasks.Task", {"evidence": mark, "status": "done"}
 
     def drop_task(self, mark):
         tasks.drop_task(task=self.pick_task(), by=self.user, reason=mark)
-        yield "tasks.Task", {"reason": mark, "standing": "dropped"}
+        yield "tasks.Task", {"reason": mark, "status": "dropped"}
 
     def pick_task(self):
         return self.pick(Task.objects.filter(situation=self.room.pk, ended_at=None))

@@ -6,7 +6,9 @@ import pytest
 
 from boucle.foundation.core import clock
 from boucle.foundation.tasks.models import Task
+from boucle.standby.copies import tables
 from boucle.standby.journals import changes, comparison, queries
+from boucle.standby.journals.actions import receive
 from boucle.standby.models import Conflict, Receipt
 from tests.factories import rooms, tasks
 from tests.factories.lesson_pages import client_for
@@ -30,3 +32,19 @@ def test_it_is_shown_in_french_and_either_button_settles_it_or_says_why_not(db, 
     conflict.refresh_from_db()
     assert bool(conflict.settled_at) == (keep == "site")
     assert "Barrer le pont" in page and not any(each in page for each in ("Is rescue", "Territory", "1000000"))
+
+
+def test_a_journal_of_the_previous_release_names_fields_by_their_former_names(db):
+    crew = rooms.crew()
+    task = tasks.task(crew.room.situation.territory)
+    label, old, _new = changes.format_change(changes.Change(Task, changes.load_row(Task, task.pk), None))
+    old["standing"] = old.pop("status")
+    journal = {
+        "takeover": str(uuid4()),
+        "number": 1,
+        "migrations": [name for name in tables.list_migrations() if "standard_field_names" not in name],
+        "changes": [[label, old, old | {"standing": "under_way"}]],
+    }
+    assert receive._receive_journal(journal, "digest") == 1
+    task.refresh_from_db()
+    assert (task.status, Conflict.objects.count()) == ("under_way", 0)

@@ -149,7 +149,7 @@ def settle_the_task(town):
     assert "The conflict is settled" in settled
     assert re.findall(r"<td\b.+</td>", settled) == re.findall(r"<td\b.+</td>", page) != []
     assert "already settled" in town.site.read("/standby/", form | {"keep": "site"})
-    steps = town.site.call("select", "tasks.Step", "target", {"task__standing": "dropped", "task__pk__lt": 1000})
+    steps = town.site.call("select", "tasks.Step", "target", {"task__status": "dropped", "task__pk__lt": 1000})
     assert steps[1:] == ["done", "dropped", "dropped"]
 
 

@@ -13,7 +13,7 @@ LESSONS = "t/<slug:slug>/lessons/"
 LESSON = "l/<str:reference>/"
 
 staff_patterns = [
-    path(f"{LESSONS}work/", dashboard.dashboard, name="kept"),
+    path(f"{LESSONS}work/", dashboard.dashboard, name="dashboard"),
     path(f"{LESSONS}work/new/", dashboard.create_lesson, name="begin"),
     path(f"{LESSONS}work/enter/", dashboard.enter_testimony, name="enter"),
     path(f"{LESSONS}work/review/", reviews.create_review, name="review_new"),
@@ -41,7 +41,7 @@ urlpatterns = [
     path("my-testimony/<str:secret>/withdraw/", PAGES.withdraw, name="withdraw"),
     path("my-testimony/<str:secret>/restore/", PAGES.restore, name="restore"),
     path("my-testimony/<str:secret>/erase/", PAGES.erase, name="erase"),
-    path("testimony-became/<str:token>/", testimonies_views.testimony_outcome, name="became"),
+    path("testimony-became/<str:token>/", testimonies_views.testimony_outcome, name="testimony_outcome"),
     *staff_patterns,
     # Public routes: lessons, the learning loop, the register of errors, reviews and debrief formats
     path(LESSONS, register_views.lesson_list, name="list"),

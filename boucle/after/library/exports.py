@@ -21,7 +21,7 @@ COLUMNS = (
     Column(
         "variety",
         _("lead, fieldwork, reference, portrait, article, method, dataset, kit or session"),
-        attrgetter("sheet.variety"),
+        attrgetter("sheet.type"),
     ),
     Column("phase", _("before, during or after; empty: all three"), attrgetter("sheet.phase")),
     Column("hazard", _("its subject; empty: all hazards"), attrgetter("sheet.hazard")),

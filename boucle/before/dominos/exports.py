@@ -14,7 +14,7 @@ COLUMNS = (
     Column("former", _("the value contested; minutes, people or a probability"), attrgetter("challenge.former")),
     Column("value", _("the value proposed, empty where the figure is only doubted"), attrgetter("challenge.value")),
     Column("source", _("where the value proposed comes from"), attrgetter("challenge.source")),
-    Column("fate", _("waiting, kept or changed"), attrgetter("challenge.fate")),
+    Column("fate", _("waiting, kept or changed"), attrgetter("challenge.resolution")),
     Column("answer", _("why"), attrgetter("challenge.answer")),
 )
 LOOKUPS = {

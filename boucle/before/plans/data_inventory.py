@@ -103,7 +103,7 @@ declare_impersonal(
     Activation="revisions",
     Exercise="title",
     HazardZone="name geometry",
-    Placement="model voice_hash",
+    Placement="model participant_hash",
     Recipient="roles",
     Trigger="station station_name",
 )

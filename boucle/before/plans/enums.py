@@ -83,7 +83,7 @@ class NoteType(models.TextChoices):
     CHANGE = "change", _("text change")
 
 
-class NoteFate(models.TextChoices):
+class NoteResolution(models.TextChoices):
     WAITING = "waiting", _("not answered yet")
     ANSWERED = "answered", _("answered")
     TAKEN = "taken", _("incorporated")

@@ -17,10 +17,10 @@ COLUMNS = (
 )
 NOTE_COLUMNS = (
     Column("section", _("reference of the section"), attrgetter("note.section_reference")),
-    Column("variety", _("remark or change"), attrgetter("note.variety")),
+    Column("variety", _("remark or change"), attrgetter("note.type")),
     Column("passage", _("relevant passage of the section"), attrgetter("note.passage")),
     Column("speaker", _("resident, field, service, business or other"), attrgetter("note.speaker")),
-    Column("fate", _("waiting, answered, taken or declined"), attrgetter("note.fate")),
+    Column("fate", _("waiting, answered, taken or declined"), attrgetter("note.resolution")),
     Column("answer", _("response given"), attrgetter("note.answer")),
 )
 LOOKUPS = {"plan_slug": "SELECT p.slug FROM plans_plan p WHERE p.id = k.plan_id"}

@@ -132,7 +132,7 @@ def serialize_note(contribution: Contribution) -> dict[str, Any]:
         return {}
     return {
         "section": note.section.contribution.reference,
-        "variety": note.variety,
+        "variety": note.type,
         "passage": note.passage,
         "proposed": note.proposed,
         "speaker": note.speaker,

@@ -26,8 +26,8 @@ TABS = (
     ("plan", gettext_lazy("Sections of the plan")),
     ("law", gettext_lazy("Legal requirements")),
     ("scenarios", gettext_lazy("Scenarios")),
-    ("papers", gettext_lazy("Printable version")),
-    ("ways", gettext_lazy("Planning methods")),
+    ("documents", gettext_lazy("Printable version")),
+    ("approaches", gettext_lazy("Planning methods")),
 )
 STAFF_ONLY_TABS = ("scenarios",)
 

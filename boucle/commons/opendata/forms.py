@@ -6,11 +6,11 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.commons.opendata.actions.communes import LEADING_CODE, CommuneResolver
 from boucle.commons.opendata.actions.runs import ImportChoices
 from boucle.commons.opendata.enums import Stage
 from boucle.commons.opendata.models import ImportRun
 from boucle.commons.opendata.queries import imports
+from boucle.commons.opendata.queries.communes import LEADING_CODE, CommuneResolver
 from boucle.foundation.files import forms as files_forms
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation

@@ -15,9 +15,9 @@ urlpatterns = [
     path("t/<slug:slug>/import/<uuid:uid>/", imports.run_detail, name="import_run"),
     path("t/<slug:slug>/import/<uuid:uid>/progress/", imports.run_progress, name="import_progress"),
     path("t/<slug:slug>/import/<uuid:uid>/report.csv", imports.download_report, name="import_report"),
-    path("t/<slug:slug>/import/<uuid:uid>/forget/", imports.stop_or_delete_run, name="import_forget"),
+    path("t/<slug:slug>/import/<uuid:uid>/forget/", imports.stop_or_delete_run, name="import_stop"),
     path("api/", docs.api_docs, name="api"),
     path("api/v1/openapi.json", docs.openapi_json, name="openapi"),
     path("api/v1/", api.urls),
-    path("api/v1/<path:path>", problems.not_found, name="nothing"),
+    path("api/v1/<path:path>", problems.not_found, name="not_found"),
 ]

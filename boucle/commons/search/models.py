@@ -179,7 +179,9 @@ class AlertKey(models.Model):
 class AlertHit(models.Model):
     alert = models.ForeignKey(Alert, models.CASCADE, related_name="hits")
     contribution = models.ForeignKey(Contribution, models.CASCADE, related_name="alert_hits")
-    told_at = models.DateTimeField(null=True, blank=True)  # null until the hit is sent in a digest
+    notified_at = models.DateTimeField(
+        null=True, blank=True, db_column="told_at"
+    )  # null until the hit is sent in a digest
 
     class Meta:
         ordering = ["alert", "contribution"]
@@ -190,7 +192,9 @@ class AlertHit(models.Model):
                 violation_error_message=_("An alert never names the same thing twice."),
             )
         ]
-        indexes = [models.Index(fields=["alert"], condition=models.Q(told_at__isnull=True), name="alert_hit_waiting")]
+        indexes = [
+            models.Index(fields=["alert"], condition=models.Q(notified_at__isnull=True), name="alert_hit_waiting")
+        ]
 
     def __str__(self) -> str:
         return f"{self.alert_id}: {self.contribution_id}"

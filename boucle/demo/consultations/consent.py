@@ -104,7 +104,7 @@ def _resolve_objections(
     for objection, each in pairs:
         if each["fate"] == ObjectionOutcome.LIFTED:
             consent_actions.lift_objection(
-                objection=objection, participant=objection.voice, resolution=each["resolution"]
+                objection=objection, participant=objection.participant, resolution=each["resolution"]
             )
 
 

@@ -166,7 +166,7 @@ def _seed_coding(state: DelphiState) -> None:
         for code in state.data["codes"]
     }
     truth = {answer["text"]: {codes[key].pk for key in answer["codes"]} for answer in state.data["answers"]}
-    answers = list(Answer.objects.filter(sheet__voice__consultation=consultation, item__type=ItemType.OPEN))
+    answers = list(Answer.objects.filter(sheet__participant__consultation=consultation, item__type=ItemType.OPEN))
     ticks = {answer.pk: truth[answer.value] for answer in answers}
     codebook_actions.save_codings(consultation=consultation, user=user, ticks=ticks)
     other = {

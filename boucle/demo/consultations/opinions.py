@@ -83,7 +83,7 @@ def _bulk_create_votes(*, consultation: Consultation, votes: list[tuple[Particip
     ):
         raise NotAllowedError("A vote of another consultation.")
     rows = [
-        Vote(consultation=consultation, voice=participant, item=item, value=validators.clean_value(item, value))
+        Vote(consultation=consultation, participant=participant, item=item, value=validators.clean_value(item, value))
         for participant, item, value in votes
     ]
     return len(Vote.objects.bulk_create(rows, batch_size=2000))

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 from typing import Any
 
-from boucle.before.plans.enums import NoteFate, NoteType
+from boucle.before.plans.enums import NoteResolution, NoteType
 from boucle.before.plans.models import Note
 from boucle.before.plans.notes import actions as notes_actions
 from boucle.before.plans.sections.actions import reload_section
@@ -28,7 +28,7 @@ def _submit_note(context: SeedContext, content: dict[str, Any], state: dict[str,
     submitted = notes_actions.submit_note(
         section=reload_section(context.sections[content["section"]]),
         text=content["text"],
-        variety=NoteType(content.get("variety", NoteType.REMARK)),
+        type_=NoteType(content.get("variety", NoteType.REMARK)),
         **{name: content[name] for name in OPTIONAL_FIELDS if name in content},
     )
     state["note"] = Note.objects.select_related("contribution").get(pk=submitted.contribution.pk)
@@ -39,9 +39,12 @@ def _publish_note(context: SeedContext, state: dict[str, Note]) -> None:
 
 
 def _answer_note(context: SeedContext, content: dict[str, Any], state: dict[str, Note]) -> None:
-    if content["fate"] != NoteFate.TAKEN:
+    if content["fate"] != NoteResolution.TAKEN:
         notes_actions.answer_note(
-            note=state["note"], user=context.coordinator, fate=NoteFate(content["fate"]), words=content["answer"]
+            note=state["note"],
+            user=context.coordinator,
+            resolution=NoteResolution(content["fate"]),
+            words=content["answer"],
         )
         return
     notes_actions.accept_note(

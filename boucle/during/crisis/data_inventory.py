@@ -188,7 +188,7 @@ declare_impersonal(
     Room="roles join_key field_phone",
     Seat="role",
     FieldMember="role",
-    Source="name address query api_key etag modified cursor trouble rivers footprint_digest",
+    Source="name address query api_key etag modified cursor error_type rivers footprint_digest",
     ExternalAlert="identifier sender status type texts area shape address codes phenomena periods version subject",
     Proposal="cause reason decline_reason",
     Worsening="cause reason",

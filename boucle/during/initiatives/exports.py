@@ -9,7 +9,7 @@ from boucle.during.initiatives.engine import semantics
 from boucle.foundation.lifecycle.registry import Column
 
 COLUMNS = (
-    Column("variety", _("initiative, or practical resource"), attrgetter("initiative.variety")),
+    Column("variety", _("initiative, or practical resource"), attrgetter("initiative.type")),
     Column(
         "side",
         _("need: for people who need help; give: for people who want to help; both"),

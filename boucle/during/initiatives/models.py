@@ -15,7 +15,9 @@ MINUTES_IN_WEEK = 7 * 24 * 60
 
 class Initiative(models.Model):
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="initiative")
-    variety = models.CharField(max_length=10, choices=InitiativeType.choices, default=InitiativeType.INITIATIVE)
+    type = models.CharField(
+        max_length=10, choices=InitiativeType.choices, default=InitiativeType.INITIATIVE, db_column="variety"
+    )
     # Whether the fiche is for people who need help, people who want to help, or both.
     side = models.CharField(max_length=4, choices=Side.choices, default=Side.NEED)
     audiences = models.PositiveSmallIntegerField(default=0)  # bits of enums.Audience; 0 is everybody
@@ -34,7 +36,7 @@ class Initiative(models.Model):
     class Meta:
         constraints = [
             models.CheckConstraint(
-                condition=models.Q(side__in=Side.values, variety__in=InitiativeType.values),
+                condition=models.Q(side__in=Side.values, type__in=InitiativeType.values),
                 name="initiative_words_known",
                 violation_error_message=_("An initiative helps, or looks for helpers."),
             ),

@@ -96,7 +96,12 @@ def _build_role(kind: str, label: object, model: str) -> Role:
 CONTRIBUTION_HOLDS.append(Hold(lambda: Q(pk__in=URGENT_NEEDS)))
 declare(
     MUTUAL_AID,
-    Table("exchange.Need", "cares reviewed_cares", "danger_text service outcome", "contribution__territory"),
+    Table(
+        "exchange.Need",
+        "sensitivities reviewed_sensitivities",
+        "danger_text service outcome",
+        "contribution__territory",
+    ),
     Table("exchange.Offer", "languages", "suspension_reason", "contribution__territory"),
     Table("exchange.Match", text="summary reason report_text", territory="need__contribution__territory"),
     Table("exchange.Notification", text="text", territory="need__contribution__territory"),

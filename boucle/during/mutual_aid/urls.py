@@ -44,7 +44,7 @@ private_link_patterns = [
     path("neighbours/offer/<str:secret>/withdraw/", offers_views.PAGES.withdraw, name="withdraw_offer"),
     path("neighbours/offer/<str:secret>/restore/", offers_views.PAGES.restore, name="restore_offer"),
     path("neighbours/offer/<str:secret>/erase/", offers_views.PAGES.erase, name="erase_offer"),
-    path("neighbours/offer/<str:secret>/rest/", offers_views.update_availability, name="rest"),
+    path("neighbours/offer/<str:secret>/rest/", offers_views.update_availability, name="availability"),
     path("neighbours/offer/<str:secret>/match/", matching_views.update_match_as_volunteer, name="answer_offer"),
 ]
 dispatcher_patterns = [
@@ -66,6 +66,6 @@ dispatcher_patterns = [
     path("neighbours/calls/<int:number>/end/", calls_views.end_campaign, name="end_campaign"),
     path("neighbours/call/<int:number>/", calls_views.call_detail, name="one_call"),
     path("neighbours/<str:reference>/follow/", board_views.need_detail, name="dispatch"),
-    path("neighbours/<str:reference>/follow/do/", board_views.run_need_command, name="press"),
+    path("neighbours/<str:reference>/follow/do/", board_views.run_need_command, name="need_command"),
 ]
 urlpatterns = [*dispatcher_patterns, *public_patterns, *circle_patterns, *private_link_patterns]

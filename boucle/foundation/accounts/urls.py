@@ -5,7 +5,7 @@ from django.urls import URLPattern, URLResolver, include, path
 from boucle.foundation.accounts.views import administrator, invitations, links, members, profile, sign_in
 
 account_patterns: list[URLPattern] = [
-    path("", profile.account_detail, name="space"),
+    path("", profile.account_detail, name="account"),
     path("name/", profile.edit_profile, name="name"),
     path("absence/", profile.edit_absence, name="absence"),
     path("delete/", profile.delete_account, name="delete"),

@@ -1,7 +1,8 @@
 """Show a form, run its action, and put the action's errors on the form."""
 
 from collections.abc import Callable, Mapping
-from typing import TYPE_CHECKING, Any, Protocol, TypeVar
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any, Generic, Protocol, TypeVar
 
 from django.contrib import messages
 from django.core.exceptions import ValidationError
@@ -17,6 +18,13 @@ if TYPE_CHECKING:
 STATUS_INVALID, STATUS_CONFLICT = 422, 409
 
 Result = TypeVar("Result")
+
+
+@dataclass(frozen=True)
+class Saved(Generic[Result]):
+    """What an action returned. It is true even when the result is empty."""
+
+    result: Result
 
 
 class Renderer(Protocol):
@@ -58,29 +66,27 @@ def form_page(
     """
     data = {"data": request.POST, "files": request.FILES} if request.method == "POST" else {}
     bound = form if isinstance(form, BaseForm) else form(**data, **(form_options or {}))
-    results: list[Result] = []
-    if not run_form_action(bound, lambda: results.append(save(bound.cleaned_data))):
+    if not (saved := run_form_action(bound, lambda: save(bound.cleaned_data))):
         return renderer(request, template, {"form": bound, **context, **get_context()}, status=get_form_status(bound))
-    if message := success(results[0]) if callable(success) else success:
+    if message := success(saved.result) if callable(success) else success:
         messages.success(request, message)
-    target = next_url(results[0]) if callable(next_url) else next_url
+    target = next_url(saved.result) if callable(next_url) else next_url
     return HttpResponseRedirect(target) if isinstance(target, str) else target
 
 
-def run_form_action(form: Any, action: Callable[[], object]) -> bool:
-    """Run the action if the form is valid, and return whether it succeeded.
+def run_form_action(form: Any, action: Callable[[], Result]) -> Saved[Result] | None:
+    """Run the action if the form is valid. Return None unless it succeeded.
 
     The action's errors are added to the form.
     """
     if not form.is_valid():
-        return False
+        return None
     try:
-        action()
+        return Saved(action())
     except NotAllowedError as error:
         form.status = error.status
         form.add_error(None, str(error))
-        return False
+        return None
     except ValidationError as error:
         form.add_error(None, error.messages)
-        return False
-    return True
+        return None

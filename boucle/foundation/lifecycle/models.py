@@ -62,7 +62,7 @@ class Contribution(models.Model):
     asked_theme = models.ForeignKey(Theme, models.PROTECT, null=True, blank=True, related_name="+")
     asked_at = models.DateTimeField(null=True, blank=True)
     due_at = models.DateTimeField(null=True, blank=True)  # escalated if still undecided by then
-    climbs = models.PositiveSmallIntegerField(default=0)  # how many times it has been escalated
+    escalation_count = models.PositiveSmallIntegerField(default=0, db_column="climbs")
     erased_at = models.DateTimeField(null=True, blank=True)  # erased by its author: only the history remains
 
     class Meta:

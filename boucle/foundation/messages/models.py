@@ -26,8 +26,8 @@ class OutgoingEmail(models.Model):
     uid = models.UUIDField(unique=True, default=ids.uuid7, editable=False)  # in the Message-ID, to deduplicate resends
     template = models.CharField(max_length=20)  # a value of enums.Template; no choices, so a new one needs no migration
     language = models.CharField(max_length=5)
-    contact = models.ForeignKey(Contact, models.CASCADE, null=True, blank=True, related_name="letters")
-    user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, null=True, blank=True, related_name="letters")
+    contact = models.ForeignKey(Contact, models.CASCADE, null=True, blank=True, related_name="emails")
+    user = models.ForeignKey(settings.AUTH_USER_MODEL, models.CASCADE, null=True, blank=True, related_name="emails")
     reply_to = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
     context = models.JSONField(default=dict)  # public facts only
     once = models.JSONField(default=dict)  # private links and user text; cleared once sent
@@ -37,7 +37,9 @@ class OutgoingEmail(models.Model):
     sent_at = models.DateTimeField(null=True, blank=True)
     attempts = models.PositiveSmallIntegerField(default=0)
     error = models.CharField(max_length=120, blank=True)  # type and code of the last failure, never an address
-    trouble = models.CharField(max_length=7, choices=ErrorType.choices, blank=True)  # error type; empty if none
+    error_type = models.CharField(
+        max_length=7, choices=ErrorType.choices, blank=True, db_column="trouble"
+    )  # error type; empty if none
     taken_by = models.CharField(max_length=120, blank=True)  # host and pid of the worker that claimed it
     is_bulk = models.BooleanField(default=False)  # sent after all other emails
 
@@ -56,7 +58,7 @@ class OutgoingEmail(models.Model):
                 violation_error_message=_("A sent email cannot be sent again."),
             ),
             models.CheckConstraint(
-                condition=models.Q(trouble__in=["", *ErrorType.values]),
+                condition=models.Q(error_type__in=["", *ErrorType.values]),
                 name="letter_trouble_known",
                 violation_error_message=_("Unknown delivery error type."),
             ),
@@ -65,7 +67,7 @@ class OutgoingEmail(models.Model):
             models.Index(
                 fields=["is_bulk", "next_at", "id"], condition=models.Q(next_at__isnull=False), name="letter_next"
             ),
-            models.Index(fields=["trouble"], condition=~models.Q(trouble=""), name="letter_trouble"),
+            models.Index(fields=["error_type"], condition=~models.Q(error_type=""), name="letter_trouble"),
         ]
 
     def __str__(self) -> str:
@@ -80,7 +82,7 @@ class OutgoingEmail(models.Model):
         """
         if self.sent_at is not None:
             return DeliveryState.SENT
-        if self.trouble or self.next_at is None or clock.now() - self.created_at > MAX_PENDING:
+        if self.error_type or self.next_at is None or clock.now() - self.created_at > MAX_PENDING:
             return DeliveryState.FAILED
         return DeliveryState.PENDING
 
@@ -104,7 +106,7 @@ class Subscription(models.Model):
     created_at = models.DateTimeField()
     confirmed_at = models.DateTimeField(null=True, blank=True)
     # The subscriber has been told about all publications up to this time.
-    told_until = models.DateTimeField(null=True, blank=True)
+    notified_until = models.DateTimeField(null=True, blank=True, db_column="told_until")
     next_at = models.DateTimeField(null=True, blank=True)  # next check; null: not confirmed
 
     class Meta:
@@ -116,8 +118,8 @@ class Subscription(models.Model):
                 violation_error_message=_("A subscription’s frequency is weekly, daily or immediate."),
             ),
             models.CheckConstraint(
-                condition=models.Q(confirmed_at__isnull=True, told_until__isnull=True, next_at__isnull=True)
-                | models.Q(confirmed_at__isnull=False, told_until__isnull=False, next_at__isnull=False),
+                condition=models.Q(confirmed_at__isnull=True, notified_until__isnull=True, next_at__isnull=True)
+                | models.Q(confirmed_at__isnull=False, notified_until__isnull=False, next_at__isnull=False),
                 name="subscription_confirmed_followed",
                 violation_error_message=_("Only a confirmed subscription is followed."),
             ),

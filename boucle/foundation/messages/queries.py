@@ -38,17 +38,17 @@ def list_skewed_emails() -> QuerySet[OutgoingEmail]:
 
 
 def list_failed_emails() -> QuerySet[OutgoingEmail]:
-    return OutgoingEmail.objects.exclude(trouble="").order_by("trouble", "id")
+    return OutgoingEmail.objects.exclude(error_type="").order_by("error_type", "id")
 
 
 def count_failures_by_type() -> dict[str, tuple[int, str]]:
     """Map each error type to its number of failed emails and to one of their error messages."""
-    emails = list_failed_emails().order_by().values("trouble").annotate(count=Count("id"), last=Max("error"))
-    return {row["trouble"]: (row["count"], row["last"]) for row in emails}
+    emails = list_failed_emails().order_by().values("error_type").annotate(count=Count("id"), last=Max("error"))
+    return {row["error_type"]: (row["count"], row["last"]) for row in emails}
 
 
 def is_mail_server_down() -> bool:
-    return OutgoingEmail.objects.filter(trouble=ErrorType.CONNECTION, next_at__isnull=False).exists()
+    return OutgoingEmail.objects.filter(error_type=ErrorType.CONNECTION, next_at__isnull=False).exists()
 
 
 def has_sent_since(timestamp: datetime) -> bool:
@@ -66,7 +66,7 @@ def build_unsubscribe_path(email: OutgoingEmail) -> str:
         return str(email.once.get("leave_path", ""))
     if email.template != Template.DIGEST:
         return ""
-    return reverse("messages:leave", args=[sign_unsubscribe_token(email.context["subscription"])])
+    return reverse("messages:unsubscribe", args=[sign_unsubscribe_token(email.context["subscription"])])
 
 
 def sign_unsubscribe_token(subscription_id: int) -> str:
@@ -102,7 +102,7 @@ def list_digest_items(subscription: Subscription, until: datetime) -> list[Contr
     contributions = Contribution.objects.filter(
         transitions__verb=Verb.PUBLISH,
         transitions__source=State.PROPOSED,
-        transitions__at__gt=subscription.told_until,
+        transitions__at__gt=subscription.notified_until,
         transitions__at__lte=until,
         territory__in=territories_queries.list_descendant_ids(subscription.territory),
         state=State.PUBLISHED,

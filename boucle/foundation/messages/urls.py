@@ -10,7 +10,7 @@ urlpatterns = [
     path("mailbox/", mailbox.mailbox_list, name="mailbox"),
     path("mailbox/<int:number>/", mailbox.mailbox_detail, name="mailbox_mail"),
     path("t/<slug:slug>/subscribe/", subscriptions.subscribe, name="subscribe"),
-    path("t/<slug:slug>/subscribe/asked/", subscriptions.subscription_pending, name="asked"),
+    path("t/<slug:slug>/subscribe/asked/", subscriptions.subscription_pending, name="subscription_pending"),
     path("subscriptions/confirm/<str:token>/", subscriptions.confirm_subscription, name="confirm"),
-    path("subscriptions/leave/<str:token>/", subscriptions.unsubscribe, name="leave"),
+    path("subscriptions/leave/<str:token>/", subscriptions.unsubscribe, name="unsubscribe"),
 ]

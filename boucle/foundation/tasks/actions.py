@@ -77,7 +77,7 @@ def create_tasks(
     tasks = [_build_task(draft, territory, situation, by, now) for draft in drafts]
     created = Task.objects.bulk_create(tasks)
     Step.objects.bulk_create(
-        Step(task=task, number=1, target=task.standing, at=now, by=by, role=task.role, owner=task.owner)
+        Step(task=task, number=1, target=task.status, at=now, by=by, role=task.role, owner=task.owner)
         for task in created
     )
     for task in created:
@@ -118,7 +118,7 @@ def start_task(*, task: Task, by: User, note: str = "") -> Task:
     locked = _lock_task(task)
     rules.check_perform(locked, by)
     rules.check_task_open(locked)
-    if locked.standing == TaskStatus.UNDER_WAY and not note:
+    if locked.status == TaskStatus.UNDER_WAY and not note:
         return locked
     return _set_status(locked, TaskStatus.UNDER_WAY, by, _clean_field("evidence", note))
 
@@ -129,11 +129,11 @@ def finish_task(*, task: Task, by: User, evidence: str = "") -> Task:
     locked = _lock_task(task)
     rules.check_perform(locked, by)
     cleaned_evidence = _clean_field("evidence", evidence)
-    if locked.standing == TaskStatus.DROPPED:
+    if locked.status == TaskStatus.DROPPED:
         raise NotAllowedError(rules.get_ended_message(locked))
-    if locked.standing == TaskStatus.DONE and cleaned_evidence in ("", locked.evidence):
+    if locked.status == TaskStatus.DONE and cleaned_evidence in ("", locked.evidence):
         return locked
-    if locked.standing == TaskStatus.DONE:
+    if locked.status == TaskStatus.DONE:
         return _amend_evidence(locked, by, cleaned_evidence)
     locked.evidence = cleaned_evidence or locked.evidence
     locked.ended_at, locked.ended_by = _get_action_time(locked), by
@@ -171,7 +171,7 @@ def drop_task(*, task: Task, by: User, reason: str) -> Task:
     """Drop a task, with a required reason; idempotent. Fail if it is done."""
     locked = _lock_task(task)
     rules.check_drop(locked, by)
-    if locked.standing == TaskStatus.DROPPED:
+    if locked.status == TaskStatus.DROPPED:
         return locked
     rules.check_task_open(locked)
     locked.reason = _clean_field("reason", reason)
@@ -185,7 +185,7 @@ def drop_task(*, task: Task, by: User, reason: str) -> Task:
 def reopen_task(*, task: Task, by: User) -> Task:
     """Reopen an ended task; its evidence and reason remain in the steps."""
     locked = _lock_task(task)
-    if locked.standing == TaskStatus.DROPPED:
+    if locked.status == TaskStatus.DROPPED:
         rules.check_drop(locked, by)
     else:
         rules.check_perform(locked, by)
@@ -210,7 +210,7 @@ def assign_task(*, task: Task, by: User, to: User | None, role: str = "", note: 
         raise NotAllowedError(_("Select an owner: a person or a role."))
     locked.owner, locked.role, locked.is_refused = to, new_role, False
     locked.save(update_fields=["owner", "role", "is_refused"])
-    _append_step(locked, TaskStatus(locked.standing), by, _clean_field("evidence", note))
+    _append_step(locked, TaskStatus(locked.status), by, _clean_field("evidence", note))
     _send_task_assigned(locked, by, locked.steps.count())
     return locked
 
@@ -229,7 +229,7 @@ def reassign_refused(*, task: Task, draft: TaskDraft, by: User) -> Task:
     locked.title, locked.role, locked.due_at = _clean_field("title", draft.title), role, draft.due_at
     locked.owner, locked.is_refused, locked.form_key = None, False, draft.form_key or locked.form_key
     locked.save(update_fields=["title", "role", "due_at", "owner", "is_refused", "form_key"])
-    return _append_step(locked, TaskStatus(locked.standing), by, "")
+    return _append_step(locked, TaskStatus(locked.status), by, "")
 
 
 @transaction.atomic
@@ -260,12 +260,12 @@ def update_status_as_contact(*, task: Task, contact: Contact, target: TaskStatus
     """
     locked = _lock_task(task)
     rules.check_assigned_contact(locked, contact)
-    if locked.standing == TaskStatus.DROPPED:
+    if locked.status == TaskStatus.DROPPED:
         raise NotAllowedError(rules.get_ended_message(locked))
     cleaned_evidence = _clean_field("evidence", evidence)
-    if locked.standing in (target, TaskStatus.DONE):
+    if locked.status in (target, TaskStatus.DONE):
         is_new = cleaned_evidence and not locked.steps.filter(note=cleaned_evidence).exists()
-        return _append_step(locked, TaskStatus(locked.standing), None, cleaned_evidence) if is_new else locked
+        return _append_step(locked, TaskStatus(locked.status), None, cleaned_evidence) if is_new else locked
     if target == TaskStatus.DONE:
         locked.evidence, locked.ended_at = cleaned_evidence or locked.evidence, _get_action_time(locked)
     return _set_status(locked, target, None, cleaned_evidence)
@@ -307,7 +307,7 @@ def check_unchanged(*, task: Task, by: User, seen: str) -> None:
     last = locked.steps.select_related("by").order_by("-number").first()
     if locked.version != seen and last is not None and last.by != by:
         message = _("%(who)s changed this task meanwhile. It is now: %(status)s, %(owner)s.")
-        owner, status = locked.owner or locked.role, TaskStatus(locked.standing).label
+        owner, status = locked.owner or locked.role, TaskStatus(locked.status).label
         raise rules.TaskChangedError(message % {"who": last.by or _("The team"), "status": status, "owner": owner})
 
 
@@ -317,9 +317,9 @@ def _lock_task(task: Task) -> Task:
 
 
 def _set_status(task: Task, target: TaskStatus, by: User | None, note: str = "", *, is_refused: bool = False) -> Task:
-    source = TaskStatus(task.standing)
-    task.standing, task.is_refused = target, is_refused
-    task.save(update_fields=["standing", "is_refused", "evidence", "reason", "ended_at", "ended_by"])
+    source = TaskStatus(task.status)
+    task.status, task.is_refused = target, is_refused
+    task.save(update_fields=["status", "is_refused", "evidence", "reason", "ended_at", "ended_by"])
     if not task.is_open:
         events.task_ended.send(sender=None, task=task, user=by)
     return _append_step(task, source, by, note)
@@ -332,7 +332,7 @@ def _append_step(task: Task, source: TaskStatus, by: User | None, note: str) -> 
         task=task,
         number=last + 1,
         source=source,
-        target=task.standing,
+        target=task.status,
         at=_get_action_time(task),
         by=by,
         role=task.role,

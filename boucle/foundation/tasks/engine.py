@@ -12,7 +12,7 @@ IMMEDIATE_GRACE = timedelta(minutes=10)  # time allowed for a task that is due i
 
 class TaskLike(Protocol):
     @property
-    def standing(self) -> str: ...
+    def status(self) -> str: ...
     @property
     def created_at(self) -> datetime: ...
     @property
@@ -49,7 +49,7 @@ class TaskCounts:
 
 def count_tasks(tasks: Iterable[TaskLike], now: datetime) -> TaskCounts:
     rows = list(tasks)
-    done = [task for task in rows if task.standing == TaskStatus.DONE]
+    done = [task for task in rows if task.status == TaskStatus.DONE]
     late = [task for task in done if is_past_deadline(task, task.ended_at)]
     return TaskCounts(
         total=len(rows),
@@ -57,14 +57,14 @@ def count_tasks(tasks: Iterable[TaskLike], now: datetime) -> TaskCounts:
         on_time=len(done) - len(late),
         late_done=len(late),
         late_open=sum(is_late(task, now) for task in rows),
-        under_way=sum(task.standing == TaskStatus.UNDER_WAY for task in rows),
-        to_do=sum(task.standing == TaskStatus.TO_DO for task in rows),
-        dropped=sum(task.standing == TaskStatus.DROPPED for task in rows),
+        under_way=sum(task.status == TaskStatus.UNDER_WAY for task in rows),
+        to_do=sum(task.status == TaskStatus.TO_DO for task in rows),
+        dropped=sum(task.status == TaskStatus.DROPPED for task in rows),
     )
 
 
 def is_late(task: TaskLike, now: datetime) -> bool:
-    return task.standing in OPEN_STATUSES and is_past_deadline(task, now)
+    return task.status in OPEN_STATUSES and is_past_deadline(task, now)
 
 
 def is_past_deadline(task: TaskLike, timestamp: datetime | None) -> bool:
@@ -80,5 +80,5 @@ def is_immediate(task: TaskLike) -> bool:
 
 
 def minutes_to_first_done(tasks: Iterable[TaskLike], start: datetime) -> int | None:
-    ended = [task.ended_at for task in tasks if task.standing == TaskStatus.DONE and task.ended_at]
+    ended = [task.ended_at for task in tasks if task.status == TaskStatus.DONE and task.ended_at]
     return max(0, int((min(ended) - start).total_seconds() // 60)) if ended else None

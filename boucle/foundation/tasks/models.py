@@ -17,7 +17,7 @@ USER = settings.AUTH_USER_MODEL
 
 class TaskQuerySet(models.QuerySet["Task"]):
     def open(self) -> Self:
-        return self.filter(standing__in=OPEN_STATUSES)
+        return self.filter(status__in=OPEN_STATUSES)
 
 
 class Task(models.Model):
@@ -36,7 +36,7 @@ class Task(models.Model):
     due_at = models.DateTimeField(null=True, blank=True)
     is_rescue = models.BooleanField(default=False)  # rescue tasks are listed first, whatever their deadline
     is_refused = models.BooleanField(default=False)  # its assignee cannot do it, and nobody has taken over yet
-    standing = models.CharField(max_length=9, choices=TaskStatus.choices, default=TaskStatus.TO_DO)  # its status
+    status = models.CharField(max_length=9, choices=TaskStatus.choices, default=TaskStatus.TO_DO, db_column="standing")
     evidence = models.CharField(max_length=1000, blank=True)  # text or URL; an open task may already have some
     reason = models.CharField(max_length=500, blank=True)  # why it was dropped
     form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
@@ -51,7 +51,7 @@ class Task(models.Model):
         ordering = [models.F("due_at").asc(nulls_last=True), "id"]
         constraints = [
             models.CheckConstraint(
-                condition=models.Q(standing__in=TaskStatus.values),
+                condition=models.Q(status__in=TaskStatus.values),
                 name="task_standing_known",
                 violation_error_message=_("A task is to do, under way, done or dropped."),
             ),
@@ -61,27 +61,27 @@ class Task(models.Model):
                 violation_error_message=_("Enter the action to take."),
             ),
             models.CheckConstraint(
-                condition=models.Q(owner__isnull=False) | ~models.Q(role="") | ~models.Q(standing__in=OPEN_STATUSES),
+                condition=models.Q(owner__isnull=False) | ~models.Q(role="") | ~models.Q(status__in=OPEN_STATUSES),
                 name="task_owned",
                 violation_error_message=_("Select an owner: a person or a role."),
             ),
             models.CheckConstraint(
-                condition=models.Q(standing__in=OPEN_STATUSES, ended_at__isnull=True)
-                | (~models.Q(standing__in=OPEN_STATUSES) & models.Q(ended_at__isnull=False)),
+                condition=models.Q(status__in=OPEN_STATUSES, ended_at__isnull=True)
+                | (~models.Q(status__in=OPEN_STATUSES) & models.Q(ended_at__isnull=False)),
                 name="task_ended_dated",
                 violation_error_message=_("A completed or dropped task must have a date."),
             ),
             models.CheckConstraint(
-                condition=~models.Q(standing=TaskStatus.DROPPED) | ~models.Q(reason=""),
+                condition=~models.Q(status=TaskStatus.DROPPED) | ~models.Q(reason=""),
                 name="task_dropped_reasoned",
                 violation_error_message=_("Enter a reason for dropping it."),
             ),
         ]
         indexes = [
             models.Index(fields=["situation", "due_at"], name="task_situation"),
-            models.Index(fields=["owner", "due_at"], condition=models.Q(standing__in=OPEN_STATUSES), name="task_owner"),
+            models.Index(fields=["owner", "due_at"], condition=models.Q(status__in=OPEN_STATUSES), name="task_owner"),
             models.Index(
-                fields=["territory", "due_at"], condition=models.Q(standing__in=OPEN_STATUSES), name="task_territory"
+                fields=["territory", "due_at"], condition=models.Q(status__in=OPEN_STATUSES), name="task_territory"
             ),
         ]
 
@@ -91,11 +91,11 @@ class Task(models.Model):
     @property
     def version(self) -> str:
         """The status and owner as one string. Forms send it back, so that concurrent changes are detected."""
-        return f"{self.standing}:{self.owner_id or ''}"
+        return f"{self.status}:{self.owner_id or ''}"
 
     @property
     def is_open(self) -> bool:
-        return self.standing in OPEN_STATUSES
+        return self.status in OPEN_STATUSES
 
 
 class Entrusted(models.Model):

@@ -84,6 +84,6 @@ def check_task_open(task: Task) -> None:
 
 
 def get_ended_message(task: Task) -> str:
-    if task.standing == TaskStatus.DROPPED:
+    if task.status == TaskStatus.DROPPED:
         return _("This task was dropped meanwhile.")
     return _("This task is already done.")

@@ -18,7 +18,7 @@ from boucle.foundation.accounts.views import administrator, current_user
 from boucle.site.access import engine, routes, rules
 
 # Scripts call these, and expect the view's own 401.
-ANSWER_SIGNED_OUT = {"crisis:send_lines", "crisis:reader"}
+ANSWER_SIGNED_OUT = {"crisis:sync_entries", "crisis:reader"}
 
 
 class AccessMiddleware:

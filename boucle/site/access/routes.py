@@ -36,21 +36,21 @@ DECLARED = {
             "picture propose propose_for_notebook reuse sheet take_up versions"
         ),
         "maps": "outline",
-        "messages": "asked mailbox mailbox_mail subscribe",
+        "messages": "mailbox mailbox_mail subscribe subscription_pending",
         "moderation": "situation_archive situation_public",
         "offline": "manifest saved token worker",
         "catalogue": (
             "catalogue embed_alerts embed_list file inclusion ogc ogc_api ogc_collection ogc_collections "
             "ogc_conformance ogc_item ogc_items page schema"
         ),
-        "opendata": "api feed nothing openapi",
+        "opendata": "api feed not_found openapi",
         "plans": (
-            "annotate calendar card_pdf debrief entries law list map map_image means_geojson neighbours "
-            "note offline_worker papers plan plan_docx plan_odt plan_pdf propose role_pdf section "
-            "sheet_pdf stakes_geojson versions ways"
+            "annotate approaches calendar card_pdf debrief documents entries law list map map_image means_geojson"
+            " neighbours note offline_worker plan plan_docx plan_odt plan_pdf propose role_pdf section sheet_pdf"
+            " stakes_geojson versions"
         ),
         "server": "health metrics ready",
-        "search": "everywhere follow",
+        "search": "follow global",
         "site": "about accessibility charter guide guides home language logo rights territory",
         "standby": "procedure",
         "territories": "address street_tile suggest",
@@ -64,8 +64,8 @@ DECLARED = {
         "accounts": "invitation link",
         "opendata:api-1": "follow propose revise verify withdraw",
         "consultations": (
-            "answer ballot bring brought consent_part finish leave link own_map receipt rejoin send "
-            "take_part vote votes erase follow restore revise withdraw"
+            "answer ballot consent_part erase finish follow follow_statement leave link own_map receipt rejoin"
+            " restore revise send submit_statement take_part vote votes withdraw"
         ),
         "directory": (
             "answer_meeting answer_tie ask_to_meet ask_to_tie end_tie erase find follow leave return "
@@ -73,24 +73,23 @@ DECLARED = {
         ),
         "dominos": "follow_challenge",
         "mutual_aid": (
-            "answer_need answer_offer circle circle_member erase_need erase_offer leave_circle need offer "
-            "poster rest restore_need restore_offer revise_need revise_offer settle withdraw_need "
-            "withdraw_offer write_in_circle"
+            "answer_need answer_offer availability circle circle_member erase_need erase_offer leave_circle need"
+            " offer poster restore_need restore_offer revise_need revise_offer settle withdraw_need withdraw_offer"
+            " write_in_circle"
         ),
         "initiatives": "confirm erase follow restore revise verify withdraw",
-        "lessons": "became erase follow restore revise withdraw",
+        "lessons": "erase follow restore revise testimony_outcome withdraw",
         "library": "erase follow restore revise verify withdraw",
         "live": "follow",
-        "messages": "confirm leave",
+        "messages": "confirm unsubscribe",
         "moderation": "still_true",
         "plans": "call_out erase_note follow restore_note revise_note withdraw_note",
         "sms": "test_link webhook",
         "standby": "api laptop laptop_sms sign_in",
         "tasks": "entrusted",
         "crisis": (
-            "confirm_subscription door doors erase_report follow join leave_reports neighbour_inbox "
-            "read_report read_report_file restore_report revise_report shelter_link subscription "
-            "withdraw_report"
+            "confirm_subscription door doors erase_report follow join neighbour_inbox read_report read_report_file"
+            " restore_report revise_report shelter_link subscription unsubscribe_reports withdraw_report"
         ),
         "workshops": (
             "answer calendar choose dates dots draft lab_own leave place rapporteur screen "
@@ -98,7 +97,7 @@ DECLARED = {
         ),
     },
     Access.ACCOUNT: {
-        "accounts": "absence delete name space",
+        "accounts": "absence account delete name",
         "plans": "rehearse",  # lists only the plans that the user manages
         "tasks": "mine",
     },
@@ -120,7 +119,7 @@ DECLARED = {
         "mutual_aid": "register_log rules",
         "library": "session_screen sessions",
         "moderation": "dashboard situation_close situation_merge situation_reopen situations",
-        "plans": "conduct kept notes out",
+        "plans": "conduct managed_plans notes removed_sections",
         "crisis": (
             "choose_gauge debrief_publish neighbour_site new_neighbour_site people_accesses readers start "
             "subscribers write_notice write_order"
@@ -128,13 +127,13 @@ DECLARED = {
     },
     Access.ROOM: {
         "mutual_aid": ("board callbacks campaign campaigns dispatch interest_calls interest_grid register volunteers"),
-        "crisis": "reader send_lines",
+        "crisis": "reader sync_entries",
     },
     Access.OPERATE: {
-        "mutual_aid": "add_registered_person call end_campaign next_call one_call press registered_person",
+        "mutual_aid": "add_registered_person call end_campaign need_command next_call one_call registered_person",
         "crisis": (
-            "add_party alert_calls bring_file bring_lines call change_alert confirm_signal deny_signal "
-            "door_streets field_staff round shelter_settings team_sheet write_alert write_report"
+            "add_party alert_calls call change_alert confirm_signal deny_signal door_streets field_staff"
+            " import_entries import_messages round shelter_settings team_sheet write_alert write_report"
         ),
     },
     Access.EXPORT: {

@@ -47,7 +47,7 @@ READING_LINKS = (
     Entry(_("Follow by email"), "messages:subscribe"),
     Entry(_("Alerts"), "crisis:public_alerts"),
     Entry(_("Get alerts on your phone"), "crisis:sign_up"),
-    Entry(_("Search everywhere"), "search:everywhere"),
+    Entry(_("Search everywhere"), "search:global"),
     Entry(_("User guide"), "site:guides", in_territory=False),
 )
 FOOTER_COLUMNS: dict[str, Sequence[Entry]] = {

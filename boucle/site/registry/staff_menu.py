@@ -82,7 +82,7 @@ STAFF_MENU = (
         (
             StaffMenuItem(_("Home"), "moderation:queue", _is_member),
             StaffMenuItem(_("My tasks"), "tasks:mine", _is_member),
-            StaffMenuItem(_("My space"), "accounts:space", _is_member),
+            StaffMenuItem(_("My space"), "accounts:account", _is_member),
         ),
     ),
     StaffMenuGroup(
@@ -121,7 +121,7 @@ STAFF_MENU = (
         _("Plans"),
         "book-open",
         (
-            _build_coordinator_item(_("Plans"), "plans:kept", "boucle.before.plans.urls.work_patterns"),
+            _build_coordinator_item(_("Plans"), "plans:managed_plans", "boucle.before.plans.urls.work_patterns"),
             StaffMenuItem(_("Plans"), "plans:list", _is_observer, in_territory=True, is_public=True),
             _build_coordinator_item(
                 _("Domino effects"), "dominos:list", "boucle.before.dominos.urls.urlpatterns", is_public=True
@@ -157,7 +157,7 @@ STAFF_MENU = (
     StaffMenuGroup(
         _("Lessons"),
         "lightbulb",
-        (_build_coordinator_item(_("The loop"), "lessons:kept", "boucle.after.lessons.urls.staff_patterns"),),
+        (_build_coordinator_item(_("The loop"), "lessons:dashboard", "boucle.after.lessons.urls.staff_patterns"),),
     ),
     StaffMenuGroup(
         _("Administration"),

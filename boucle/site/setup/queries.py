@@ -115,6 +115,6 @@ def _build_plan_step(territory: Territory, counts: dict[str, int]) -> Step:
     if counts["interviews"]:
         url = reverse("plans:interview", args=[territory.slug])
         return Step("plan", _("First plan"), _("The questionnaire is not finished."), url, False, is_started=True)
-    url = reverse("plans:kept" if counts["plans"] else "plans:new", args=[territory.slug])
+    url = reverse("plans:managed_plans" if counts["plans"] else "plans:new", args=[territory.slug])
     help_text = _("Answer a few questions, or import the plan that you have.")
     return Step("plan", _("First plan"), help_text, url, bool(counts["plans"]))

@@ -49,7 +49,7 @@ def _list_figures(place: Territory) -> list[Figure]:
         _describe_plan(place),
         _describe_last_exercise(place),
         Figure(_("Alert subscribers"), subscribers, reverse("crisis:subscribers", args=[place.slug])),
-        Figure(_("Open lessons"), lessons, reverse("lessons:kept", args=[place.slug])),
+        Figure(_("Open lessons"), lessons, reverse("lessons:dashboard", args=[place.slug])),
     ]
 
 
@@ -61,7 +61,7 @@ def _describe_plan(place: Territory) -> Figure:
     if plan is None or not total:
         count = Plan.objects.filter(match_within([place.pk])).count() or int(plan is not None)
         note, tone = ("", "") if count else (_("Write the first one"), "warning")
-        return Figure(_("Plans"), count, reverse("plans:kept", args=[place.slug]), note=note, tone=tone)
+        return Figure(_("Plans"), count, reverse("plans:managed_plans", args=[place.slug]), note=note, tone=tone)
     left = total - sum(each.counts.get(Verdict.COVERED, 0) + each.done_count for each in checklists)
     note = ngettext("%(count)s to complete", "%(count)s to complete", left) % {"count": left} if left else ""
     url, tone = plans_queries.build_law_url(plan), "warning" if left else "success"
@@ -71,7 +71,7 @@ def _describe_plan(place: Territory) -> Figure:
 def _describe_last_exercise(place: Territory) -> Figure:
     milestones = Milestone.objects.filter(match_within([place.pk], "plan__territory"), type=MilestoneType.EXERCISED)
     day = milestones.aggregate(last=Max("on"))["last"]
-    label, url = _("Last exercise or activation"), reverse("plans:kept", args=[place.slug])
+    label, url = _("Last exercise or activation"), reverse("plans:managed_plans", args=[place.slug])
     if day is None:
         return Figure(label, "–", url, note=_("None recorded"), tone="warning")
     return Figure(label, formats.date_format(day, "j b"), url, unit=str(day.year))

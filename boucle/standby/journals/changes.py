@@ -104,8 +104,9 @@ def parse_change(stored: list[Any]) -> Change:
 
 
 def _parse_row(model: Any, row: Row) -> Row:
-    fields = {field.attname: field for field in model._meta.concrete_fields}
-    return {name: _parse_value(fields[name], tables.decode_bytes(value)) for name, value in row.items()}
+    # Journals and conflicts of earlier releases use a renamed field's former name, which is still its column's.
+    fields = {name: field for field in model._meta.concrete_fields for name in (field.column, field.attname)}
+    return {fields[name].attname: _parse_value(fields[name], tables.decode_bytes(value)) for name, value in row.items()}
 
 
 def _parse_value(field: Any, value: Any) -> Any:

@@ -47,7 +47,7 @@ TABLE_LABELS = {
 COLUMN_LABELS = {
     name: label
     for names, label in {
-        "standing state stage status rung phase": gettext_lazy("Status"),
+        "state stage status verification_level phase": gettext_lazy("Status"),
         "title name": gettext_lazy("Title"),
         "text texts sentences detail introduction banner instructions": gettext_lazy("Text"),
         "owner role": gettext_lazy("Assigned to"),

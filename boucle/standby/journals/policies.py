@@ -95,7 +95,7 @@ POLICIES = {
     "watch.ServiceQuota": BOOKKEEPING,
     "situations.Situation": Policy({"revised_at": _greatest, "reminded_for": _greatest}),
     "lifecycle.Contribution": Policy(
-        _site_wins("held_by_id held_until asked_territory_id asked_theme_id asked_at due_at climbs")
+        _site_wins("held_by_id held_until asked_territory_id asked_theme_id asked_at due_at escalation_count")
         | {"published_at": _least, "verified_at": _greatest, "review_on": _greatest, "is_urgent": _greatest}
     ),
     "lifecycle.Transition": Policy(numbered_within="contribution"),
@@ -132,7 +132,7 @@ POLICIES = {
     "watch.LogEntry": Policy(numbered_within="room", is_duplicate_same=True),
     "watch.Tick": SAME,
     "watch.Signal": Policy(
-        _site_wins("holder_id held_until certainty messages_count voices")
+        _site_wins("holder_id held_until certainty messages_count source_count")
         | dict.fromkeys(("urgency", "last_at", "is_sorted", "is_borderline"), _greatest)
         | dict.fromkeys(("first_at", "unread_since", "attention_at"), _least)
     ),

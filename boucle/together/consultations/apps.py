@@ -83,7 +83,7 @@ def _register_statements() -> None:
             apply=consultations_content.create_statement_if_missing,
             labels=exports.LABELS,
             url_name="consultations:statement",
-            follow_name="consultations:brought",
+            follow_name="consultations:follow_statement",
             is_correctable=False,
             review_days=REVIEW_DAYS,
         )

@@ -111,7 +111,7 @@ urlpatterns = [
     path("idea/follow/<str:secret>/erase/", ideas_public.PAGES.erase, name="erase"),
     # Participants: access codes, ballots and votes
     path("c/<str:reference>/join/", entry.join_consultation, name="join"),
-    path("statement/follow/<str:secret>/", statements.follow_statement, name="brought"),
+    path("statement/follow/<str:secret>/", statements.follow_statement, name="follow_statement"),
     path("take-part/", entry.enter_code, name="type_code"),
     path("take-part/lost/", entry.request_new_link, name="lost"),
     path("take-part/<str:code>/", entry.participant_home, name="take_part"),
@@ -124,7 +124,7 @@ urlpatterns = [
     path("take-part/<str:code>/vote/", opinions_voting.vote_on_statement, name="vote"),
     path("take-part/<str:code>/votes/", opinions_voting.own_vote_list, name="votes"),
     path("take-part/<str:code>/finish/", opinions_voting.stop_voting, name="finish"),
-    path("take-part/<str:code>/statement/", statements.submit_statement, name="bring"),
+    path("take-part/<str:code>/statement/", statements.submit_statement, name="submit_statement"),
     path("take-part/<str:code>/<int:number>/", answers.answer_item, name="answer"),
     # Results, data downloads and reports
     path("c/<str:reference>/results/", results_views.results_detail, name="results"),

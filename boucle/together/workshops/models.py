@@ -81,7 +81,7 @@ class Step(models.Model):
     number = models.PositiveSmallIntegerField()
     table = models.ForeignKey("Table", models.CASCADE, null=True, blank=True, related_name="steps")  # None: plenary
     position = models.PositiveSmallIntegerField(default=1)  # in the plenary's or the table's programme, from 1
-    way = models.CharField(max_length=8, choices=StepType.choices)  # the step's type
+    type = models.CharField(max_length=8, choices=StepType.choices, db_column="way")
     title = models.CharField(max_length=120)
     instruction = models.TextField(max_length=2000, blank=True)  # Markdown, for participants
     help = models.TextField(max_length=2000, blank=True)  # Markdown, for the facilitator
@@ -105,7 +105,7 @@ class Step(models.Model):
         constraints = [
             models.UniqueConstraint(fields=["workshop", "number"], name="workshop_step_once"),
             models.CheckConstraint(
-                condition=Q(way__in=StepType.values),
+                condition=Q(type__in=StepType.values),
                 name="workshop_step_way_known",
                 violation_error_message=_("Unknown step type."),
             ),
@@ -116,11 +116,11 @@ class Step(models.Model):
 
     @property
     def is_vote(self) -> bool:
-        return self.way in VOTING_TYPES
+        return self.type in VOTING_TYPES
 
     @property
     def is_writing(self) -> bool:
-        return self.way in WRITING_TYPES
+        return self.type in WRITING_TYPES
 
     @property
     def speaker_id(self) -> int | None:

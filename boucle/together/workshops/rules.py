@@ -64,5 +64,5 @@ def check_accepts_vote(step: Step, participant: Participant, step_type: StepType
 
 
 def check_step_type(step: Step, *step_types: StepType) -> None:
-    if step.way not in step_types:
+    if step.type not in step_types:
         raise NotAllowedError(_("This is not possible in this step."))

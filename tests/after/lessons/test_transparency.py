@@ -97,11 +97,11 @@ def test_a_service_is_emailed_its_action_and_can_respond_by_the_link(client: Cli
     assert path in email.body and task.title in client.get(path).content.decode()
     client.post(path, {"task": task.pk, "do": "finish", "evidence": "Posée."})
     task.refresh_from_db()
-    assert (task.standing, task.evidence, task.ended_by) == (TaskStatus.DONE, "Posée.", None)
+    assert (task.status, task.evidence, task.ended_by) == (TaskStatus.DONE, "Posée.", None)
     other = lessons.act(row, title="Autre chose")
     client.post(path, {"task": other.pk, "do": "finish"})
     other.refresh_from_db()
-    assert other.standing == TaskStatus.TO_DO
+    assert other.status == TaskStatus.TO_DO
     assert client.get(path[:-3] + "x/").status_code == 404
 
 

@@ -68,7 +68,7 @@ def test_anybody_proposes_an_article_without_an_account(place: Territory) -> Non
     html = propose(place, email="lea@bron.example")
     article = Article.objects.get()
     row = article.contribution
-    assert (row.title, row.state, article.variety, article.phase, article.hazard) == (
+    assert (row.title, row.state, article.type, article.phase, article.hazard) == (
         "Une fontaine par quartier",
         "proposed",
         "method",
@@ -140,7 +140,7 @@ def test_a_reuse_describes_its_changes_and_is_shown_beside_the_original(place: T
     answer = Client().post(f"/b/{first.contribution.reference}/reuse/", sent)
     assert answer.status_code == 200
     again = first.reuses.get()
-    assert again.variety == "fieldwork"
+    assert again.type == "fieldwork"
     assert "À Oullins" not in read(first)
     lifecycle_actions.publish(contribution=again.contribution, by=rules.Principal(user=accounts.coordinator(place)))
     assert "À Oullins, une fontaine par rue" in read(first)

@@ -28,7 +28,7 @@ def test_the_demo_library_is_seeded_fully_and_once(coordinator: User) -> None:
     counted = Article.objects.count()
     demo_library.seed_demo(territory=coordinator.scopes.get().territory, user=coordinator)
     assert Article.objects.count() == counted
-    whole = Article.objects.get(variety="session", session=None)
+    whole = Article.objects.get(type="session", session=None)
     assert [each.contribution.title for each in whole.parts.order_by("position")] == [
         "L’eau quand la pompe s’arrête",
         "Frapper aux portes",

@@ -60,7 +60,7 @@ def url(client: Client, draft: Draft) -> str:
 def publish(client: Client, url: str) -> dict[str, Article]:
     post(client, f"{url}publish/")
     assert jobs.publish_next_queued_session() == 4
-    return {each.variety: each for each in Article.objects.all()}
+    return {each.type: each for each in Article.objects.all()}
 
 
 def test_a_session_is_private_then_published_with_only_those_who_agreed(client: Client, url: str) -> None:
@@ -115,7 +115,7 @@ def test_an_imported_speaker_is_found_by_name_and_linked_while_their_profile_is_
     profile, secret = actors.create_actor("École du Pré", knows="Les affiches dans les cages d’escalier")
     search.work()
     assert "Qui prévient qui" in client.get(f"/t/{place.slug}/library/?q=Loriot").text
-    lead = page_of(session.parts.get(variety="lead"))
+    lead = page_of(session.parts.get(type="lead"))
     assert "2031" in client.get(f"{lead}cite/bibtex/").text
     assert "École du Pré" in client.get(f"{lead}take-up/").text
     client.force_login(accounts.coordinator(place))

@@ -62,7 +62,7 @@ def test_a_report_gets_no_licence_that_nobody_granted(place: Territory, coordina
     made.save()
     publish.publish_draft(draft=made, user=coordinator)
     found = {
-        (article.variety == "reference", article.licence, article.contribution.licence)
+        (article.type == "reference", article.licence, article.contribution.licence)
         for article in Article.objects.all()
     }
     own = given or "NOASSERTION"
@@ -146,7 +146,7 @@ def test_a_report_with_one_more_session_gathers_it_under_the_same_report(place: 
     third = "\nSESSION 3 – Dormir au sec\n\nOù aller quand l'eau monte.\n"
     request_publication(place, coordinator, library.REPORT + third)
     run_worker()
-    whole = Article.objects.get(variety="session", session=None)
+    whole = Article.objects.get(type="session", session=None)
     assert [each.contribution.title for each in whole.parts.order_by("position")] == [
         "Boire pendant une coupure",
         "Qui prévient qui",

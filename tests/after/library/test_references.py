@@ -163,7 +163,7 @@ def test_a_reference_file_is_imported_and_reported_row_by_row(place: Territory) 
     assert "3 références importées" in page
     assert "3 ont été écartées, chacune avec sa raison." in page
     assert "il manque une virgule, une accolade ou sa fin" in page
-    assert list(Article.objects.order_by("pk").values_list("variety", "link")) == [
+    assert list(Article.objects.order_by("pk").values_list("type", "link")) == [
         ("reference", ""),
         ("reference", "https://page.example.org/a"),
         ("reference", ""),

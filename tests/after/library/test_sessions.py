@@ -60,9 +60,9 @@ def test_only_coordinators_can_import_a_report() -> None:
 
 def test_a_report_becomes_linked_articles(whole: Article) -> None:
     first, second = whole.parts.order_by("position")
-    assert (whole.variety, str(whole.held_on), whole.contribution.state) == ("session", "2031-02-04", "published")
+    assert (whole.type, str(whole.held_on), whole.contribution.state) == ("session", "2031-02-04", "published")
     assert [str(each.held_on) for each in (first, second)] == ["2031-02-04", "2031-02-05"]
-    assert list(first.parts.order_by("position").values_list("variety", flat=True)) == [
+    assert list(first.parts.order_by("position").values_list("type", flat=True)) == [
         "lead",
         "lead",
         "lead",
@@ -81,7 +81,7 @@ def test_a_report_is_published_once(place: Territory) -> None:
     publish.publish_draft(draft=made, user=coordinator)
     with pytest.raises(NotAllowedError, match="déjà"):
         publish.publish_draft(draft=made, user=coordinator)
-    assert Article.objects.filter(variety="session", session=None).count() == 1
+    assert Article.objects.filter(type="session", session=None).count() == 1
 
 
 def test_a_report_with_an_undated_session_publishes_nothing(place: Territory) -> None:
@@ -179,7 +179,7 @@ def test_a_report_is_imported_reviewed_and_published_through_its_pages(place: Te
     assert 'max="11" value="0"' in client.get(answer["Location"]).content.decode()
     while jobs.publish_next_queued_session():
         pass
-    whole = Article.objects.get(variety="session", session=None)
+    whole = Article.objects.get(type="session", session=None)
     assert f'href="/b/{whole.contribution.reference}/"' in client.get(answer["Location"]).content.decode()
     assert whole.contribution.title == "Rencontres de l’eau"
     assert [each["name"] for each in whole.parts.order_by("position")[0].speakers] == ["Zélie Tournebride", ""]

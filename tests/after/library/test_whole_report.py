@@ -84,7 +84,7 @@ def test_a_full_report_becomes_linked_articles_and_is_imported_once(imported_rep
 
 def check_sessions(imported_report: ImportedReport) -> None:
     """Each heading of the text is one session, in its order, with a day."""
-    top = Article.objects.get(variety="session", session=None)
+    top = Article.objects.get(type="session", session=None)
     sessions = top.parts.order_by("position")
     headings = re.findall(r"(?m)^SESSION \d+ – (.+?)\s*$", imported_report.words)
     assert [each.contribution.title for each in sessions] == headings
@@ -98,7 +98,7 @@ def check_speakers(imported_report: ImportedReport) -> None:
     """
     parts = re.findall(r"(?ms)^Intervenant\.e\.s :$(.*?)^PISTES", imported_report.words)
     shown = [
-        each.speakers for each in Article.objects.filter(variety="session").exclude(session=None).order_by("position")
+        each.speakers for each in Article.objects.filter(type="session").exclude(session=None).order_by("position")
     ]
     assert [len(each) for each in shown] == [len(re.findall(r"(?m)^- ", part)) for part in parts]
     read = [speaker for session in imported_report.draft.found["sessions"] for speaker in session["speakers"]]
@@ -106,7 +106,7 @@ def check_speakers(imported_report: ImportedReport) -> None:
         each["name"] if each["agreed"] else "" for each in read
     ]
     assert all(each["role"] for session in shown for each in session)
-    texts = " ".join(Contribution.objects.exclude(sheet__variety="reference").values_list("text", flat=True))
+    texts = " ".join(Contribution.objects.exclude(sheet__type="reference").values_list("text", flat=True))
     silent = [each["name"] for each in read if not each["agreed"]]
     assert [name for name in silent if re.search(rf"(?<!\w){re.escape(name)}(?!\w)", texts)] == []
 
@@ -122,7 +122,7 @@ def check_links(imported_report: ImportedReport) -> None:
 
 def check_joined(imported_report: ImportedReport) -> None:
     """Each piece is attached to its session twice: as a part, and by a `Link`."""
-    pieces = Article.objects.exclude(variety="session")
+    pieces = Article.objects.exclude(type="session")
     assert pieces.filter(session=None).count() == 0
     joined = Link.objects.filter(type__in=[LinkType.LEARNT_FROM, LinkType.SUPPORTS])
     assert sorted(joined.values_list("source", "target")) == sorted(pieces.values_list("pk", "session"))
@@ -131,7 +131,7 @@ def check_joined(imported_report: ImportedReport) -> None:
 
 def check_pages(imported_report: ImportedReport) -> None:
     """Each session page shows all its parts to anybody."""
-    for article in Article.objects.filter(variety="session").select_related("contribution"):
+    for article in Article.objects.filter(type="session").select_related("contribution"):
         page = Client().get(f"/b/{article.contribution.reference}/").content.decode()
         assert page.count('href="/b/') >= article.parts.count()
         assert text.tokenize(article.contribution.title)[0] in text.fold(page)

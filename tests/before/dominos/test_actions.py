@@ -18,7 +18,7 @@ from boucle.before.dominos.inventory import library
 from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.measures import actions as measures_actions
 from boucle.before.dominos.models import Challenge, Dependency, Inventory, Provenance, Service
-from boucle.before.dominos.models.challenge import Fate
+from boucle.before.dominos.models.challenge import Resolution
 from boucle.before.dominos.schedules import actions as schedules_actions
 from boucle.commons.opendata.exports import columns
 from boucle.commons.opendata.queries import records
@@ -292,7 +292,7 @@ def test_an_accepted_challenge_sets_the_value_and_credits_its_author_as_source(t
     made = town
     row = contested(made)
     challenges_actions.answer_challenge(
-        challenge=row, user=dominos.manager(made), fate=Fate.CHANGED, reason="L’opérateur le confirme."
+        challenge=row, user=dominos.manager(made), resolution=Resolution.CHANGED, reason="L’opérateur le confirme."
     )
     need = Dependency.objects.get(service__code="mast")
     last = need.provenances.filter(figure="autonomy").first()
@@ -312,19 +312,23 @@ def test_a_declined_challenge_has_a_reason_and_leaves_the_figure_unchanged(town:
     made = town
     row = contested(made)
     challenges_actions.answer_challenge(
-        challenge=row, user=dominos.manager(made), fate=Fate.KEPT, reason="Les batteries sont neuves."
+        challenge=row, user=dominos.manager(made), resolution=Resolution.KEPT, reason="Les batteries sont neuves."
     )
     assert Dependency.objects.get(service__code="mast").likely == 30
-    assert (row.fate, row.answer) == (Fate.KEPT, "Les batteries sont neuves.")
+    assert (row.resolution, row.answer) == (Resolution.KEPT, "Les batteries sont neuves.")
 
 
 def test_an_answer_needs_its_reason_and_the_right_to_give_it(town: Inventory) -> None:
     made = town
     row = contested(made)
     with pytest.raises(NotAllowedError):
-        challenges_actions.answer_challenge(challenge=row, user=dominos.manager(made), fate=Fate.KEPT, reason=" ")
+        challenges_actions.answer_challenge(
+            challenge=row, user=dominos.manager(made), resolution=Resolution.KEPT, reason=" "
+        )
     with pytest.raises(PermissionDenied):
-        challenges_actions.answer_challenge(challenge=row, user=accounts.stranger(), fate=Fate.KEPT, reason="Non.")
+        challenges_actions.answer_challenge(
+            challenge=row, user=accounts.stranger(), resolution=Resolution.KEPT, reason="Non."
+        )
 
 
 def test_a_private_figure_cannot_be_contested() -> None:

@@ -145,8 +145,8 @@ def test_a_section_shows_a_run_once() -> None:
     ("name", "change"),
     [
         ("challenge_words_known", {"figure": "couleur"}),
-        ("challenge_answered_dated", {"fate": "kept", "answer": "Non."}),
-        ("challenge_answer_said", {"fate": "kept", "answered_at": "2026-11-18T10:00Z"}),
+        ("challenge_answered_dated", {"resolution": "kept", "answer": "Non."}),
+        ("challenge_answer_said", {"resolution": "kept", "answered_at": "2026-11-18T10:00Z"}),
     ],
 )
 def test_a_challenge_is_answered_with_a_date_and_a_reason(name: str, change: dict[str, Any]) -> None:

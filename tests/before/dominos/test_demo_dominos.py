@@ -40,7 +40,7 @@ def test_the_demo_inventory_has_the_expected_contents(result: Inventory) -> None
     assert (result.schedules.count(), result.measures.count()) == (9, 6)
     assert result.schedules.filter(name__endswith="tranche 4 de nouveau", cuts__start=1020, cuts__end=1200).count() == 2
     assert list(Part.objects.exclude(start=0).values_list("service__code", "start")) == [("m-ry", 1080)]
-    assert sorted(Challenge.objects.values_list("fate", flat=True)) == ["changed", "waiting"]
+    assert sorted(Challenge.objects.values_list("resolution", flat=True)) == ["changed", "waiting"]
 
 
 def test_the_evening_of_tranche_4_is_the_one_of_the_reference_page(result: Inventory) -> None:

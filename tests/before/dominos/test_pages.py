@@ -232,7 +232,7 @@ def test_management_pages_are_for_the_manager_only(client: Client, made: Invento
 def test_an_inventory_is_created_by_a_form(made: Inventory) -> None:
     answer = manager_client(made).post(url("new", made.territory.slug), {"name": "Autre inventaire"})
     found = Inventory.objects.get(name="Autre inventaire")
-    assert (answer.status_code, answer["Location"]) == (302, url("keep", found.slug))
+    assert (answer.status_code, answer["Location"]) == (302, url("dashboard", found.slug))
 
 
 def test_a_service_is_added_and_its_needs_too(made: Inventory) -> None:
@@ -371,7 +371,7 @@ def test_a_secondary_risk_is_noted_once_on_an_existing_section(made: Inventory, 
     for _ in range(2):
         client.post(page, {"note": "Eau du Thier", "section": other.pk})
     row = Note.objects.get()
-    assert (row.section, row.contribution.state, row.fate) == (other, "published", "waiting")
+    assert (row.section, row.contribution.state, row.resolution) == (other, "published", "waiting")
     output = ("Eau du Thier", "18\xa0h\xa010", f"/dominos/{made.slug}/{schedule.slug}/")
     assert [one in row.contribution.text for one in output] == [True] * 3
     text = client.get(page).content.decode()

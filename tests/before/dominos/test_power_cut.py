@@ -94,10 +94,10 @@ def test_answering_again_updates_the_section_and_the_tasks(plan: Plan) -> None:
     post(plan)
     assert Task.objects.count() == 9
     assert answer(plan, care="4").context["state"] == "current"
-    assert [task.standing for task in tasks.all()] == ["dropped", "to_do"]
+    assert [task.status for task in tasks.all()] == ["dropped", "to_do"]
     assert "Après 4 h – Les Tilleuls" in " ".join(StaffText.objects.get(number=2).text.split())
     answer(plan)
-    assert [task.standing for task in tasks.all()] == ["to_do", "dropped"]
+    assert [task.status for task in tasks.all()] == ["to_do", "dropped"]
     assert (plan.sections.count(), Service.objects.count(), Task.objects.count()) == (sections + 1, 10, 10)
 
 

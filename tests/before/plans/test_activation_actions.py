@@ -145,7 +145,7 @@ def test_the_end_drops_what_was_chosen_and_keeps_the_rest_open() -> None:
     user = plans.manager(row.scenario.plan)
     tasks_actions.finish_task(task=first, by=user)
     ended = plan_active_factories.ended(row, dropped=[first.pk, second.pk], reason="L’exercice est terminé.")
-    standings = [(task.standing, task.reason) for task in plan_active_factories.tasks(row)]
+    standings = [(task.status, task.reason) for task in plan_active_factories.tasks(row)]
     assert standings == [
         (TaskStatus.DONE, ""),
         (TaskStatus.DROPPED, "L’exercice est terminé."),

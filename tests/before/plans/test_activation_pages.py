@@ -272,7 +272,7 @@ def test_the_staff_of_a_place_that_shares_the_plan_ticks_too() -> None:
     task = plan_active_factories.tasks(row)[0]
     client.post(reverse("tasks:move", args=[task.uid]), {"do": "finish"})
     task.refresh_from_db()
-    assert task.standing == TaskStatus.DONE
+    assert task.status == TaskStatus.DONE
 
 
 def test_an_exercise_has_a_ribbon_and_a_real_use_does_not(row: Scenario) -> None:
@@ -380,7 +380,7 @@ def test_the_end_lets_one_choose_task_by_task() -> None:
     assert client.post(plan_url("end", row.pk), {"dropped": [first.pk], "reason": ""}).url.endswith("/close/")
     page = client.post(plan_url("end", row.pk), {"dropped": [first.pk], "reason": "La route est coupée."})
     assert page.url == f"/room/{row.situation_id}/debrief/"
-    assert [task.standing for task in plan_active_factories.tasks(row)] == ["dropped", *["to_do" for _ in others]]
+    assert [task.status for task in plan_active_factories.tasks(row)] == ["dropped", *["to_do" for _ in others]]
 
 
 def test_a_task_that_somebody_ticked_meanwhile_does_not_stop_the_end(activation: Activation) -> None:
@@ -391,7 +391,7 @@ def test_a_task_that_somebody_ticked_meanwhile_does_not_stop_the_end(activation:
     assert (
         manager_client(row).post(plan_url("end", row.pk), {"dropped": everything, "reason": "Fini."}).status_code == 302
     )
-    assert [task.standing for task in plan_active_factories.tasks(row)] == ["done", "dropped", "dropped", "dropped"]
+    assert [task.status for task in plan_active_factories.tasks(row)] == ["done", "dropped", "dropped", "dropped"]
 
 
 TEXT = {"format": "debrief", "people": 12, "expected": "Une heure.", "happened": "Deux heures.", "why": "", "next": ""}

@@ -12,7 +12,7 @@ from boucle.before.dominos.models import Attachment, Computed
 from boucle.before.dominos.models.computed import Stage
 from boucle.before.dominos.sections import panel as sections_panel
 from boucle.before.plans.activation import queries as activation_queries
-from boucle.before.plans.enums import Content, Mark, NoteFate
+from boucle.before.plans.enums import Content, Mark, NoteResolution
 from boucle.before.plans.law import coverage, deadlines
 from boucle.before.plans.law.engine import Verdict
 from boucle.before.plans.models import PUBLIC_MODELS, Activation, Note, Plan, Section, StaffText
@@ -72,17 +72,17 @@ def test_legal_coverage_and_planning_approaches_show_realistic_progress(plan: Pl
 
 
 def test_notes_cover_every_outcome(plan: Plan) -> None:
-    states = Note.objects.values_list("contribution__state", "fate")
+    states = Note.objects.values_list("contribution__state", "resolution")
     assert Counter(states) == Counter(
         [
-            (State.PROPOSED, NoteFate.WAITING),
-            (State.PUBLISHED, NoteFate.WAITING),
-            (State.PUBLISHED, NoteFate.ANSWERED),
-            (State.PUBLISHED, NoteFate.TAKEN),
-            (State.PUBLISHED, NoteFate.DECLINED),
+            (State.PROPOSED, NoteResolution.WAITING),
+            (State.PUBLISHED, NoteResolution.WAITING),
+            (State.PUBLISHED, NoteResolution.ANSWERED),
+            (State.PUBLISHED, NoteResolution.TAKEN),
+            (State.PUBLISHED, NoteResolution.DECLINED),
         ]
     )
-    assert Note.objects.get(fate=NoteFate.TAKEN).taken_into == section(plan, liege_basin.WATER_SECTION)
+    assert Note.objects.get(resolution=NoteResolution.TAKEN).taken_into == section(plan, liege_basin.WATER_SECTION)
 
 
 def test_a_run_with_computed_measures_and_a_consultation_are_joined_to_sections(plan: Plan) -> None:
@@ -111,9 +111,9 @@ def test_one_exercise_has_its_debrief_and_one_is_open(plan: Plan) -> None:
     assert {today.situation.nature, past.situation.nature} == {Nature.EXERCISE}
     assert (today.ended_at, past.situation.is_closed, past.debrief.is_open) == (None, True, True)
     assert (today.played.count(), past.played.count()) == (1, 4)
-    standings = Counter(Task.objects.filter(situation=past.situation).values_list("standing", flat=True))
+    standings = Counter(Task.objects.filter(situation=past.situation).values_list("status", flat=True))
     assert standings == {TaskStatus.DONE: 9, TaskStatus.DROPPED: 2}
-    done = Task.objects.filter(situation=past.situation, standing=TaskStatus.DONE)
+    done = Task.objects.filter(situation=past.situation, status=TaskStatus.DONE)
     assert list(done.filter(ended_at__gt=F("due_at")).values_list("title", flat=True)) == [
         "Changer le texte des trois panneaux lumineux"
     ]
@@ -188,7 +188,7 @@ def test_the_manager_ticks_a_task_of_the_open_board(plan: Plan) -> None:
     html += plan_pages_factories.page(plan_pages_factories.client_for(keeper), finished)
     rows = Task.objects.filter(situation=activation.situation)
     assert [row.title for row in rows if row.title not in unescape(html)] == []
-    standings = Counter(rows.values_list("standing", flat=True))
+    standings = Counter(rows.values_list("status", flat=True))
     assert standings == {TaskStatus.TO_DO: 7, TaskStatus.UNDER_WAY: 2, TaskStatus.DONE: 2}
 
 

@@ -156,7 +156,7 @@ def test_the_debrief_opens_with_what_was_late_or_missed(client):
     on_time, late, *missed = plan_active_factories.tasks(activation)
     tasks.update(due_at=due_at)
     for task, minutes in ((on_time, -5), (late, 20)):
-        tasks.filter(pk=task.pk).update(standing="done", ended_at=due_at + timedelta(minutes=minutes))
+        tasks.filter(pk=task.pk).update(status="done", ended_at=due_at + timedelta(minutes=minutes))
     client.force_login(plans.manager(scenario.plan))
     with clock.freeze(due_at + timedelta(hours=1)):
         page = client.get(reverse("crisis:debrief", args=[activation.situation_id]))

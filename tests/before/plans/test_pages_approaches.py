@@ -59,7 +59,7 @@ def test_a_person_places_what_they_know_and_changes_their_mind(plan: Plan) -> No
     cookie = client.cookies[COOKIE_NAME]
     assert (bool(cookie["httponly"]), cookie["samesite"], cookie["path"]) == (True, "Lax", approaches_url(plan))
     token = cookie.value.split(":")[0]
-    assert not Placement.objects.filter(voice_hash__contains=token).exists()
+    assert not Placement.objects.filter(participant_hash__contains=token).exists()
     html = plan_pages.page(client, approaches_url(plan))
     assert 'name="x-norms" value="-80"' in html
     client.post(approaches_url(plan), {"box-norms": "on", "x-norms": -70, "y-norms": -60, "x-lab": 0, "y-lab": 0})
@@ -78,7 +78,7 @@ def test_a_forged_cookie_is_another_person(plan: Plan) -> None:
     client = plan_pages.client_for()
     client.cookies[COOKIE_NAME] = "voix:forged"
     client.post(approaches_url(plan), {"x-norms": -80, "y-norms": 0})
-    assert not Placement.objects.filter(voice_hash=placements.hash_participant(plan, "voix")).exists()
+    assert not Placement.objects.filter(participant_hash=placements.hash_participant(plan, "voix")).exists()
 
 
 def test_four_people_are_not_shown_and_five_are(plan: Plan) -> None:

@@ -46,12 +46,12 @@ def test_a_measure_requires_a_title_and_a_role(missing: str) -> None:
 @pytest.mark.parametrize(
     ("constraint", "fields"),
     [
-        ("note_answered_dated", {"fate": "answered", "answer": "Oui."}),
-        ("note_answered_dated", {"fate": "waiting", "answered_at": clock.now()}),
-        ("note_answer_said", {"fate": "declined", "answered_at": clock.now(), "answer": ""}),
-        ("note_change_written", {"variety": "change", "proposed": ""}),
+        ("note_answered_dated", {"resolution": "answered", "answer": "Oui."}),
+        ("note_answered_dated", {"resolution": "waiting", "answered_at": clock.now()}),
+        ("note_answer_said", {"resolution": "declined", "answered_at": clock.now(), "answer": ""}),
+        ("note_change_written", {"type": "change", "proposed": ""}),
         ("note_words_known", {"speaker": "robot"}),
-        ("note_words_known", {"variety": "rien"}),
+        ("note_words_known", {"type": "rien"}),
     ],
 )
 def test_an_answered_note_requires_a_date_and_a_text(constraint: str, fields: dict[str, Any]) -> None:
@@ -60,9 +60,9 @@ def test_an_answered_note_requires_a_date_and_a_text(constraint: str, fields: di
 
 
 def test_a_placement_is_unique_per_person_and_approach_and_within_the_axes() -> None:
-    place = {"plan": plans.plan(), "model": "lab", "voice_hash": "a" * 64, "day": clock.today(), "x": 0, "y": 0}
+    place = {"plan": plans.plan(), "model": "lab", "participant_hash": "a" * 64, "day": clock.today(), "x": 0, "y": 0}
     Placement.objects.create(**place)
-    assert_rejected("(placement_once|voice_hash)", lambda: Placement.objects.create(**place))
+    assert_rejected("(placement_once|participant_hash)", lambda: Placement.objects.create(**place))
     for point in ({"x": 101}, {"x": -101}, {"y": 101}, {"y": -101}):
         assert_rejected(
             "placement_on_axes", lambda point=point: Placement.objects.create(**place | {"model": "", **point})

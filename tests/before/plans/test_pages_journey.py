@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from boucle.before.plans.approaches import actions as approaches_actions
-from boucle.before.plans.enums import NoteFate
+from boucle.before.plans.enums import NoteResolution
 from boucle.before.plans.models import Note, Plan, Section
 from boucle.before.plans.notes import actions as notes_actions
 from boucle.before.plans.sections import actions as sections_actions
@@ -49,7 +49,7 @@ def annotate_and_follow(page: Page, section: Section) -> None:
     note = Note.objects.select_related("contribution", "section__contribution", "section__plan").get()
     keeper = plans.manager(section.plan)
     lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=keeper))
-    notes_actions.answer_note(note=note, user=keeper, fate=NoteFate.ANSWERED, words="Une citerne y va.")
+    notes_actions.answer_note(note=note, user=keeper, resolution=NoteResolution.ANSWERED, words="Une citerne y va.")
     page.goto(followed)
     expect(page.get_by_text("Une citerne y va.")).to_be_visible()
     page.get_by_role("link", name="Retirer", exact=True).click()

@@ -9,7 +9,7 @@ from django.core.cache import cache
 from django.core.exceptions import PermissionDenied
 from django.test import Client
 
-from boucle.before.plans.enums import NoteFate, NoteType
+from boucle.before.plans.enums import NoteResolution, NoteType
 from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import actions as notes_actions
 from boucle.before.plans.sections import actions as sections_actions
@@ -60,7 +60,7 @@ def test_anybody_annotates_a_passage_without_an_account(section: Section) -> Non
     html = send(section, passage="Le réservoir tient une heure.", speaker="field")
     note = Note.objects.get()
     assert note.contribution.reference in html
-    assert (note.section, note.variety, note.passage, note.speaker, note.revision, note.fate) == (
+    assert (note.section, note.type, note.passage, note.speaker, note.revision, note.resolution) == (
         section,
         "remark",
         "Le réservoir tient une heure.",
@@ -78,7 +78,7 @@ def test_a_proposed_rewrite_is_prefilled_with_the_section_text(section: Section)
     assert "Le réservoir tient une heure." in re.findall(r"<textarea[^>]*>(.*?)</textarea>", page, re.S)[0]
     send(section, "propose", proposed=plan_pages.OTHER_TEXT, text="Mesuré mardi.")
     note = Note.objects.get()
-    assert (note.variety, note.proposed) == (NoteType.CHANGE, plan_pages.OTHER_TEXT)
+    assert (note.type, note.proposed) == (NoteType.CHANGE, plan_pages.OTHER_TEXT)
 
 
 @pytest.mark.parametrize(
@@ -136,7 +136,7 @@ def test_a_draft_or_archived_section_cannot_be_annotated(section: Section) -> No
 
 
 def test_a_referent_reads_the_section_the_passage_and_the_difference(section: Section) -> None:
-    made = plan_pages.submit_note(section, variety=NoteType.CHANGE, proposed=plan_pages.OTHER_TEXT)
+    made = plan_pages.submit_note(section, type_=NoteType.CHANGE, proposed=plan_pages.OTHER_TEXT)
     desk = plan_pages.client_for(plans.manager(section.plan))
     queue = plan_pages.page(desk, "/moderation/")
     assert made.contribution.title in queue
@@ -197,7 +197,10 @@ def test_the_receipt_and_the_answer_are_mailed_to_whoever_left_an_address(sectio
     assert OutgoingEmail.objects.get().template == "receipt"
     lifecycle_actions.publish(contribution=note.contribution, by=rules.Principal(user=plans.manager(section.plan)))
     note = notes_actions.answer_note(
-        note=note, user=plans.manager(section.plan), fate=NoteFate.DECLINED, words="Le 14 a sa propre citerne."
+        note=note,
+        user=plans.manager(section.plan),
+        resolution=NoteResolution.DECLINED,
+        words="Le 14 a sa propre citerne.",
     )
     jobs.send_due()
     assert [email.to for email in mail.outbox] == [["moi@bron.example"]] * 2
@@ -223,11 +226,11 @@ def test_an_answer_is_displayed_beside_the_note_with_its_reason(section: Section
 def test_the_section_owner_can_answer_and_a_stranger_cannot(section: Section) -> None:
     note = plan_pages.note(section)
     with pytest.raises(ForbiddenError):
-        notes_actions.answer_note(note=note, user=accounts.stranger(), fate=NoteFate.ANSWERED, words="Oui.")
+        notes_actions.answer_note(note=note, user=accounts.stranger(), resolution=NoteResolution.ANSWERED, words="Oui.")
     done = notes_actions.answer_note(
-        note=note, user=plan_pages.section_owner(section), fate=NoteFate.ANSWERED, words="Oui."
+        note=note, user=plan_pages.section_owner(section), resolution=NoteResolution.ANSWERED, words="Oui."
     )
-    assert (done.fate, done.answer) == (NoteFate.ANSWERED, "Oui.")
+    assert (done.resolution, done.answer) == (NoteResolution.ANSWERED, "Oui.")
 
 
 def test_a_note_that_no_referent_has_published_is_not_answered_by_the_owner(section: Section) -> None:
@@ -235,7 +238,7 @@ def test_a_note_that_no_referent_has_published_is_not_answered_by_the_owner(sect
     note = Note.objects.get(pk=made.contribution.pk)
     with pytest.raises(NotAllowedError):
         notes_actions.answer_note(
-            note=note, user=plan_pages.section_owner(section), fate=NoteFate.ANSWERED, words="Oui."
+            note=note, user=plan_pages.section_owner(section), resolution=NoteResolution.ANSWERED, words="Oui."
         )
     assert plan_pages.client_for().get(f"/n/{made.contribution.reference}/").status_code == 404
 
@@ -251,7 +254,11 @@ def test_an_adopted_change_becomes_the_next_section_version_with_a_link(section:
     client.post(path, sent)
     note.refresh_from_db()
     section.contribution.refresh_from_db()
-    assert (note.fate, note.taken_into, section.contribution.text) == (NoteFate.TAKEN, section, plan_pages.OTHER_TEXT)
+    assert (note.resolution, note.taken_into, section.contribution.text) == (
+        NoteResolution.TAKEN,
+        section,
+        plan_pages.OTHER_TEXT,
+    )
     link = Link.objects.get()
     assert (link.source, link.target, link.type) == (note.contribution, section.contribution, LinkType.CHANGES)
     html = plan_pages.page(plan_pages.client_for(), f"/n/{note.contribution.reference}/")
@@ -262,7 +269,9 @@ def test_an_adopted_change_becomes_the_next_section_version_with_a_link(section:
     notes_actions.accept_note(note=note, user=plans.manager(section.plan), content={"text": "Encore."})
     assert OutgoingEmail.objects.filter(template="note_answered").count() == 1
     with pytest.raises(NotAllowedError):
-        notes_actions.answer_note(note=note, user=plans.manager(section.plan), fate=NoteFate.DECLINED, words="Non.")
+        notes_actions.answer_note(
+            note=note, user=plans.manager(section.plan), resolution=NoteResolution.DECLINED, words="Non."
+        )
 
 
 def test_a_note_is_adopted_into_another_section_and_both_pages_show_it(section: Section) -> None:
@@ -281,7 +290,7 @@ def test_a_note_is_adopted_into_another_section_and_both_pages_show_it(section: 
     assert answer["Location"] == f"/s/{other.contribution.reference}/"
     for row in (note, section.contribution, other.contribution):
         row.refresh_from_db()
-    assert (note.fate, note.taken_into, note.section) == (NoteFate.TAKEN, other, section)
+    assert (note.resolution, note.taken_into, note.section) == (NoteResolution.TAKEN, other, section)
     assert (other.contribution.text, section.contribution.text) == (text, plan_pages.TEXT)
     link = Link.objects.get()
     assert (link.source, link.target, link.type) == (note.contribution, other.contribution, LinkType.CHANGES)
@@ -318,7 +327,7 @@ def test_a_section_owner_cannot_adopt_a_note_into_a_section_they_cannot_edit(sec
     with pytest.raises(PermissionDenied):
         notes_actions.accept_note(note=note, user=keeper, content={"text": "Ailleurs."}, into=other)
     note.refresh_from_db()
-    assert (note.fate, Link.objects.count()) == (NoteFate.WAITING, 0)
+    assert (note.resolution, Link.objects.count()) == (NoteResolution.WAITING, 0)
 
 
 def test_an_adopted_note_does_not_name_a_source_section_that_is_now_private(section: Section) -> None:
@@ -343,8 +352,8 @@ def test_a_note_adopted_by_a_section_owner_awaits_the_coordinators(section: Sect
     keeper = plan_pages.section_owner(section)
     done = notes_actions.accept_note(note=note, user=keeper, content={"text": plan_pages.OTHER_TEXT})
     section.contribution.refresh_from_db()
-    assert (done.fate, section.contribution.text, section.contribution.has_waiting_revision) == (
-        NoteFate.TAKEN,
+    assert (done.resolution, section.contribution.text, section.contribution.has_waiting_revision) == (
+        NoteResolution.TAKEN,
         plan_pages.TEXT,
         True,
     )
@@ -363,12 +372,14 @@ def test_a_stale_adoption_changes_nothing(section: Section) -> None:
     assert answer.status_code == 409
     assert "Écrite sur la révision 1" in answer.content.decode()
     note.refresh_from_db()
-    assert (note.fate, Link.objects.count()) == (NoteFate.WAITING, 0)
+    assert (note.resolution, Link.objects.count()) == (NoteResolution.WAITING, 0)
 
 
 def test_notes_are_exported_with_their_outcome(section: Section) -> None:
     note = plan_pages.note(section, passage="Le réservoir")
-    notes_actions.answer_note(note=note, user=plans.manager(section.plan), fate=NoteFate.ANSWERED, words="Oui.")
+    notes_actions.answer_note(
+        note=note, user=plans.manager(section.plan), resolution=NoteResolution.ANSWERED, words="Oui."
+    )
     plan_pages.submit_note(section, text="Pas encore lue.")
     search.work()
     place = section.plan.territory.slug

@@ -172,7 +172,7 @@ def test_a_search_without_results_becomes_a_call(place: Territory, signed_in: Si
 def test_a_coordinator_assigns_a_stuck_fiche(place: Territory, signed_in: SignedIn) -> None:
     referent = accounts.referent(place, contributions.theme(), email="rose@bron.example")
     row, client = late(place), signed_in(accounts.coordinator(place))
-    page = moderation_url(place, "dashboard_entrust", row.reference)
+    page = moderation_url(place, "assign_fiche", row.reference)
     assert referent.name in client.get(page).content.decode()
     answer = client.post(page, {"to": referent.pk})
     row.refresh_from_db()
@@ -186,7 +186,7 @@ def test_a_coordinator_assigns_a_stuck_fiche(place: Territory, signed_in: Signed
 def test_a_fiche_cannot_be_assigned_to_an_outsider_or_to_nobody(place: Territory, signed_in: SignedIn) -> None:
     row, client, stranger = late(place), signed_in(accounts.coordinator(place)), accounts.stranger()
     for to in (str(stranger.pk), "", "x"):
-        answer = client.post(moderation_url(place, "dashboard_entrust", row.reference), {"to": to})
+        answer = client.post(moderation_url(place, "assign_fiche", row.reference), {"to": to})
         assert answer.status_code == 422
     row.refresh_from_db()
     assert row.held_by is None
@@ -196,7 +196,7 @@ def test_a_decided_fiche_cannot_be_assigned(place: Territory, signed_in: SignedI
     coordinator = accounts.coordinator(place)
     row = contributions.contribution(State.PUBLISHED, territory=place)
     answer = signed_in(coordinator).post(
-        moderation_url(place, "dashboard_entrust", row.reference), {"to": coordinator.pk}, follow=True
+        moderation_url(place, "assign_fiche", row.reference), {"to": coordinator.pk}, follow=True
     )
     assert "This fiche is no longer awaiting a decision." in answer.content.decode()
 
@@ -226,7 +226,7 @@ def test_having_nobody_to_remind_is_reported(place: Territory, signed_in: Signed
     assert "No recipient: no address was left" in answer.content.decode()
 
 
-@pytest.mark.parametrize("name", ["dashboard_entrust", "dashboard_remind"])
+@pytest.mark.parametrize("name", ["assign_fiche", "dashboard_remind"])
 def test_only_coordinators_unblock_and_only_inside_their_territory(signed_in: SignedIn, name: str) -> None:
     place, neighbour = contributions.commune("Bron"), contributions.commune("Oullins")
     row = late(place)

@@ -29,7 +29,7 @@ def overdue(row: Contribution) -> None:
 
 def get_assignment(row: Contribution) -> tuple[Territory | None, str | None, int]:
     row = Contribution.objects.select_related("asked_territory", "asked_theme").get(pk=row.pk)
-    return row.asked_territory, row.asked_theme.slug if row.asked_theme else None, row.climbs
+    return row.asked_territory, row.asked_theme.slug if row.asked_theme else None, row.escalation_count
 
 
 def list_notified_users() -> list[User | None]:

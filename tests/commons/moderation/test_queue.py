@@ -128,7 +128,9 @@ def test_the_bar_shows_how_much_of_the_delay_has_passed(db: None, climbs: int) -
     coordinator = accounts.coordinator(contributions.commune())
     row = contributions.contribution()
     now = clock.now()
-    Contribution.objects.update(asked_at=now - timedelta(hours=12), due_at=now + timedelta(hours=36), climbs=climbs)
+    Contribution.objects.update(
+        asked_at=now - timedelta(hours=12), due_at=now + timedelta(hours=36), escalation_count=climbs
+    )
     line = queue.list_queue_entries([row.reference], coordinator)[0]
     assert (line.share, line.is_escalated, line.is_overdue) == (
         (25, False, False) if not climbs else (100, True, False)

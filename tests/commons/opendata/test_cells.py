@@ -3,8 +3,8 @@
 from datetime import date
 
 from boucle.commons.opendata.engine import cells, schedules
+from boucle.during.initiatives import hours
 from boucle.during.initiatives.models import Initiative
-from boucle.during.initiatives.queries import hours
 from boucle.foundation.files.cells import numbers
 from boucle.foundation.territories.models import Territory
 from tests.commons.opendata.test_import import list_row_messages, read, run_import

@@ -65,12 +65,12 @@ def test_the_model_ranking_is_merged_with_the_lexical_ranking(place: Territory, 
 def test_without_a_model_similarity_falls_back_to_stems(place: Territory, capsys: pytest.CaptureFixture[str]) -> None:
     assert set(titles(place)) <= {"Réparer", "Tournée"}
     assert not related.has_model()
-    call_command("closeness")
+    call_command("embeddings")
     assert "par racinisation. Aucun modèle" in capsys.readouterr().out
 
 
 def test_the_command_reports_which_method_is_used(folder: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    call_command("closeness")
+    call_command("embeddings")
     assert f"et avec le modèle de {folder}" in capsys.readouterr().out
 
 
@@ -80,20 +80,20 @@ def test_a_model_with_a_missing_file_is_reported_and_stems_are_used(place: Terri
     assert not related.has_model()
     assert "Réparer" in titles(place)
     with pytest.raises(CommandError, match=name):
-        call_command("closeness")
+        call_command("embeddings")
 
 
 def test_an_unreadable_model_is_reported_and_stems_are_used(place: Territory, folder: Path) -> None:
     (folder / "model.safetensors").write_bytes(b"not a model")
     assert "Réparer" in titles(place)
     with pytest.raises(CommandError, match="ne peut pas être lu"):
-        call_command("closeness")
+        call_command("embeddings")
 
 
 def test_without_the_extra_the_command_names_it(folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(related.importlib.util, "find_spec", lambda name: None)
     with pytest.raises(CommandError, match=r"boucle\[embeddings\]"):
-        call_command("closeness")
+        call_command("embeddings")
 
 
 def test_a_model_costs_one_query_more(place: Territory, folder: Path, django_assert_num_queries: Any) -> None:

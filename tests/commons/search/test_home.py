@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 
-from boucle.commons.moderation.queries import dashboard_searches
+from boucle.commons.moderation.queries import dashboard
 from boucle.commons.search.counts import actions as counts_actions
 from boucle.commons.search.counts import queries as counts_queries
 from boucle.commons.search.fulltext import similarity
@@ -126,9 +126,9 @@ def test_a_failed_search_is_shown_from_five_people_on_here_and_above() -> None:
     counts_actions.save_empty_searches({(place.pk, "piscine", today): 1})
     counts_actions.save_empty_searches({(place.pk, "ancien", today - timedelta(days=40)): 9})
     for territory in (place, contributions.metropole()):
-        found = dashboard_searches.list_zero_result_searches(territory)
+        found = dashboard.list_zero_result_searches(territory)
         assert [(search.words, search.times) for search in found] == [("piscine", 5)]
-    assert dashboard_searches.list_zero_result_searches(contributions.commune("Oullins")) == []
+    assert dashboard.list_zero_result_searches(contributions.commune("Oullins")) == []
 
 
 def test_visits_are_added_up_by_day() -> None:
@@ -139,9 +139,7 @@ def test_visits_are_added_up_by_day() -> None:
     counters.increment(page_cache.VISITS_COUNTER, (place.pk, today))
     counters.flush()
     assert list(Visit.objects.values_list("count", flat=True)) == [4]
-    assert dashboard_searches.list_daily_visits(contributions.metropole())[-1] == dashboard_searches.DailyVisits(
-        today, 4
-    )
+    assert dashboard.list_daily_visits(contributions.metropole())[-1] == dashboard.DailyVisits(today, 4)
 
 
 def test_a_count_that_cannot_be_saved_stays_buffered(monkeypatch: pytest.MonkeyPatch) -> None:

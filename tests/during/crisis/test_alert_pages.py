@@ -175,9 +175,7 @@ def test_every_public_page_shows_an_active_alert(crew: Crew, client: Client) -> 
 
 def test_an_external_alert_is_displayed_beside_ours_with_its_source(crew: Crew, client: Client) -> None:
     place, now = crew.room.situation.territory, clock.now()
-    source = Source.objects.create(
-        territory=place, variety="alerts", name="M", address="https://m.example/", next_at=now
-    )
+    source = Source.objects.create(territory=place, type="alerts", name="M", address="https://m.example/", next_at=now)
     said = {"language": "fr-FR", "event": "Orages", "headline": "Orages violents", "sender": "Météo inventée"}
     ExternalAlert.objects.create(
         source=source,

@@ -81,7 +81,7 @@ def test_a_denied_rumour_that_comes_true_is_on_top_and_on_the_wall(crew, agent):
     for number in range(8):
         receive(crew, f"Arbre couché route {number * 13}")
     seen = receive(crew, "La digue du Bief a cédé à Fraipont, je le vois, évacuez", Origin.FIELD, is_urgent=True)
-    assert (seen, seen.rung, list_queue(crew)[0]) == (rumour, VerificationLevel.REPORTED, rumour)
+    assert (seen, seen.verification_level, list_queue(crew)[0]) == (rumour, VerificationLevel.REPORTED, rumour)
     assert "je le vois, évacuez" in agent.get(f"/room/{crew.room.pk}/").text
     assert "nouvelle information" in crew.room.entries.first().text
 
@@ -116,7 +116,7 @@ def test_a_handover_lists_the_roads_that_are_closed(crew, agent):
 def test_a_plain_repost_does_not_reopen_a_denial(crew):
     text = "Le pont de la rue Neuve est sous l'eau, on ne passe plus"
     deny(crew, receive(crew, text, Origin.WATCHED))
-    assert receive(crew, f"RT @bron: {text}", Origin.WATCHED).rung == VerificationLevel.DENIED
+    assert receive(crew, f"RT @bron: {text}", Origin.WATCHED).verification_level == VerificationLevel.DENIED
 
 
 def test_a_calm_message_never_lowers_urgency(crew):
@@ -210,11 +210,11 @@ def test_a_task_reaches_its_role_and_follows_a_corrected_address(crew, agent, mo
     Person.objects.create(
         section=section, function="Logistique", public_phone="04 65 71 00 02", contact=contact, checked_on=clock.today()
     )
-    contact.letters.update(next_at=None)
+    contact.emails.update(next_at=None)
     assert "tel:0465710002" in agent.get(url).text
     message = signal.messages.get()
     membership.correct_message(message=message, text=message.text, place="33 chemin des Oliviers", lat=None, lon=None)
-    assert ["33 chemin" in email.once["detail"] for email in contact.letters.all()] == [False, True]
+    assert ["33 chemin" in email.once["detail"] for email in contact.emails.all()] == [False, True]
     assert "33 chemin des Oliviers" in signal.tasks.get().detail
     triage.assign_task(signal=signal, user=crew.mayor, title="Ambulance", to="Secours")
     assert "prévenez vous-même" in agent.get(url).text

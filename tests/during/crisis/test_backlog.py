@@ -58,7 +58,7 @@ def test_reports_are_listed_without_a_worker_with_their_number_and_age(crew: Cre
     scheduler.not_before.clear()
     scheduler.run_main_cycle()
     assert "encore regroupé" not in client.get(url).text
-    assert sorted(Signal.objects.filter(queue.OPEN).values_list("messages_count", "voices")) == [(1, 1), (2, 1)]
+    assert sorted(Signal.objects.filter(queue.OPEN).values_list("messages_count", "source_count")) == [(1, 1), (2, 1)]
     assert Message.objects.exclude(copies=None).count() == 1
     assert backlog.group_next_batch() == 0 and "ungrouped reports" in CRISIS_TASKS
 
@@ -172,6 +172,6 @@ def test_counts_kept_across_transactions_equal_a_recount(crew: Crew, monkeypatch
         Message.objects.filter(pk=Message.objects.latest("pk").pk).update(author=author)
     assert backlog.group_next_batch() == 5
     signal = Signal.objects.get(queue.OPEN)
-    kept = signal.messages_count, signal.voices
+    kept = signal.messages_count, signal.source_count
     source_counts.recount_sources({signal.pk: signal})
-    assert kept == (signal.messages_count, signal.voices) == (5, 2 if authors == "abcde" else 1)
+    assert kept == (signal.messages_count, signal.source_count) == (5, 2 if authors == "abcde" else 1)

@@ -51,7 +51,7 @@ def test_the_wall_shows_unattended_items_and_the_latest_events(client: Client, c
         holder=crew.checker,
         held_until=clock.now() + timedelta(minutes=5),
         topic=Topic.ROAD,
-        rung=VerificationLevel.CONFIRMED,
+        verification_level=VerificationLevel.CONFIRMED,
     )
     assert "coincée" in read_board(client, crew).partition('id="fil"')[0], "it is true, and nobody was sent"
     for _twice in range(2):

@@ -115,7 +115,7 @@ def test_a_helper_is_not_taken_from_an_open_request(crew: Crew, mayor: Client) -
     place = crew.room.situation.territory
     match = workflow.propose_match(need=mutual_aid.need(place)[0], offer=mutual_aid.offer(place)[0], user=None)
     close_by_page(mayor, crew.room.situation)
-    assert Match.objects.get().standing == match.standing
+    assert Match.objects.get().status == match.status
     assert Contribution.objects.get(pk=match.offer_id).state != State.ARCHIVED
 
 
@@ -160,7 +160,7 @@ def test_what_is_ticked_is_ended_and_nothing_else(crew: Crew, mayor: Client) -> 
     cap = Client().get(reverse("crisis:cap", args=[cancel.uid])).text
     assert "<msgType>Cancel</msgType>" in cap and str(ended.uid) in cap and "AllClear" in cap
     assert Client().get(reverse("crisis:notice", args=[notice.contribution.reference])).context["is_over"]
-    assert list(situation.tasks.filter(standing=TaskStatus.DROPPED)) == [cancelled]
+    assert list(situation.tasks.filter(status=TaskStatus.DROPPED)) == [cancelled]
     assert list(situation.tasks.filter(ended_at=None)) == [left]
 
 

@@ -46,7 +46,7 @@ def publish_denial(crew):
 def test_a_witness_in_other_words_reopens_the_denied_rumour(crew):
     denial = publish_denial(crew)
     seen = receive(crew, "Le barrage de Sainte-Cécile a débordé, je le vois de chez moi", Origin.RESIDENT)
-    assert (seen, seen.rung) == (denial.signal, VerificationLevel.REPORTED)
+    assert (seen, seen.verification_level) == (denial.signal, VerificationLevel.REPORTED)
 
 
 @pytest.mark.parametrize(
@@ -60,7 +60,7 @@ def test_an_emergency_grouped_elsewhere_reopens_the_denial_that_it_resembles(cre
     rumour = publish_denial(crew).signal
     assert receive(crew, text, Origin.RESIDENT, place="3 chemin des Vignes") != rumour
     rumour.refresh_from_db()
-    assert rumour.rung == level
+    assert rumour.verification_level == level
 
 
 @pytest.mark.parametrize(("text", "must_choose"), [("Barrage débordé", True), ("La retenue passe par-dessus", False)])
@@ -169,7 +169,7 @@ def test_a_published_zone_reopens_the_denial_that_it_contradicts(crew, client):
     client.force_login(crew.mayor)
     zone = {"kind": "flood", "streets": "quai Bas", "publish": 1, "form_key": uuid4()}
     client.post(reverse("crisis:map", args=[crew.room.pk]), zone)
-    assert Signal.objects.get(pk=denial.signal_id).rung == VerificationLevel.REPORTED
+    assert Signal.objects.get(pk=denial.signal_id).verification_level == VerificationLevel.REPORTED
 
 
 def test_a_confirmed_rumour_keeps_a_public_warning_until_its_new_notice(crew, client):

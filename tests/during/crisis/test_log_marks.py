@@ -84,7 +84,7 @@ def test_a_correction_that_is_sent_twice_is_one(crew: Crew, bridge: LogEntry) ->
 
 def test_each_role_ticks_what_it_was_asked(crew: Crew, bridge: LogEntry) -> None:
     mayor, phone = sign_in(crew.mayor), sign_in(crew.phone)
-    log, tick = reverse("crisis:log", args=[crew.room.pk]), reverse("crisis:tick_line", args=[crew.room.pk])
+    log, tick = reverse("crisis:log", args=[crew.room.pk]), reverse("crisis:acknowledge_entry", args=[crew.room.pk])
     assert "À pointer par moi (1)" in mayor.get(log).content.decode()
     for _press in range(2):
         assert mayor.post(tick, {"line": bridge.number}).status_code == 302

@@ -25,7 +25,7 @@ def phone(crew: Crew, client: Client) -> Client:
 
 
 def send(client: Client, crew: Crew, *lines: Any) -> list[dict[str, Any]]:
-    address = reverse("crisis:send_lines", args=[crew.room.pk])
+    address = reverse("crisis:sync_entries", args=[crew.room.pk])
     answer = client.post(address, {"lines": lines}, content_type="application/json")
     assert answer.status_code == 200, answer.content
     told: list[dict[str, Any]] = answer.json()["lines"]
@@ -62,7 +62,7 @@ def test_an_entry_settles_one_of_the_same_log(crew: Crew, phone: Client) -> None
 
 
 def test_invalid_entries_and_signed_out_users_get_an_error(crew: Crew, phone: Client) -> None:
-    address = reverse("crisis:send_lines", args=[crew.room.pk])
+    address = reverse("crisis:sync_entries", args=[crew.room.pk])
     assert phone.post(address, "{", content_type="application/json").status_code == 400
     assert phone.post(address, {"lines": [{}] * 501}, content_type="application/json").status_code == 413
     phone.force_login(crew.outsider)

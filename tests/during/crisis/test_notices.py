@@ -128,4 +128,4 @@ def test_an_ended_notice_leaves_the_lists_and_a_notice_can_be_extended(crew: Cre
         assert (state(notice), notice.until) == (State.ARCHIVED, clock.now())
         with pytest.raises(NotAllowedError):
             actions.end_notice(notice=notice, user=crew.press)
-    assert road.rung == VerificationLevel.CONFIRMED
+    assert road.verification_level == VerificationLevel.CONFIRMED

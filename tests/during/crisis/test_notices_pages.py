@@ -96,7 +96,7 @@ def test_a_denial_can_be_read_and_pasted(told: dict[str, Notice]) -> None:
 
 
 def list_public_urls(slug: str) -> list[str]:
-    everywhere, notices = reverse("search:everywhere", args=[slug]), reverse("crisis:notices", args=[slug])
+    everywhere, notices = reverse("search:global", args=[slug]), reverse("crisis:notices", args=[slug])
     return [
         reverse("site:territory", args=[slug]),
         notices,

@@ -86,7 +86,7 @@ def test_a_file_without_entries_is_rejected_with_a_message(crew: Crew, text: str
 
 
 def test_the_import_page_reports_what_was_written_and_what_was_rejected(crew: Crew) -> None:
-    address = reverse("crisis:bring_lines", args=[crew.room.pk])
+    address = reverse("crisis:import_entries", args=[crew.room.pk])
     client = Client()
     client.force_login(crew.phone)
     assert client.get(address).status_code == 200

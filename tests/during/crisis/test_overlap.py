@@ -136,12 +136,12 @@ def test_reports_and_requests_are_not_counted_as_fiches(crew):
 def test_a_report_reaches_the_signal_that_it_repeats_in_an_older_crisis(crew):
     place, rumour = crew.room.situation.territory, "La digue en amont vient de céder route de Quissac"
     signal = rooms.signal(crew.room, rumour)
-    Signal.objects.update(rung=VerificationLevel.DENIED)
+    Signal.objects.update(verification_level=VerificationLevel.DENIED)
     newer = situations.situation(place, by=crew.mayor, name="Fuite de chlore")
     report(place.slug, text=rumour)
     report(place.slug, text="Forte odeur de chlore à la piscine")
     signal.refresh_from_db()
-    assert signal.rung == VerificationLevel.REPORTED and Signal.objects.filter(room=newer.pk).count() == 1
+    assert signal.verification_level == VerificationLevel.REPORTED and Signal.objects.filter(room=newer.pk).count() == 1
 
 
 def test_a_task_that_cannot_be_done_stays_open_and_alerts_the_room(crew, client):
@@ -154,7 +154,7 @@ def test_a_task_that_cannot_be_done_stays_open_and_alerts_the_room(crew, client)
         page = client.post(build_contact_path(contact), {"task": task.pk, "do": do, "evidence": "Clé"}, follow=True)
     task.refresh_from_db()
     assert "reste à faire" in page.text and "reste à faire" in client.get(build_contact_path(contact)).text
-    assert (task.standing, task.steps.count()) == ("to_do", 3)
+    assert (task.status, task.steps.count()) == ("to_do", 3)
     [group] = list_open_items(user=crew.mayor, situation=situation)[:1]
     assert (group.urgent_count, Signal.objects.get().messages_count) == (1, 1)
 

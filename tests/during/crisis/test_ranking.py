@@ -77,7 +77,7 @@ def test_a_signal_passed_to_the_emergency_services_is_logged_and_stays_open(clie
     signal = build_signal(crew, "Personne bloquée", urgency=Urgency.HIGH)
     signal.save()
     client.force_login(crew.phone)
-    url, now = reverse("crisis:press", args=[crew.room.pk, signal.pk]), timezone.localtime(clock.now())
+    url, now = reverse("crisis:act_on_signal", args=[crew.room.pk, signal.pk]), timezone.localtime(clock.now())
     for refused in ("bientôt", f"{now + timedelta(hours=2):%H:%M}"):
         assert (
             "Transmis aux secours :" not in read_main(client.post(url, {"do": "pass", "at": refused}, follow=True)).text

@@ -69,14 +69,14 @@ def test_messages_that_say_the_same_thing_are_one_signal(crew: Crew) -> None:
     assert others[2].signal_id != others[3].signal_id
     assert [message.copies_id for message in others] == [first.pk, None, None, None]
     signal = Signal.objects.get(pk=first.signal_id)
-    assert (signal.messages_count, signal.voices) == (3, 2)
+    assert (signal.messages_count, signal.source_count) == (3, 2)
 
 
 def test_the_same_author_counts_as_one_source_and_stays_anonymous(crew: Crew) -> None:
     said = ("Odeur de gaz rue du Moulin", "Ça sent toujours le gaz rue du Moulin, odeur forte")
     messages = receive(crew, *said, author="06 12 34 56 78")
     signal = Signal.objects.get(pk=messages[0].signal_id)
-    assert (signal.messages_count, signal.voices) == (2, 1)
+    assert (signal.messages_count, signal.source_count) == (2, 1)
     assert "06 12" not in messages[0].author
 
 
@@ -100,7 +100,9 @@ def test_the_queue_sorts_by_urgency_then_sources_then_age_and_hides_nothing(crew
     for signal, reading, urgency, voices in zip(
         signals, ("noise", "damage", "damage", "request"), (1, 2, 1, 1), (9, 1, 1, 2), strict=True
     ):
-        Signal.objects.filter(pk=signal.pk).update(reading=reading, urgency=urgency, voices=voices, unread_since=None)
+        Signal.objects.filter(pk=signal.pk).update(
+            reading=reading, urgency=urgency, source_count=voices, unread_since=None
+        )
     client = Client()
     client.force_login(crew.phone)
     page = read(client, f"/room/{crew.room.pk}/signals/")
@@ -153,18 +155,18 @@ def test_people_merge_signals_and_split_messages_off(crew: Crew) -> None:
         message.signal for message in receive(crew, "Pont coupé", "Le gué ne passe plus", "Odeur de gaz")
     )
     kept = membership.merge_signals(signal=bridge, other=ford, user=crew.checker)
-    assert (kept.messages_count, kept.voices) == (2, 2)
+    assert (kept.messages_count, kept.source_count) == (2, 2)
     assert receive(crew, "Le gué ne passe plus du tout", origin=Origin.PHONE)[0].signal_id == bridge.pk
     client = Client()
     client.force_login(crew.checker)
     assert client.get(f"/room/{crew.room.pk}/signals/{ford.pk}/").headers["Location"].endswith(f"/{bridge.pk}/")
     out = membership.split_message(message=Message.objects.get(text="Pont coupé"), user=crew.checker)
     bridge.refresh_from_db()
-    assert (out.title, bridge.title, bridge.voices) == ("Pont coupé", "Le gué ne passe plus", 2)
+    assert (out.title, bridge.title, bridge.source_count) == ("Pont coupé", "Le gué ne passe plus", 2)
     with pytest.raises(NotAllowedError):
         membership.split_message(message=gas.messages.get(), user=crew.checker)
-    Signal.objects.filter(pk=gas.pk).update(rung="denied")
-    Signal.objects.filter(pk=out.pk).update(rung="confirmed")
+    Signal.objects.filter(pk=gas.pk).update(verification_level="denied")
+    Signal.objects.filter(pk=out.pk).update(verification_level="confirmed")
     with pytest.raises(NotAllowedError):
         membership.merge_signals(signal=out, other=gas, user=crew.checker)
 

@@ -111,7 +111,7 @@ def test_the_calls_task_is_offered_once_everybody_was_called(crew):
 def test_a_rescue_task_asks_for_a_missing_place(crew, mayor):
     signal = receive(crew, "Mon père se noie", is_urgent=True)
     assert 'id="t-place"' in mayor.get(reverse("crisis:signal", args=[crew.room.pk, signal.pk])).content.decode()
-    url, data = reverse("crisis:press", args=[crew.room.pk, signal.pk]), {"do": "task", "title": "Secourir"}
+    url, data = reverse("crisis:act_on_signal", args=[crew.room.pk, signal.pk]), {"do": "task", "title": "Secourir"}
     assert "pas de lieu" in mayor.post(url, {**data, "to": "Pompiers"}, follow=True).content.decode()
     mayor.post(url, {**data, "to": "Police", "place": "3 quai Bas"})
     assert all("3 quai Bas" in task.detail for task in signal.tasks.all()) and signal.tasks.count() == 2

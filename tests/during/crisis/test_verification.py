@@ -52,7 +52,7 @@ def test_duplicates_and_one_author_count_as_one_source() -> None:
 
 def test_a_verification_claim_is_visible_to_all_until_it_expires(crew: Crew, bridge: Signal) -> None:
     held = actions.claim_signal(signal=bridge, user=crew.phone, role="Telephone")
-    assert (held.rung, held.holder) == (VerificationLevel.CHECKING, crew.phone)
+    assert (held.verification_level, held.holder) == (VerificationLevel.CHECKING, crew.phone)
     with pytest.raises(NotAllowedError, match="Telephone"):
         actions.claim_signal(signal=bridge, user=crew.checker)
     with clock.freeze(clock.now() + CLAIM_DURATION - timedelta(minutes=1)):
@@ -63,7 +63,7 @@ def test_a_verification_claim_is_visible_to_all_until_it_expires(crew: Crew, bri
     with clock.freeze(clock.now() + 2 * CLAIM_DURATION):
         assert actions.release_expired_claims() == 1
     bridge.refresh_from_db()
-    assert (bridge.rung, bridge.holder) == (VerificationLevel.REPORTED, None)
+    assert (bridge.verification_level, bridge.holder) == (VerificationLevel.REPORTED, None)
     assert list_levels(bridge) == [VerificationLevel.CHECKING, VerificationLevel.REPORTED]
 
 
@@ -87,11 +87,13 @@ def test_a_rumour_is_not_confirmed_by_two_duplicates_of_itself(crew: Crew, bridg
             actions.confirm_signal(signal=bridge, user=crew.checker, evidence=Evidence(ticked))
     assert list_levels(bridge) == []
     done = actions.confirm_signal(signal=bridge, user=crew.checker, evidence=Evidence([second, copy]))
-    assert done.rung == VerificationLevel.CONFIRMED
+    assert done.verification_level == VerificationLevel.CONFIRMED
     check = bridge.checks.get()
     assert (check.messages, check.by, check.source) == ([second, copy], crew.checker, VerificationLevel.REPORTED)
     again = actions.confirm_signal(signal=bridge, user=crew.checker, evidence=Evidence([second, copy]))
-    assert again.rung == VerificationLevel.CONFIRMED and bridge.checks.count() == 1  # the form was sent twice
+    assert (
+        again.verification_level == VerificationLevel.CONFIRMED and bridge.checks.count() == 1
+    )  # the form was sent twice
     with pytest.raises(NotAllowedError):
         actions.deny_signal(signal=bridge, user=crew.mayor, evidence=Evidence(note="J’y suis passée"))
 
@@ -110,7 +112,7 @@ def test_a_denial_requires_evidence(crew: Crew, bridge: Signal) -> None:
     with pytest.raises(NotAllowedError):
         actions.deny_signal(signal=bridge, user=crew.checker, evidence=Evidence())
     denied = actions.deny_signal(signal=bridge, user=crew.checker, evidence=Evidence(note="La police y est : on passe"))
-    assert denied.rung == VerificationLevel.DENIED
+    assert denied.verification_level == VerificationLevel.DENIED
 
 
 def test_a_wrong_decision_is_reversed_with_a_reason_and_stays_in_the_history(crew: Crew, bridge: Signal) -> None:
@@ -120,7 +122,7 @@ def test_a_wrong_decision_is_reversed_with_a_reason_and_stays_in_the_history(cre
     with pytest.raises(NotAllowedError):
         actions.retract_decision(signal=bridge, user=crew.checker, reason=" ")
     back = actions.retract_decision(signal=bridge, user=crew.mayor, reason="C’était l’autre pont")
-    assert (back.rung, back.holder) == (VerificationLevel.CHECKING, crew.mayor)
+    assert (back.verification_level, back.holder) == (VerificationLevel.CHECKING, crew.mayor)
     assert list_levels(bridge) == [VerificationLevel.DENIED, VerificationLevel.CHECKING]
     assert bridge.checks.order_by("-id")[0].note == "C’était l’autre pont"
 

@@ -46,7 +46,7 @@ def test_everybody_in_the_room_sees_who_checks_and_until_when(crew: Crew, bridge
     checker.post(f"{address}take/", {"over": "1"})
     checker.post(f"{address}let-go/")
     bridge.refresh_from_db()
-    assert bridge.rung == VerificationLevel.REPORTED
+    assert bridge.verification_level == VerificationLevel.REPORTED
     for step in ("take", "let-go", "take-back", "confirm"):
         assert sign_in(crew.outsider).post(f"{address}{step}/").status_code == 403
 

@@ -11,10 +11,10 @@ from django.apps import apps
 from django.utils import translation
 
 from boucle.during.initiatives import exports
+from boucle.during.initiatives import hours as initiatives_hours
 from boucle.during.initiatives.actions import content
 from boucle.during.initiatives.engine import hours, normalisation, semantics
 from boucle.during.initiatives.models import Initiative, OpenSpan
-from boucle.during.initiatives.queries import hours as initiatives_queries_hours
 from boucle.foundation.files.cells import weekly_hours
 from tests.factories import initiatives as initiatives_factories
 
@@ -187,14 +187,14 @@ WEEK = "Mo-Fr 08:00-12:00,14:00-19:00; Sa 10:00-17:00"
 def test_the_state_is_displayed_in_plain_french(expression: str, wait: int, css: str, words: str) -> None:
     initiative = Initiative(hours=normalisation.normalise(expression))
     with translation.override("fr"):
-        output = initiatives_queries_hours.get_open_badge(initiative, TUESDAY_TEN + timedelta(hours=wait))
+        output = initiatives_hours.get_open_badge(initiative, TUESDAY_TEN + timedelta(hours=wait))
     assert output is not None
     assert (output.css, output.words.replace("\xa0", " ")) == (css, words)
 
 
 def test_the_fiche_shows_the_rest_of_the_day() -> None:
     with translation.override("fr"):
-        output = initiatives_queries_hours.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
+        output = initiatives_hours.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
     assert output is not None
     assert output.full.replace("\xa0", " ") == "Ouvert, jusqu’à 12 h puis de 14 h à 19 h"
 
@@ -203,7 +203,7 @@ def test_dates_come_before_hours() -> None:
     over = Initiative(hours="24/7", ends_on=date(2027, 1, 10))
     later = Initiative(hours="24/7", starts_on=date(2027, 2, 1))
     with translation.override("fr"):
-        output = [initiatives_queries_hours.get_open_badge(each, TUESDAY_TEN) for each in (over, later, Initiative())]
+        output = [initiatives_hours.get_open_badge(each, TUESDAY_TEN) for each in (over, later, Initiative())]
     assert [each and (each.css, each.words) for each in output] == [
         ("closed", "Terminé depuis le 10 janvier"),
         ("soon", "Commence le 1er février"),
@@ -213,7 +213,7 @@ def test_dates_come_before_hours() -> None:
 
 def test_the_table_of_the_week_marks_today() -> None:
     with translation.override("fr"):
-        rows = initiatives_queries_hours.build_week_table(WEEK, date(2027, 1, 19))
+        rows = initiatives_hours.build_week_table(WEEK, date(2027, 1, 19))
     output = [(row.name, row.words.replace("\xa0", " "), row.is_today) for row in rows]
     assert output[1] == ("Mardi", "8 h à 12 h et 14 h à 19 h", True)
     assert output[5:] == [("Samedi", "10 h à 17 h", False), ("Dimanche", "Fermé", False)]
@@ -231,7 +231,7 @@ def test_the_table_of_the_week_marks_today() -> None:
 )
 def test_the_week_table_shows_uncertain_hours_and_school_holiday_changes(expression: str, output: list[str]) -> None:
     with translation.override("fr"):
-        rows = initiatives_queries_hours.build_week_table(normalisation.normalise(expression), date(2027, 1, 19))
+        rows = initiatives_hours.build_week_table(normalisation.normalise(expression), date(2027, 1, 19))
     assert [row.words.replace("\xa0", " ") for row in rows] == output
 
 
@@ -255,21 +255,21 @@ def test_by_appointment_is_not_exported_as_open(expression: str, sent: str) -> N
 
 def test_a_week_without_an_opening_shows_the_next_one() -> None:
     with translation.override("fr"):
-        state = initiatives_queries_hours.get_open_badge(Initiative(hours="Mo[1] 14:00-17:00"), TUESDAY_TEN)
-        output = initiatives_queries_hours.format_uniform_week(
-            initiatives_queries_hours.build_week_table("Mo[1] 14:00-17:00", date(2027, 1, 19)), state
+        state = initiatives_hours.get_open_badge(Initiative(hours="Mo[1] 14:00-17:00"), TUESDAY_TEN)
+        output = initiatives_hours.format_uniform_week(
+            initiatives_hours.build_week_table("Mo[1] 14:00-17:00", date(2027, 1, 19)), state
         )
     assert output.replace("\xa0", " ") == "Fermé, ouvre le 1er février à 14 h"
 
 
 def test_hours_kept_as_a_remark_are_shown_once() -> None:
-    week = initiatives_queries_hours.build_week_table('"1er et 3e samedi"', date(2027, 1, 19))
-    assert initiatives_queries_hours.format_uniform_week(week, None) == "1er et 3e samedi"
+    week = initiatives_hours.build_week_table('"1er et 3e samedi"', date(2027, 1, 19))
+    assert initiatives_hours.format_uniform_week(week, None) == "1er et 3e samedi"
 
 
 def test_the_state_is_displayed_in_english_too() -> None:
     with translation.override("en"):
-        output = initiatives_queries_hours.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
+        output = initiatives_hours.get_open_badge(Initiative(hours=WEEK), TUESDAY_TEN)
     assert output is not None
     assert output.words == "Open until 12:00"
 
@@ -291,5 +291,5 @@ def test_intervals_computed_differently_before_are_recomputed(db: None) -> None:
 
 
 def test_a_public_holiday_is_not_shown_as_a_weekly_closure():
-    friday = initiatives_queries_hours.build_week_table("Mo-Sa 15:00-17:00; PH closed", date(2026, 12, 26))[4]
+    friday = initiatives_hours.build_week_table("Mo-Sa 15:00-17:00; PH closed", date(2026, 12, 26))[4]
     assert friday.words.startswith("15") and friday.words.endswith("(le 25 décembre, jour férié\u00a0: fermé)")

@@ -233,6 +233,6 @@ def test_a_fiche_that_calls_for_help_passes_the_guards_and_is_urgent(lyon: Terri
 def test_the_sender_of_a_message_sees_that_it_was_not_sent(lyon: Territory, client: Client) -> None:
     row, key = initiatives_factories.published(lyon), uuid.uuid4()
     assert "non envoyé" not in send(client, row, "message", text="Bonjour", key=key)
-    OutgoingEmail.objects.update(trouble="post")
+    OutgoingEmail.objects.update(error_type="post")
     assert "non envoyé" in client.get(f"/f/{row.reference}/message/?delivery={key}").text
     assert "ne parvient pas à envoyer" in send(client, row, "message", text="Bonjour")

@@ -93,7 +93,7 @@ def test_a_match_due_in_three_weeks_stands_until_that_day(place: Territory) -> N
         assert [each.event for each in need.notifications.all()][4:] == events
     work_after(days=22)
     match.refresh_from_db()
-    assert match.standing == MatchStatus.AGREED and need.notifications.filter(event=Event.CHECK).count() == 2
+    assert match.status == MatchStatus.AGREED and need.notifications.filter(event=Event.CHECK).count() == 2
 
 
 def test_a_helper_alone_cannot_close_a_need(place: Territory) -> None:
@@ -129,7 +129,7 @@ def test_a_landline_user_is_called_and_keeps_the_volunteer_meanwhile(place: Terr
     messages_jobs.send_due()
     assert len(mutual_aid_factories.items("callback")) == 1, "one call passes on the agreement and the message"
     for each in Notification.objects.filter(is_for_helper=False):
-        assert each.letter is None
+        assert each.email is None
         read(staff, press, do="called", notification=each.pk)
     assert "Personne à rappeler" in read(staff, callbacks) and "transmis par un agent" in read(Client(), own)
 
@@ -204,7 +204,7 @@ def test_open_needs_outlive_their_situation_and_the_purge(place: Territory, staf
     while lifecycle_jobs.process_outbox():
         pass
     match.refresh_from_db()
-    assert match.standing == MatchStatus.AGREED and len(mutual_aid_factories.items("need")) == 2
+    assert match.status == MatchStatus.AGREED and len(mutual_aid_factories.items("need")) == 2
     assert "Du beurre" in read(
         Client(), f"/neighbours/need/{secret}/revise/", text="Du beurre", theme="manger", cares="none"
     )

@@ -151,7 +151,7 @@ def test_silence_puts_the_need_back_on_the_board(place: Territory) -> None:
             messages_jobs.send_due()
     match.refresh_from_db()
     need.refresh_from_db()
-    assert (match.standing, need.stage) == (MatchStatus.ENDED, Stage.WAITING)
+    assert (match.status, need.stage) == (MatchStatus.ENDED, Stage.WAITING)
     messages_jobs.send_due()
     assert sum("a-t-elle été apportée" in each.subject for each in mail.outbox) == 2
 
@@ -185,7 +185,7 @@ def test_withdrawing_an_offer_or_need_leaves_nobody_waiting(place: Territory) ->
     while lifecycle_jobs.process_outbox():
         pass
     match.refresh_from_db()
-    assert match.standing == MatchStatus.ENDED
+    assert match.status == MatchStatus.ENDED
     messages_jobs.send_due()
     assert {"À propos de votre demande", "Mise en relation terminée : ne vous déplacez pas"} <= {
         each.subject for each in mail.outbox
@@ -222,7 +222,7 @@ def test_weekly_help_is_reconfirmed(place: Territory) -> None:
         workflow.answer_match(match=match, is_helper=is_helper, agrees=True)
     workflow.record_outcome(match=match, is_helper=False, happened=True)
     match.refresh_from_db()
-    assert (match.standing, match.needy_says) == (MatchStatus.AGREED, None)
+    assert (match.status, match.requester_outcome) == (MatchStatus.AGREED, None)
     with clock.freeze(clock.now() + timedelta(days=29)):
         periodic.process_matches()
     workflow.record_outcome(match=match, is_helper=True, happened=False)
@@ -297,7 +297,7 @@ def test_a_territory_sets_trust_levels_and_automatically_matched_themes(place: T
     assert (match.offer, match.proposed_by) == (first, None)
     workflow.answer_match(match=match, is_helper=True, agrees=False)
     periodic.process_matches()
-    assert need.matches.get(standing=MatchStatus.ASKED).offer == second
+    assert need.matches.get(status=MatchStatus.ASKED).offer == second
 
 
 def test_where_a_problem_was_reported_nobody_is_asked_without_a_dispatcher(place: Territory, client: Client) -> None:
@@ -315,7 +315,7 @@ def test_where_a_problem_was_reported_nobody_is_asked_without_a_dispatcher(place
     workflow.end_match(workflow.lock_match(match), "décliné")
     mutual_aid_factories.offer(place, lat=45.737)
     periodic.process_matches()
-    assert not Match.objects.filter(standing=MatchStatus.ASKED).exists()
+    assert not Match.objects.filter(status=MatchStatus.ASKED).exists()
 
 
 def test_the_dashboard_shows_where_helpers_are_missing(place: Territory, client: Client) -> None:

@@ -67,7 +67,7 @@ def test_an_unverified_stranger_is_matched_automatically_only_after_a_dispatcher
     assert workflow.auto_match(need) is None
     client.force_login(accounts.coordinator(place))
     assert "ne sont pas entièrement vérifiés" in mutual_aid.read(client, mutual_aid.staff_path(need))
-    needs_actions.review_sensitivities(need=need, cares=[], user=accounts.coordinator(place))
+    needs_actions.review_sensitivities(need=need, sensitivities=[], user=accounts.coordinator(place))
     assert workflow.auto_match(need) is not None
 
 

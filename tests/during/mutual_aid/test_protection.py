@@ -54,7 +54,7 @@ def test_an_unverified_volunteer_is_asked_only_once_the_dispatcher_confirms_the_
     read(staff, f"{staff_path(need)}do/", **propose(need, helper) | {"revision": 99})
     assert not Match.objects.exists()
     read(staff, f"{staff_path(need)}do/", **propose(need, helper))
-    assert Match.objects.get().need.cares_reviewed_by is not None
+    assert Match.objects.get().need.sensitivities_reviewed_by is not None
 
 
 def test_a_changed_request_is_hidden_from_an_unverified_volunteer_until_it_is_reviewed(
@@ -128,7 +128,7 @@ def test_a_revision_that_needs_more_trust_ends_the_match(place: Territory) -> No
     helper, helper_secret = mutual_aid_factories.offer(place)
     mutual_aid_factories.agreed(need, helper)
     read(Client(), f"/neighbours/need/{secret}/revise/", text="Garder Zoé", theme="enfants")
-    assert Match.objects.get().standing == MatchStatus.ENDED
+    assert Match.objects.get().status == MatchStatus.ENDED
     assert "Zoé" not in read(Client(), f"/neighbours/offer/{helper_secret}/")
 
 
@@ -154,7 +154,7 @@ def test_a_report_suspends_the_person_under_every_offer(place: Territory, staff:
     assert "Traitez d’abord" in read(staff, record_path(helper), do="reinstate")
     read(staff, f"{staff_path(need)}do/", do="apart", match=match.pk)
     other.refresh_from_db()
-    assert (other.standing, other.need.stage, candidates.list_candidates(waiting)) == (
+    assert (other.status, other.need.stage, candidates.list_candidates(waiting)) == (
         MatchStatus.ENDED,
         Stage.WAITING,
         [],
@@ -185,9 +185,9 @@ def test_dismissing_a_report_asks_the_volunteer_again_once_the_date_has_passed(
     with clock.freeze(match.need.due_at + timedelta(days=2)):
         reports.decide_report(match=match, keeps_apart=False)
         match.refresh_from_db()
-        assert (match.standing, match.helper_agrees) == (MatchStatus.ASKED, None)
+        assert (match.status, match.helper_agrees) == (MatchStatus.ASKED, None)
         assert match.notifications.filter(is_for_helper=True).latest("pk").event == "asked"
-        assert workflow.answer_match(match=match, is_helper=True, agrees=True).standing == MatchStatus.AGREED
+        assert workflow.answer_match(match=match, is_helper=True, agrees=True).status == MatchStatus.AGREED
 
 
 def test_erasing_an_offer_removes_neither_report_nor_suspension(place: Territory) -> None:
@@ -235,11 +235,11 @@ def test_a_dispatcher_sets_the_categories_of_the_text_that_they_read(place: Terr
 
     first = Need.objects.get().contribution.number
     assert review("", first) == TrustLevel.CHECKED and review("none", first) == TrustLevel.NEW
-    assert Need.objects.get().cares_reviewed_by and "fixées par un agent" in read(
+    assert Need.objects.get().sensitivities_reviewed_by and "fixées par un agent" in read(
         staff, f"{staff_path(need)}?view=edit"
     )
     match = mutual_aid_factories.agreed(need, mutual_aid_factories.offer(place)[0])
-    assert review("money", first) == TrustLevel.VOUCHED and Match.objects.get(pk=match.pk).standing == MatchStatus.ENDED
+    assert review("money", first) == TrustLevel.VOUCHED and Match.objects.get(pk=match.pk).status == MatchStatus.ENDED
     read(Client(), f"/neighbours/need/{secret}/revise/", text="Du lait", theme="manger", cares="none")
     assert review("none", first) == TrustLevel.VOUCHED
     read(Client(), f"/neighbours/need/{secret}/revise/", text="Et Zoé, 4 ans", theme="manger", cares="none")
@@ -276,7 +276,7 @@ def test_a_confirmation_that_is_still_queued_never_follows_a_warning(place: Terr
     match = mutual_aid_factories.agreed(mutual_aid_factories.need(place)[0], mutual_aid_factories.offer(place)[0])
     reports.report_suspicious_note(match=match, text="Préparez votre carte bleue")
     reports.decide_report(match=match, keeps_apart=True)
-    queued = set(Notification.objects.exclude(letter=None).values_list("event", "is_for_helper"))
+    queued = set(Notification.objects.exclude(email=None).values_list("event", "is_for_helper"))
     assert ("paused", False) in queued and not queued & {("agreed", False), ("agreed", True)}
 
 

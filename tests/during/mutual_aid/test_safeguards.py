@@ -71,10 +71,10 @@ def test_a_code_added_to_a_reviewed_address_ends_the_match(place: Territory) -> 
         mutual_aid_factories.need(place, CALM["text"]),
         mutual_aid_factories.offer(place),
     )
-    needs_actions.review_sensitivities(need=need, cares=["none"], user=accounts.coordinator(place))
+    needs_actions.review_sensitivities(need=need, sensitivities=["none"], user=accounts.coordinator(place))
     mutual_aid_factories.agreed(need, offer)
     read(Client(), f"/neighbours/need/{secret}/revise/", **CALM, address="7 rue des Canaris, 27B46")
-    assert Match.objects.get().standing == MatchStatus.ENDED
+    assert Match.objects.get().status == MatchStatus.ENDED
     assert "27B46" not in read(Client(), f"/neighbours/offer/{helper_secret}/")
 
 

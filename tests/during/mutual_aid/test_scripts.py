@@ -98,11 +98,11 @@ def test_a_queued_email_follows_the_request(place: Territory) -> None:
     need, _ = factories.need(place)
     workflow.end_match(agree(place, need, "Kevin"), "absent")
     agree(place, need, "Kevin")
-    words = need.notifications.get(event=Event.ENDED, is_for_helper=False).letter.once["words"]
+    words = need.notifications.get(event=Event.ENDED, is_for_helper=False).email.once["words"]
     assert "Kevin (qui a accepté le" in words and "Un autre bénévole a été trouvé" in words
     with clock.freeze(need.due_at + timedelta(minutes=1)):
         periodic.process_matches()
-    assert "dès que possible" in need.notifications.filter(event=Event.AGREED).last().letter.once["words"]
+    assert "dès que possible" in need.notifications.filter(event=Event.AGREED).last().email.once["words"]
 
 
 @pytest.mark.parametrize("is_weekly", [False, True])

@@ -145,7 +145,10 @@ def test_a_decision_clears_the_claim_and_the_assignment(db: None) -> None:
     user = accounts.coordinator(contributions.commune())
     row = lifecycle_actions.claim(contribution=contributions.contribution(), user=user)
     row = lifecycle_actions.publish(contribution=row, by=rules.Principal(user=user))
-    assert (row.held_by, row.held_until, row.asked_territory, row.asked_at, row.due_at, row.climbs) == (*[None] * 5, 0)
+    assert (row.held_by, row.held_until, row.asked_territory, row.asked_at, row.due_at, row.escalation_count) == (
+        *[None] * 5,
+        0,
+    )
 
 
 def get_assignment(row: Contribution) -> tuple[int | None, int | None]:

@@ -29,7 +29,7 @@ ONCE = {"private_path": "/follow/abc/"}
 def get_status(sent_email: OutgoingEmail) -> tuple[str, bool, bool]:
     """Return its error, whether it will be retried, and whether it still has its private link."""
     sent_email.refresh_from_db()
-    return sent_email.trouble, sent_email.next_at is not None, sent_email.once == ONCE
+    return sent_email.error_type, sent_email.next_at is not None, sent_email.once == ONCE
 
 
 @pytest.mark.parametrize(
@@ -209,7 +209,7 @@ def test_the_administrator_sees_stuck_emails_and_decides(somebody: Contact, post
 def test_the_database_rejects_an_unknown_error_code(somebody: Contact) -> None:
     queue_email(somebody)
     with pytest.raises(Exception, match="letter_trouble_known"), transaction.atomic():
-        OutgoingEmail.objects.update(trouble="gremlin")
+        OutgoingEmail.objects.update(error_type="gremlin")
 
 
 def test_a_page_does_not_wait_for_the_mail_server_and_reports_when_it_is_down(

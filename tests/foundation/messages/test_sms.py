@@ -89,7 +89,7 @@ def test_only_a_plain_yes_or_no_by_sms_answers_a_proposal(gateway, text, agrees)
 def test_a_question_texted_before_the_upgrade_can_still_be_answered(gateway):
     ask_somebody_without_mail()
     letter = OutgoingEmail.objects.first()
-    Notification.objects.exclude(sms=None).update(sms=None, letter=letter)
+    Notification.objects.exclude(sms=None).update(sms=None, email=letter)
     OutgoingSms.objects.update(batch=f"email:{letter.pk}/0a1b")
     import_module("boucle.during.mutual_aid.migrations.0019_notifier").link_sms(
         apps, SimpleNamespace(connection=connection)

@@ -17,7 +17,7 @@ from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.server.backups import staging
 from boucle.foundation.server.models import Heartbeat
-from boucle.foundation.server.queries import diagnostics, email_diagnostics
+from boucle.foundation.server.queries import diagnostics
 from config.translations import insert_no_break_spaces
 from tests.factories import addresses, territories
 
@@ -51,7 +51,7 @@ def test_every_finding_that_is_not_ok_says_what_to_do() -> None:
 def test_a_mail_server_that_does_not_answer_is_a_problem(settings: pytest.FixtureRequest, closed_port: int) -> None:
     settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
     settings.EMAIL_HOST, settings.EMAIL_PORT = "127.0.0.1", closed_port
-    assert email_diagnostics.diagnose_mail().level == "problem"
+    assert diagnostics.diagnose_mail().level == "problem"
 
 
 def test_the_health_check_reports_a_missing_worker(client: Client) -> None:
@@ -63,13 +63,13 @@ def test_the_health_check_reports_a_missing_worker(client: Client) -> None:
 
 
 def test_undeliverable_emails_are_reported_with_advice() -> None:
-    assert email_diagnostics.diagnose_email_queue().level == "ok"
+    assert diagnostics.diagnose_email_queue().level == "ok"
     contact = Contact.objects.create(
         purpose="sender", email="a@b.example", keep_until=clock.today(), consent_at=clock.now()
     )
     messages_actions.enqueue_email(template="receipt", contact=contact, dedupe="one")
-    OutgoingEmail.objects.update(trouble=ErrorType.SERVER, error="SMTPDataError 554")
-    found = email_diagnostics.diagnose_email_queue()
+    OutgoingEmail.objects.update(error_type=ErrorType.SERVER, error="SMTPDataError 554")
+    found = diagnostics.diagnose_email_queue()
     assert (found.level, "boucle undelivered" in found.remedy) == ("problem", True)
     assert "SMTPDataError 554" in found.what
 

@@ -1,4 +1,4 @@
-"""`boucle letter`: a test email, against real servers that encrypt, reject or are down."""
+"""`boucle testemail`: a test email, against real servers that encrypt, reject or are down."""
 
 import asyncio
 import io
@@ -100,7 +100,7 @@ def serve(settings: Settings, certificate: Path, monkeypatch: pytest.MonkeyPatch
 
 def send_test_email(to: str = "moi@limoges.example") -> str:
     output = io.StringIO()
-    call_command("letter", to, stdout=output)
+    call_command("testemail", to, stdout=output)
     return output.getvalue()
 
 

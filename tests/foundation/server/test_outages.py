@@ -125,7 +125,7 @@ def test_late_sms_are_a_stall_unless_the_gateway_is_the_cause(gateway):
 
 
 def test_a_mail_server_that_is_down_does_not_blame_sms(places):
-    queue_email(trouble=ErrorType.CONNECTION)
+    queue_email(error_type=ErrorType.CONNECTION)
     page = get_page(accounts.coordinator(places["69029"]))
     assert "Les courriels ne sont pas envoyés." in page and "ni SMS" not in page
     assert get_problems() == ["no email"]

@@ -48,7 +48,7 @@ def cached_migrations(monkeypatch: pytest.MonkeyPatch) -> None:
 
     def migrate_once(path: Path, on_progress) -> None:
         content = hashlib.sha256(path.read_bytes()).hexdigest()[:16]
-        kept = databases.KEPT / f"staged-{content}-{databases.fingerprint(MIGRATING_CODE)}.sqlite3"
+        kept = databases.CACHE_FOLDER / f"staged-{content}-{databases.fingerprint(MIGRATING_CODE)}.sqlite3"
         with databases.locked(f"staged-{content}"):
             if kept.exists():
                 shutil.copyfile(kept, path)
@@ -56,7 +56,7 @@ def cached_migrations(monkeypatch: pytest.MonkeyPatch) -> None:
                 migrate(path, on_progress)
                 shutil.copyfile(path, kept.with_suffix(".unfinished")).rename(kept)
             kept.touch()
-        for old in databases.list_stale_templates(databases.KEPT.glob("staged-*.sqlite3")):
+        for old in databases.list_stale_templates(databases.CACHE_FOLDER.glob("staged-*.sqlite3")):
             old.unlink(missing_ok=True)
 
     monkeypatch.setattr(staging, "migrate", migrate_once)
@@ -178,7 +178,9 @@ def test_an_upgrade_brings_pending_items_to_the_attention_of_staff(tmp_path: Pat
         assert {match.offer.suspended_at is not None for match in Match.objects.all()} == {True}
         assert {len(once) for once in OutgoingEmail.objects.values_list("once", flat=True)} == {0}
         assert {need.attention_at is not None for need in Need.objects.filter(ended_at=None)} == {True}
-        untouched = Message.objects.filter(signal__is_sorted=False, signal__rung="reported", signal__ended_at=None)
+        untouched = Message.objects.filter(
+            signal__is_sorted=False, signal__verification_level="reported", signal__ended_at=None
+        )
         assert set(untouched.filter(room__situation__closed_at=None).values_list("is_unread", flat=True)) == {True}
 
 

@@ -13,7 +13,7 @@ from pathlib import Path
 import psutil
 import pytest
 
-from boucle.foundation.server.actions import supervisor
+from boucle.foundation.server import supervisor
 
 pytestmark = pytest.mark.slow
 WEB = """

@@ -15,9 +15,9 @@ from django.db import OperationalError
 from boucle.foundation.core import clock, wakeup
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.server.actions import scheduler
-from boucle.foundation.server.actions.worker import Worker, WorkerThread
 from boucle.foundation.server.models import Heartbeat
 from boucle.foundation.server.queries import diagnostics
+from boucle.foundation.server.worker import Worker, WorkerThread
 
 pytestmark = pytest.mark.django_db
 

@@ -17,7 +17,7 @@ NOON = datetime(2027, 1, 19, 12, tzinfo=UTC)
 
 @dataclass(frozen=True)
 class Row:
-    standing: str
+    status: str
     due_at: datetime | None = None
     ended_at: datetime | None = None
     created_at: datetime = NOON - timedelta(days=1)

@@ -39,7 +39,7 @@ def test_a_task_is_begun_then_done_with_its_evidence() -> None:
     task, user = tasks_factories.task(), accounts.coordinator(contributions.commune())
     actions.start_task(task=task, by=user)
     row = actions.finish_task(task=task, by=user, evidence="Essayé à 15 h 40, il tient.")
-    assert (row.standing, row.evidence, row.ended_by) == (TaskStatus.DONE, "Essayé à 15 h 40, il tient.", user)
+    assert (row.status, row.evidence, row.ended_by) == (TaskStatus.DONE, "Essayé à 15 h 40, il tient.", user)
     assert list_history(task) == [
         ("", "to_do", ""),
         ("to_do", "under_way", ""),
@@ -83,14 +83,14 @@ def test_a_dropped_task_has_a_reason_and_cannot_be_ticked() -> None:
     assert actions.drop_task(task=task, by=user, reason="Autre chose.").reason == "La route est coupée."
     with pytest.raises(NotAllowedError):
         actions.finish_task(task=task, by=user)
-    assert actions.reopen_task(task=task, by=user).standing == TaskStatus.TO_DO
+    assert actions.reopen_task(task=task, by=user).status == TaskStatus.TO_DO
 
 
 def test_a_tick_is_undone_and_stays_in_the_history() -> None:
     task, user = tasks_factories.task(), accounts.referent(contributions.commune())
     actions.finish_task(task=task, by=user, evidence="Vu.")
     row = actions.reopen_task(task=task, by=user)
-    assert (row.standing, row.evidence, row.ended_at) == (TaskStatus.TO_DO, "", None)
+    assert (row.status, row.evidence, row.ended_at) == (TaskStatus.TO_DO, "", None)
     assert [note for *_, note in list_history(task)] == ["", "Vu.", ""]
     assert len(list_history(actions.reopen_task(task=task, by=user))) == 3
 
@@ -174,7 +174,7 @@ def test_members_cannot_tick_a_task_assigned_to_one_person() -> None:
 def test_another_package_provides_who_fills_a_role(monkeypatch: pytest.MonkeyPatch) -> None:
     task, neighbour = tasks_factories.task(), accounts.stranger()
     monkeypatch.setattr(registry, "ROLE_CHECKS", [lambda row, user: user == neighbour])
-    assert actions.finish_task(task=task, by=neighbour).standing == TaskStatus.DONE
+    assert actions.finish_task(task=task, by=neighbour).status == TaskStatus.DONE
 
 
 @pytest.mark.parametrize(
@@ -187,11 +187,11 @@ def test_the_database_refuses_to_change_or_delete_a_step(sql: str) -> None:
 
 
 BROKEN: dict[str, dict[str, Any]] = {
-    "task_standing_known": {"standing": "lost", "ended_at": clock.now()},
+    "task_standing_known": {"status": "lost", "ended_at": clock.now()},
     "task_titled": {"title": ""},
     "task_owned": {"role": ""},
-    "task_ended_dated": {"standing": TaskStatus.DONE},
-    "task_dropped_reasoned": {"standing": TaskStatus.DROPPED, "ended_at": clock.now()},
+    "task_ended_dated": {"status": TaskStatus.DONE},
+    "task_dropped_reasoned": {"status": TaskStatus.DROPPED, "ended_at": clock.now()},
 }
 
 

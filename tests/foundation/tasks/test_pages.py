@@ -95,7 +95,7 @@ def test_one_tap_ticks_and_leads_back_to_where_the_button_was(task: Task) -> Non
         "/activations/7/board/?role=Logistique"
     )
     task.refresh_from_db()
-    assert task.standing == TaskStatus.DONE
+    assert task.status == TaskStatus.DONE
 
 
 @pytest.mark.parametrize("away", ["https://elsewhere.example/", "//elsewhere.example/", "javascript:alert(1)", ""])
@@ -115,7 +115,7 @@ def test_a_stranger_ticks_nothing(task: Task) -> None:
     assert tap(client_for(accounts.stranger()), task, "finish").status_code == 403
     assert tap(client_for(), task, "finish").status_code == 302
     task.refresh_from_db()
-    assert task.standing == TaskStatus.TO_DO
+    assert task.status == TaskStatus.TO_DO
 
 
 def test_a_member_who_may_not_drop_is_refused_by_page(task: Task) -> None:
@@ -161,7 +161,7 @@ def test_control_characters_in_a_button_s_fields_are_dropped(task: Task) -> None
     client = client_for(accounts.coordinator(task.territory))
     assert tap(client, task, "finish\x00", seen=f"{task.version}\x00").status_code == 302
     task.refresh_from_db()
-    assert task.standing == TaskStatus.DONE
+    assert task.status == TaskStatus.DONE
 
 
 def test_an_exercise_task_has_a_ribbon(place: Territory) -> None:

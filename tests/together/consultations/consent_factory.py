@@ -59,5 +59,5 @@ def decided_by(row: Consultation, *values: int) -> Consultation:
 def upheld(row: Consultation, objection: Objection) -> Objection:
     user = consultations_factories.facilitator(row)
     return consent_actions.settle_objection(
-        objection=objection, user=user, fate=ObjectionOutcome.UPHELD, resolution="Le risque reste entier."
+        objection=objection, user=user, outcome=ObjectionOutcome.UPHELD, resolution="Le risque reste entier."
     )

@@ -48,7 +48,7 @@ def test_a_participant_has_one_number_that_is_neither_their_id_nor_their_rank() 
 
     people = {line["participant"] for line in found}
     assert len(people) == 7
-    assert not people & {str(participant.pk) for participant in row.voices.all()}
+    assert not people & {str(participant.pk) for participant in row.participants.all()}
     assert not people & {str(place) for place in range(8)}
     assert [line["participant"] for line in found] == sorted(line["participant"] for line in found)
 

@@ -209,7 +209,7 @@ def test_an_import_is_withdrawn_only_in_an_open_round_and_if_its_ballots_are_kno
         client.post(url, {"withdraw": record.pk, "is_sure": "on"})
     consultations.close(opened)
     client.post(url, {"withdraw": last.pk, "is_sure": "on"})
-    assert count(opened) == {"Verger": 0, "Fontaine": 3, "Abri à vélos": 0} and opened.voices.count() == 3
+    assert count(opened) == {"Verger": 0, "Fontaine": 3, "Abri à vélos": 0} and opened.participants.count() == 3
 
 
 def test_a_ballot_with_a_remark_is_void_or_quoted(opened):

@@ -154,7 +154,7 @@ def test_an_objection_that_the_new_text_takes_in_names_its_version() -> None:
         integrates={objection.pk: sentence},
     )
     objection.refresh_from_db()
-    assert (objection.fate, objection.resolution, objection.resolved_in) == (
+    assert (objection.outcome, objection.resolution, objection.resolved_in) == (
         ObjectionOutcome.INTEGRATED,
         sentence,
         version,
@@ -198,7 +198,7 @@ def test_only_whoever_raised_an_objection_lifts_it_and_once() -> None:
         objection=objection, participant=participant, resolution="On m’a montré la liste des agents."
     )
     objection.refresh_from_db()
-    assert objection.fate == ObjectionOutcome.LIFTED
+    assert objection.outcome == ObjectionOutcome.LIFTED
     with pytest.raises(NotAllowedError, match="already settled"):
         consent_factory.upheld(row, objection)
 
@@ -207,10 +207,12 @@ def test_settling_an_objection_needs_a_reason_and_integrating_it_needs_a_text() 
     row, objection, _participant = consent_factory.advance_to_integration()
     user = consultations_factories.facilitator(row)
     with pytest.raises(NotAllowedError, match="in one sentence"):
-        consent_actions.settle_objection(objection=objection, user=user, fate=ObjectionOutcome.UPHELD, resolution=" ")
+        consent_actions.settle_objection(
+            objection=objection, user=user, outcome=ObjectionOutcome.UPHELD, resolution=" "
+        )
     with pytest.raises(NotAllowedError, match="requires a new text"):
         consent_actions.settle_objection(
-            objection=objection, user=user, fate=ObjectionOutcome.INTEGRATED, resolution="Oui."
+            objection=objection, user=user, outcome=ObjectionOutcome.INTEGRATED, resolution="Oui."
         )
 
 
@@ -222,7 +224,7 @@ def test_a_stranger_moves_nothing() -> None:
         lambda: consent_actions.reopen_objections(consultation=row, user=stranger),
         lambda: consent_actions.amend_proposal(consultation=row, user=stranger, text=consent_factory.MENDED, note="x"),
         lambda: consent_actions.settle_objection(
-            objection=objection, user=stranger, fate=ObjectionOutcome.LIFTED, resolution="x"
+            objection=objection, user=stranger, outcome=ObjectionOutcome.LIFTED, resolution="x"
         ),
         lambda: consent_actions.save_proposal(consultation=row, user=stranger, text="x"),
     )

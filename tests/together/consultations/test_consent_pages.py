@@ -112,7 +112,7 @@ def test_nobody_lifts_the_objection_of_somebody_else_by_page() -> None:
     _participant, code = consultations_factories.participant(row)
     assert post_step(client_for(), code, "integrate", objection=objection.pk, resolution="C’est bon.") == 422
     objection.refresh_from_db()
-    assert objection.fate == ObjectionOutcome.RAISED
+    assert objection.outcome == ObjectionOutcome.RAISED
 
 
 def test_a_code_that_opens_nothing_and_another_method_lead_elsewhere() -> None:
@@ -159,8 +159,8 @@ def test_the_facilitator_completes_every_step_by_page() -> None:
     client.post(dashboard_url(row), {"do": "next"})
     page = client.post(dashboard_url(row), {"do": "close"}, follow=True)
     row.refresh_from_db()
-    fates = list(Objection.objects.order_by("pk").values_list("fate", flat=True))
-    assert (row.stage, fates, page.status_code) == (
+    outcomes = list(Objection.objects.order_by("pk").values_list("outcome", flat=True))
+    assert (row.stage, outcomes, page.status_code) == (
         "closed",
         [ObjectionOutcome.INTEGRATED, ObjectionOutcome.LIFTED],
         200,

@@ -52,7 +52,7 @@ def check_delphi() -> None:
 def check_opinions() -> None:
     row = titled("Couper qui, protéger qui ?")
     people = sum(each["people"] for each in context.load_data("opinions")["tendencies"])
-    assert (row.stage, row.voices.count(), Vote.objects.values("voice").distinct().count()) == (
+    assert (row.stage, row.participants.count(), Vote.objects.values("participant").distinct().count()) == (
         Stage.OPEN,
         people,
         people,
@@ -65,9 +65,9 @@ def check_opinions() -> None:
 def check_dots() -> None:
     row = titled("Trente-trois questions après l’exercice, quatre à travailler")
     asked = row.rounds.get().asked.count()
-    assert (row.stage, asked, row.voices.filter(is_paper=True).count()) == (Stage.DECIDED, 33, 19)
+    assert (row.stage, asked, row.participants.filter(is_paper=True).count()) == (Stage.DECIDED, 33, 19)
     dots: Counter[str] = Counter()
-    for text, value in Answer.objects.filter(sheet__voice__consultation=row).values_list("item__text", "value"):
+    for text, value in Answer.objects.filter(sheet__participant__consultation=row).values_list("item__text", "value"):
         dots[text] += int(value or 0)
     outcomes = Outcome.objects.filter(decision__consultation=row, is_kept=True).values_list("item__text", flat=True)
     assert {text for text, _count in dots.most_common(4)} == set(outcomes)
@@ -78,7 +78,7 @@ def check_dots() -> None:
 
 def check_consent() -> None:
     row = titled("Ouvrir la salle des fêtes les soirs de coupure")
-    fates = list(Objection.objects.filter(consultation=row).order_by("pk").values_list("fate", flat=True))
+    fates = list(Objection.objects.filter(consultation=row).order_by("pk").values_list("outcome", flat=True))
     assert (row.stage, row.versions.count(), fates) == (
         Stage.DECIDED,
         2,

@@ -87,4 +87,4 @@ def test_one_browser_joins_an_open_vote_once(page: Page) -> None:
     expect(page.get_by_role("heading", level=1)).to_have_text("Cet appareil participe déjà")
     page.get_by_role("link", name="Revenir à mes réponses").click()
     expect(page.get_by_text("Votre feuille compte")).to_be_visible()
-    assert row.voices.count() == 1
+    assert row.participants.count() == 1

@@ -65,7 +65,7 @@ def test_panel_and_participant_hashes_differ_and_passes_identify_nobody() -> Non
         row.panel.values_list("code_hash", flat=True)
     )
     participants = set(ParticipantPass.objects.values_list("code_hash", flat=True)) | set(
-        row.voices.values_list("code_hash", flat=True)
+        row.participants.values_list("code_hash", flat=True)
     )
     assert not panel & participants
     assert len({one.passes.count() for one in row.panel.all()}) == 1  # whoever lost their link is like the others
@@ -125,7 +125,7 @@ def test_a_delphi_finds_each_person_by_their_latest_email_until_it_closes() -> N
         consultations_factories.close_round(round_)
     consultations_factories.close(row)
     row.refresh_from_db()
-    assert (row.link_key, [each.sheets.count() for each in row.voices.all()]) == (None, [2] * 7)
+    assert (row.link_key, [each.sheets.count() for each in row.participants.all()]) == (None, [2] * 7)
     lines = b"".join(client_for().get(f"/c/{row.contribution.reference}/results/answers.csv")).splitlines()[1:]
     assert len({line.split(b",")[0] for line in lines}) == 7
 

@@ -120,7 +120,7 @@ def test_a_statement_that_was_set_aside_takes_no_vote_and_keeps_those_it_had(cli
     other, code = consultations_factories.participant(row)
     form_data = {"item": items[0].number, "value": "1"}
     assert "no longer asked" in post(client, f"/take-part/{code}/vote/", form_data, 422)
-    assert [vote.voice for vote in Vote.objects.all()] == [participant]
+    assert [vote.participant for vote in Vote.objects.all()] == [participant]
     assert items[0] not in opinions_queries.build_voting_queue(other).ahead
     assert items[0].text not in get(client, f"{page}votes/")
 

@@ -51,7 +51,7 @@ def test_one_person_is_invited_once_and_the_email_is_sent_with_the_round() -> No
     assert "the email is queued" in page.content.decode()
     emails = OutgoingEmail.objects.filter(template=Template.PANEL_INVITATION)
     assert [codes.normalize_code(code_in(email)) != "" for email in emails] == [True, True, True]
-    emails.update(trouble="post")
+    emails.update(error_type="post")
     assert client.get(consultation_url(row, "panel")).text.count("message not sent") == 3
 
 

@@ -39,7 +39,7 @@ def test_a_nameless_ballot_counts_with_the_others_and_records_who_entered_it() -
     assert "1 paper ballot so far" in page.content.decode()
     assert {answer.value for answer in Answer.objects.all()} == {3, 8}
     participant = Participant.objects.get(is_paper=True)
-    assert (participant.entered_by, Ballot.objects.get(voice=participant).is_sent) == (
+    assert (participant.entered_by, Ballot.objects.get(participant=participant).is_sent) == (
         consultations_factories.facilitator(row),
         True,
     )

@@ -242,4 +242,4 @@ def test_no_history_of_two_identities_loses_an_objection_in_a_merge() -> None:
 
 def test_an_added_consent_step_takes_the_project_sheets() -> None:
     made, user = workshops.workshop("innovation")
-    assert editing.add_step(workshop=made, user=user, kind="consent").source.way == "project"
+    assert editing.add_step(workshop=made, user=user, kind="consent").source.type == "project"

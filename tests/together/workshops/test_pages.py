@@ -36,7 +36,7 @@ def test_a_coordinator_prepares_a_workshop_from_a_format(client: Client) -> None
     form_data = {"chain": "models", "title": "Quatre modèles", "text": "Tout le monde", "held_at": "2026-11-28T09:00"}
     dashboard = client.post(address, form_data, follow=True).content.decode()
     assert "Quatre modèles" in dashboard and "Enjeux" not in dashboard  # its first step has no columns
-    assert [step.way for step in Workshop.objects.get().steps.all()] == [
+    assert [step.type for step in Workshop.objects.get().steps.all()] == [
         StepType.TALK,
         StepType.MODELS,
         StepType.GRID,

@@ -93,7 +93,7 @@ def test_the_plenary_shows_the_grid_and_placements_of_a_table_without_a_summary(
         if nickname.lower() != "geai":  # refused, with what was typed
             assert f'name="x_{model.pk}" value="{x}"' in page.content.decode()
     assert sorted(plane.marks.values_list("x", flat=True)) == [0, 20] and Participant.objects.count() == 2
-    page = press(client, made, "go", step=made.steps.get(way="summary").number)
+    page = press(client, made, "go", step=made.steps.get(type="summary").number)
     assert "Trop lent" in page and re.search(r'class="point-number" x="20"[^>]*>2<', page)
 
 
@@ -230,7 +230,7 @@ def test_criteria_are_edited_once_and_a_copy_keeps_the_preparation_only(client: 
     url, model, grid = (
         f"/workshops/{made.contribution.reference}/lead/",
         Card.objects.earliest("pk"),
-        made.steps.get(way="grid"),
+        made.steps.get(type="grid"),
     )
     assert send(join(made, "Héron"), made, "write", step=grid.number, about=model.pk, lane=4, text="Simple") == ""
     sheets = {"title": "Modèles", "minutes": 15}

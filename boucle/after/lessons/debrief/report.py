@@ -117,7 +117,7 @@ def _build_task_section(title: str, tasks: QuerySet[Task], as_of: datetime | Non
                 filter(
                     None,
                     [
-                        task.get_standing_display(),
+                        task.get_status_display(),
                         _format_time(task.ended_at),
                         _("late") if tasks_engine.is_late(task, now) else "",
                     ],

@@ -58,7 +58,7 @@ def _render_decision(decision: Decision) -> str:
 
 
 def _render_task(task: Task) -> str:
-    status = pgettext("task", "done") if task.standing == TaskStatus.DONE else str(task.get_standing_display())
+    status = pgettext("task", "done") if task.status == TaskStatus.DONE else str(task.get_status_display())
     facts = filter(None, (escape_markdown(task.role), status, *map(escape_markdown, (task.evidence, task.reason))))
     return f"{escape_markdown(task.title)} ({', '.join(facts)})"
 

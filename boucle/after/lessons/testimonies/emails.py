@@ -26,7 +26,7 @@ def _build_signed_outcome_path(testimony: Testimony) -> str:
 
     The private link that the author got on submission cannot be sent again, because its secret is not stored.
     """
-    return reverse("lessons:became", args=[SIGNER.sign(testimony.contribution.uid.hex)])
+    return reverse("lessons:testimony_outcome", args=[SIGNER.sign(testimony.contribution.uid.hex)])
 
 
 def find_by_token(token: str) -> Testimony | None:

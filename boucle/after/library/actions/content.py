@@ -21,6 +21,7 @@ def save_article_content(contribution: Contribution, content: dict[str, Any]) ->
     article = fields.get_article(contribution) or Article(contribution=contribution)
     if "byline" in content and "authors" not in content:
         content = {**content, "authors": _parse_byline(content["byline"])}
+    article.type = content.get("variety", article.type)
     for name in fields.PLAIN_FIELDS:
         if name in content:
             setattr(article, name, CLEANERS[name](content[name]) if name in CLEANERS else content[name])
@@ -32,7 +33,7 @@ def save_article_content(contribution: Contribution, content: dict[str, Any]) ->
     article.save(force_insert=article._state.adding)
     if "themes" in content:
         _sync_subjects(article)
-    if "speakers" in content and article.variety == ArticleType.SESSION:
+    if "speakers" in content and article.type == ArticleType.SESSION:
         profiles.sync_speakers(article)
     _sync_licence(contribution, article)
 

@@ -52,7 +52,7 @@ class SubTheme:
 
 @dataclass(frozen=True)
 class ArticleGroup:
-    variety: str
+    type: str
     label: Any  # lazy translation
     parts: list[SubTheme]
     count: int
@@ -98,7 +98,7 @@ def build_article_detail(article: Article) -> ArticleDetail:
         address=get_article_url(article),
         speakers=people,
         reuses=list(_select_public(article.reuses.all())[:MAX_REUSES]),
-        groups=_group_session_articles(article) if article.variety == ArticleType.SESSION else [],
+        groups=_group_session_articles(article) if article.type == ArticleType.SESSION else [],
         links=_list_linked_contributions(article.contribution, {each.profile.pk for each in people if each.profile}),
         themes=_list_article_themes(article),
         related=_list_related(article),
@@ -143,7 +143,7 @@ def _select_public(articles: KindQuerySet[Article]) -> QuerySet[Article]:
 def _group_session_articles(session: Article) -> list[ArticleGroup]:
     by_type: dict[str, dict[str, SubTheme]] = {}
     for article in _select_public(session.parts.all()).order_by("position", "pk"):
-        parts = by_type.setdefault(article.variety, {})
+        parts = by_type.setdefault(article.type, {})
         parts.setdefault(article.part, SubTheme(article.part)).articles.append(article)
     return [
         ArticleGroup(
@@ -174,5 +174,5 @@ def _build_linked_contribution(contribution: Contribution) -> LinkedContribution
 
 
 def list_session_references(session: Article) -> list[Article]:
-    articles = lookups.select_public_articles().filter(session=session, variety=ArticleType.REFERENCE)
+    articles = lookups.select_public_articles().filter(session=session, type=ArticleType.REFERENCE)
     return list(articles.order_by("position", "pk"))

@@ -21,7 +21,7 @@ Rows = QuerySet[Any]
 
 
 def _filter_by_type(rows: Rows, value: str) -> Rows:
-    return rows.filter(sheet__variety=value) if value in ArticleType.values else rows
+    return rows.filter(sheet__type=value) if value in ArticleType.values else rows
 
 
 def _filter_by_phase(rows: Rows, value: str) -> Rows:
@@ -55,7 +55,7 @@ FILTERS: dict[str, Callable[[Rows, str], Rows]] = {
 
 @dataclass(frozen=True)
 class TypeCount:
-    variety: ArticleType
+    type: ArticleType
     label: Any  # lazy translation
     count: int
     url: str
@@ -65,7 +65,7 @@ class TypeCount:
 @dataclass(frozen=True)
 class ArticleRow:
     row: projection.ListRow
-    variety: str
+    type: str
     label: str
     summary: str  # empty if it repeats the title
     is_reuse: bool
@@ -78,8 +78,8 @@ def build_article_rows(rows: list[projection.ListRow]) -> list[ArticleRow]:
     return [
         ArticleRow(
             row,
-            row.own.variety,
-            row.own.get_variety_display(),
+            row.own.type,
+            row.own.get_type_display(),
             _get_summary(row),
             is_reuse=row.own.reuse_of_id is not None,
             reuses=counts.get(row.id, 0),
@@ -106,7 +106,7 @@ def list_type_counts(place: Territory, search_filter: filters.Filter) -> list[Ty
         contribution__kind="sheet",
         contribution__nature__in=PUBLIC_NATURES,
     )
-    counts = dict(articles.order_by().values_list("variety").annotate(n=Count("pk")))
+    counts = dict(articles.order_by().values_list("type").annotate(n=Count("pk")))
     chosen = search_filter.extra("type")
     return [
         TypeCount(

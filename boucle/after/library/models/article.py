@@ -18,7 +18,7 @@ class Article(models.Model):
     """A library article. Its title and text are on its contribution."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="sheet")
-    variety = models.CharField(max_length=9, choices=ArticleType.choices, default=ArticleType.LEAD)
+    type = models.CharField(max_length=9, choices=ArticleType.choices, default=ArticleType.LEAD, db_column="variety")
     phase = models.CharField(max_length=6, choices=Phase.choices, blank=True)  # empty: every phase
     hazard = models.CharField(max_length=10, choices=Hazard.choices, blank=True)  # empty: every hazard
     keywords = models.CharField(max_length=300, blank=True)  # separated by commas
@@ -49,7 +49,7 @@ class Article(models.Model):
         ordering = ["-contribution"]
         constraints = [
             models.CheckConstraint(
-                condition=Q(variety__in=ArticleType.values)
+                condition=Q(type__in=ArticleType.values)
                 & Q(phase__in=["", *Phase.values])
                 & Q(hazard__in=["", *Hazard.values])
                 & Q(licence__in=Licence.values),
@@ -82,7 +82,7 @@ class Article(models.Model):
 
     @property
     def can_be_taken_up(self) -> bool:
-        return self.variety in {ArticleType.LEAD, ArticleType.FIELDWORK} and self.contribution.is_public
+        return self.type in {ArticleType.LEAD, ArticleType.FIELDWORK} and self.contribution.is_public
 
     @property
     def keyword_list(self) -> list[str]:

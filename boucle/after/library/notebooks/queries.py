@@ -165,9 +165,7 @@ def _format_licence(contribution: Contribution) -> str:
 
 
 def _group_pieces_by_session(articles: Iterable[Article]) -> dict[int, list[Article]]:
-    pieces: dict[int, list[Article]] = {
-        article.pk: [] for article in articles if article.variety == ArticleType.SESSION
-    }
+    pieces: dict[int, list[Article]] = {article.pk: [] for article in articles if article.type == ArticleType.SESSION}
     for piece in (
         lookups.select_public_articles().filter(session__in=pieces).order_by("position", "pk") if pieces else ()
     ):

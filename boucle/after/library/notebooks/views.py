@@ -192,11 +192,11 @@ def add_entry(request: MemberRequest, slug: str) -> HttpResponseBase:
 def write_entry(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Write a library article for a notebook, and publish it."""
     notebook = _get_editable_notebook(request, slug)
-    variety = ArticleType.KIT if notebook.preset == NotebookPreset.KIT else ArticleType.ARTICLE
+    type_ = ArticleType.KIT if notebook.preset == NotebookPreset.KIT else ArticleType.ARTICLE
 
     def save(data: dict[str, Any]) -> None:
         del data["seen"]
-        content = {**_pop_content(data), "variety": variety.value}
+        content = {**_pop_content(data), "variety": type_.value}
         actions.write_entry(notebook=notebook, user=request.user, content=content, **data)
 
     return _entry_page(request, notebook, forms.SheetForm, {}, save=save, title=_("Write a sheet"))

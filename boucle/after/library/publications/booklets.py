@@ -24,7 +24,7 @@ TYPE_ORDER = (ArticleType.LEAD, ArticleType.FIELDWORK, ArticleType.REFERENCE)
 
 def build_session_booklet(article: Article) -> Booklet:
     children = list(lookups.select_public_articles().filter(session=article).order_by("position", "pk"))
-    sessions = [each for each in children if each.variety == ArticleType.SESSION]
+    sessions = [each for each in children if each.type == ArticleType.SESSION]
     if not sessions:
         figures = images.get_figures_by_article([article, *children])
         return _build_booklet(
@@ -132,16 +132,16 @@ def _format_speaker_name(speaker: dict[str, str]) -> str:
 def _group_pieces(pieces: Iterable[Article]) -> Groups:
     articles: Groups = {}
     for piece in pieces:
-        articles.setdefault(piece.variety, {}).setdefault(piece.part, []).append(piece)
+        articles.setdefault(piece.type, {}).setdefault(piece.part, []).append(piece)
     return articles
 
 
 def _build_chapters(groups: Groups, figures: Figures, level: int = 3) -> list[Chapter]:
     """Build one chapter per article type, with sub-theme headings at `level`."""
     return [
-        Chapter(str(detail.GROUP_LABELS[variety]), _render_sub_themes(groups[variety], figures, level))
-        for variety in TYPE_ORDER
-        if variety in groups
+        Chapter(str(detail.GROUP_LABELS[type_]), _render_sub_themes(groups[type_], figures, level))
+        for type_ in TYPE_ORDER
+        if type_ in groups
     ]
 
 

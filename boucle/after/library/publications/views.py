@@ -16,7 +16,7 @@ from boucle.foundation.situations.views import layout
 def download_session(request: HttpRequest, reference: str, name: str) -> HttpResponseBase:
     """Download a session as HTML, PDF, docx, ODT or EPUB."""
     article = base.get_readable_article(request, reference)
-    if article.variety != ArticleType.SESSION:
+    if article.type != ArticleType.SESSION:
         raise Http404
     response = build_document_response(booklets.build_session_booklet(article), name, f"boucle-{reference.lower()}")
     return layout.cache_if_anonymous(request, response)

@@ -11,7 +11,6 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Theme
 
 PLAIN_FIELDS = (
-    "variety",
     "phase",
     "hazard",
     "keywords",
@@ -44,6 +43,7 @@ def get_article_content(contribution: Contribution) -> dict[str, Any]:
         return {}
     return {
         **{name: getattr(article, name) for name in PLAIN_FIELDS},
+        "variety": article.type,
         "held_on": article.held_on.isoformat() if article.held_on else None,
         "session": article.session.contribution.reference if article.session else "",
         "reuse_of": article.reuse_of.contribution.reference if article.reuse_of else "",
@@ -54,7 +54,7 @@ def get_search_text(contribution: Contribution) -> str:
     article = get_article(contribution)
     if article is None:
         return ""
-    part = [str(article.get_variety_display()), str(article.get_hazard_display() if article.hazard else "")]
+    part = [str(article.get_type_display()), str(article.get_hazard_display() if article.hazard else "")]
     people = [str(speaker.get(name, "")) for speaker in article.speakers for name in ("name", "role")]
     part += vocabulary.list_synonyms(f"{contribution.title} {contribution.text} {article.keywords}")
     theme_names = _list_theme_names(article.themes)

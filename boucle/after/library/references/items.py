@@ -28,7 +28,7 @@ def build_item(article: Article) -> Item:
         "URL": article.link or item.get("URL", ""),
         "language": item.get("language") or contribution.language,
     }
-    if article.variety == ArticleType.REFERENCE:
+    if article.type == ArticleType.REFERENCE:
         overrides["author"] = article.authors or item.get("author", [])
         return items.normalize_item({"type": "webpage" if overrides["URL"] else "document", **item, **overrides})
     held_on = article.held_on or (article.session.held_on if article.session else None)
@@ -36,7 +36,7 @@ def build_item(article: Article) -> Item:
     return items.normalize_item(
         {
             **overrides,
-            "type": CSL_TYPES.get(ArticleType(article.variety), "webpage"),
+            "type": CSL_TYPES.get(ArticleType(article.type), "webpage"),
             "author": article.authors,
             "issued": published.isoformat() if published else "",
             "publisher": f"Boucle, {contribution.territory.name}",

@@ -31,9 +31,7 @@ def list_live_sessions(place: Territory) -> list[tuple[Draft, date]]:
 def select_published_sessions(place: Territory) -> QuerySet[Article]:
     """Leave out whole reports, which only gather sessions."""
     here = lookups.select_public_articles().filter(match_within([place.pk], "contribution__territory"))
-    return (
-        here.filter(variety=ArticleType.SESSION).exclude(parts__variety=ArticleType.SESSION).order_by("-held_on", "pk")
-    )
+    return here.filter(type=ArticleType.SESSION).exclude(parts__type=ArticleType.SESSION).order_by("-held_on", "pk")
 
 
 def get_session(draft: Draft) -> dict[str, Any]:
@@ -53,7 +51,7 @@ def list_columns(draft: Draft) -> list[tuple[Any, list[dict[str, Any]]]]:
         {**each, "detail": " · ".join(filter(None, (each["part"], names.get(each["by"]))))}
         for each in reversed(session["pieces"])
     ]
-    return [(label, [each for each in notes if each["variety"] == variety]) for variety, label in COLUMNS.items()]
+    return [(label, [each for each in notes if each["variety"] == type_]) for type_, label in COLUMNS.items()]
 
 
 def list_contacts(article: Article) -> list[tuple[Actor, str]]:

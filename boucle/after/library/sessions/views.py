@@ -171,7 +171,7 @@ def link_profiles(request: MemberRequest, reference: str) -> HttpResponse:
     """Link a published session's named speakers and organiser to their profiles in the directory."""
     session = base.get_readable_article(request, reference)
     accounts_rules.check_coordinate(request.user, session.contribution.territory_id)
-    if session.variety != ArticleType.SESSION:
+    if session.type != ArticleType.SESSION:
         raise Http404
     back = reverse("library:sheet", args=[session.contribution.reference])
     return form_actions.form_page(

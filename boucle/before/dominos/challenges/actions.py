@@ -13,7 +13,7 @@ from boucle.before.dominos import rules
 from boucle.before.dominos.enums import Confidence
 from boucle.before.dominos.inventory.actions import bump_revision, record_provenance, validate_row
 from boucle.before.dominos.models import Challenge, Dependency, Service
-from boucle.before.dominos.models.challenge import Fate
+from boucle.before.dominos.models.challenge import Resolution
 from boucle.before.dominos.models.provenance import SERVICE_FIGURES, Figure
 from boucle.before.dominos.queries import figures
 from boucle.before.dominos.queries.figures import FigureSource
@@ -88,7 +88,7 @@ def _build_title(service: Service, figure: str) -> str:
 
 
 @transaction.atomic
-def answer_challenge(*, challenge: Challenge, user: User, fate: str, reason: str, value: str = "") -> Challenge:
+def answer_challenge(*, challenge: Challenge, user: User, resolution: str, reason: str, value: str = "") -> Challenge:
     """Accept or decline a published challenge. If it is accepted, the proposed value replaces the figure.
 
     Raise NotAllowedError if the challenge is unpublished or `reason` is empty. Also raise if the figure no longer
@@ -99,11 +99,11 @@ def answer_challenge(*, challenge: Challenge, user: User, fate: str, reason: str
     if challenge.contribution.state != State.PUBLISHED:
         raise NotAllowedError(_("Referents must publish it before it can be answered."))
     reason = core_text.clean_line(reason)[:1000]
-    if not reason or fate not in (Fate.KEPT, Fate.CHANGED):
+    if not reason or resolution not in (Resolution.KEPT, Resolution.CHANGED):
         raise NotAllowedError(_("Give the author a reason."))
-    if fate == Fate.CHANGED:
+    if resolution == Resolution.CHANGED:
         _change_figure(challenge, value or challenge.value, user)
-    challenge.fate, challenge.answer = fate, reason
+    challenge.resolution, challenge.answer = resolution, reason
     challenge.answered_at, challenge.answered_by = clock.now(), user
     challenge.save()
     territories_actions.bump_revision(territory_id=challenge.contribution.territory_id)

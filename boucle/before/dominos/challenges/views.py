@@ -16,7 +16,7 @@ from boucle.before.dominos.inventory import access
 from boucle.before.dominos.inventory import queries as inventory_queries
 from boucle.before.dominos.inventory.forms import HoursField, PercentField
 from boucle.before.dominos.models import Challenge, Dependency, Service
-from boucle.before.dominos.models.challenge import Fate
+from boucle.before.dominos.models.challenge import Resolution
 from boucle.before.dominos.models.provenance import SERVICE_FIGURES, Figure
 from boucle.before.dominos.queries import figures
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
@@ -104,7 +104,7 @@ def _serialize_value(form: forms.Form, figure: Figure, cleaned: dict[str, Any]) 
 class AnswerForm(forms.Form):
     fate = forms.ChoiceField(
         label=gettext_lazy("Follow-up"),
-        choices=[(fate.value, fate.label) for fate in (Fate.CHANGED, Fate.KEPT)],
+        choices=[(resolution.value, resolution.label) for resolution in (Resolution.CHANGED, Resolution.KEPT)],
         widget=forms.RadioSelect,
     )
     reason = forms.CharField(
@@ -235,7 +235,7 @@ def answer_challenge(request: MemberRequest, slug: str, reference: str) -> HttpR
     return form_actions.form_page(
         request,
         AnswerForm,
-        save=lambda data: actions.answer_challenge(challenge=challenge, user=user, **data),
+        save=lambda data: actions.answer_challenge(challenge=challenge, user=user, resolution=data.pop("fate"), **data),
         success=_("The response is saved and visible to the author of the challenge."),
         next_url=reverse("dominos:challenges", args=[inventory.slug]),
         template="answer",

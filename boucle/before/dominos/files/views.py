@@ -97,7 +97,7 @@ def preview_import(request: MemberRequest, slug: str, token: str) -> HttpRespons
     inventory, user = access.get_managed_inventory(request, slug)
     if "undo" in request.POST:
         imports_views.run_undo(request, partial(actions.remove_created, inventory=inventory, user=user))
-        return access.redirect_to("keep", inventory)
+        return access.redirect_to("dashboard", inventory)
     cached = or_404(cache.get(key := _get_cache_key(inventory, user, token)))
     choices = {
         name: form for name in READERS if name in cached and (form := _build_choices(request, name, cached[name]))
@@ -121,7 +121,7 @@ def preview_import(request: MemberRequest, slug: str, token: str) -> HttpRespons
             page |= {
                 "title": _("Import report"),
                 "summary": _("Import complete. Importing the same files again changes nothing."),
-                "back_url": reverse("dominos:keep", args=[slug]),
+                "back_url": reverse("dominos:dashboard", args=[slug]),
                 "undo_token": created and imports_views.sign_undo(request, created),
             }
             return render(request, "imports/page.html", page)

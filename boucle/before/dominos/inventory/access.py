@@ -22,7 +22,7 @@ READER_ROUTES = (
     "timeline_csv", "moment",
 )  # fmt: skip
 MANAGE_TABS: tuple[tuple[str, Any], ...] = (
-    ("keep", gettext_lazy("Progress")),
+    ("dashboard", gettext_lazy("Progress")),
     ("keep_services", gettext_lazy("Services")),
     ("import", gettext_lazy("Import")),
     ("library", gettext_lazy("Library")),

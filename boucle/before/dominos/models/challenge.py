@@ -10,7 +10,7 @@ from boucle.before.dominos.models.provenance import DEPENDENCY_FIGURES, SERVICE_
 from boucle.foundation.lifecycle.models import Contribution
 
 
-class Fate(models.TextChoices):
+class Resolution(models.TextChoices):
     WAITING = "waiting", _("not answered yet")
     KEPT = "kept", _("figure kept")
     CHANGED = "changed", _("figure changed")
@@ -19,7 +19,7 @@ class Fate(models.TextChoices):
 class Challenge(models.Model):
     """An objection to a numeric value of a service or dependency. The reason is in `contribution.text`.
 
-    `value` is the proposed replacement, if any, in the same format as `Provenance.value`. `fate` says whether the
+    `value` is the proposed replacement, if any, in the same format as `Provenance.value`. `resolution` says whether the
     disputed value was changed. A challenge is kept if its dependency is deleted.
     """
 
@@ -30,7 +30,9 @@ class Challenge(models.Model):
     former = models.CharField(max_length=60, blank=True)  # the value that the challenge's author saw
     value = models.CharField(max_length=60, blank=True)
     source = models.CharField(max_length=300, blank=True)
-    fate = models.CharField(max_length=8, choices=Fate.choices, default=Fate.WAITING)
+    resolution = models.CharField(
+        max_length=8, choices=Resolution.choices, default=Resolution.WAITING, db_column="fate"
+    )
     answer = models.CharField(max_length=1000, blank=True)
     answered_at = models.DateTimeField(null=True, blank=True)
     answered_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -39,18 +41,18 @@ class Challenge(models.Model):
         ordering = ["-contribution"]
         constraints = [
             models.CheckConstraint(
-                condition=Q(figure__in=[*SERVICE_FIGURES, *DEPENDENCY_FIGURES], fate__in=Fate.values),
+                condition=Q(figure__in=[*SERVICE_FIGURES, *DEPENDENCY_FIGURES], resolution__in=Resolution.values),
                 name="challenge_words_known",
                 violation_error_message=_("A challenge is about a figure of the list."),
             ),
             models.CheckConstraint(
-                condition=Q(fate=Fate.WAITING, answered_at__isnull=True)
-                | (~Q(fate=Fate.WAITING) & Q(answered_at__isnull=False)),
+                condition=Q(resolution=Resolution.WAITING, answered_at__isnull=True)
+                | (~Q(resolution=Resolution.WAITING) & Q(answered_at__isnull=False)),
                 name="challenge_answered_dated",
                 violation_error_message=_("An answer has a date."),
             ),
             models.CheckConstraint(
-                condition=Q(fate=Fate.WAITING) | ~Q(answer=""),
+                condition=Q(resolution=Resolution.WAITING) | ~Q(answer=""),
                 name="challenge_answer_said",
                 violation_error_message=_("Give the author a reason."),
             ),

@@ -32,12 +32,10 @@ def schedule_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     ):
         messages.success(request, _("Schedules saved."))
         return access.redirect_to("schedules", inventory)
-    created: list[Schedule] = []
-    if form_actions.run_form_action(
-        schedule_form,
-        lambda: created.append(create_schedule(inventory=inventory, user=user, **schedule_form.cleaned_data)),
+    if saved := form_actions.run_form_action(
+        schedule_form, lambda: create_schedule(inventory=inventory, user=user, **schedule_form.cleaned_data)
     ):
-        return access.redirect_to("schedule", inventory, created[0].slug)
+        return access.redirect_to("schedule", inventory, saved.result.slug)
     context = {
         "rows": list(queries.list_schedules(inventory)),
         "schedule_form": schedule_form,

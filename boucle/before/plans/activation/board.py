@@ -97,7 +97,7 @@ def _build_rows(rows: Iterable[Task], user: User, is_staff: bool, unsent: dict[i
 
 
 def _find_unsent_emails(rows: Iterable[Task]) -> dict[int, OutgoingEmail]:
-    waiting = {(str(task.uid), task.owner_id): task.pk for task in rows if task.standing == TaskStatus.TO_DO}
+    waiting = {(str(task.uid), task.owner_id): task.pk for task in rows if task.status == TaskStatus.TO_DO}
     emails = OutgoingEmail.objects.filter(
         template=Template.TASK_GIVEN, sent_at=None, user__in={key[1] for key in waiting}
     )
@@ -111,7 +111,7 @@ def find_unreached_roles(board: Board, recipients: list[Recipient]) -> set[str]:
     replacement.
     """
     rows = (line.task for lane in board.lanes for line in lane.lines)
-    waiting = {task.role for task in rows if task.standing == TaskStatus.TO_DO and task.owner_id is None}
+    waiting = {task.role for task in rows if task.status == TaskStatus.TO_DO and task.owner_id is None}
     return waiting - {
         role for each in recipients if each.is_notified and not each.needs_replacement for role in each.roles
     }

@@ -21,7 +21,7 @@ CALL_WITHIN = timedelta(minutes=15)  # time to go through the call list before i
 def list_item_sources() -> list[ItemSource]:
     now = clock.now()
     running = Recipient.objects.filter(activation__ended_at=None, activation__situation__closed_at=None)
-    failed = Q(email__next_at=None) | Q(email__trouble__gt="") | Q(email__created_at__lt=now - MAX_PENDING)
+    failed = Q(email__next_at=None) | Q(email__error_type__gt="") | Q(email__created_at__lt=now - MAX_PENDING)
     # Keep this filter consistent with `Recipient.needs_call`.
     is_leaving = Q(status=Status.QUEUED, error="", created_at__gte=now - MAX_PENDING)
     fine_sms = OutgoingSms.objects.filter(is_leaving | Q(status__in=(Status.SENT, Status.DELIVERED)))

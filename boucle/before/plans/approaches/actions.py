@@ -46,7 +46,7 @@ def save_placements(*, plan: Plan, token: str, points: Mapping[str, tuple[int, i
     for code, point in points.items():
         if code and find_approach(code) is None:
             raise NotAllowedError(_("Select one of the four planning methods."))
-        placements = Placement.objects.filter(plan=plan, model=code, voice_hash=hash_participant(plan, token))
+        placements = Placement.objects.filter(plan=plan, model=code, participant_hash=hash_participant(plan, token))
         if point is None:
             placements.delete()
         elif max(abs(point[0]), abs(point[1])) > AXIS_LIMIT:
@@ -54,5 +54,5 @@ def save_placements(*, plan: Plan, token: str, points: Mapping[str, tuple[int, i
         else:
             fields = {"x": point[0], "y": point[1], "day": clock.today()}
             Placement.objects.update_or_create(
-                plan=plan, model=code, voice_hash=hash_participant(plan, token), defaults=fields
+                plan=plan, model=code, participant_hash=hash_participant(plan, token), defaults=fields
             )

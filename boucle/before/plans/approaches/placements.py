@@ -74,7 +74,7 @@ def hash_participant(plan: Plan, token: str) -> str:
 def get_own_placements(plan: Plan, token: str) -> dict[str, tuple[int, int]]:
     if not token:
         return {}
-    placements = Placement.objects.filter(plan=plan, voice_hash=hash_participant(plan, token))
+    placements = Placement.objects.filter(plan=plan, participant_hash=hash_participant(plan, token))
     return {placement.model: (placement.x, placement.y) for placement in placements}
 
 

@@ -185,9 +185,9 @@ def choose_approach(request: MemberRequest, slug: str) -> HttpResponse:
         section = actions.choose_approach(plan=plan, user=user, code=data["way"], with_steps=bool(data["steps"]))
     except NotAllowedError as error:
         messages.error(request, str(error))
-        return redirect("plans:ways", plan.slug)
+        return redirect("plans:approaches", plan.slug)
     if section is not None:
         messages.success(request, _("The plan follows this method. Its steps are in a draft section."))
         return views.redirect_to_section(section)
     messages.success(request, _("The plan follows this method."))
-    return redirect("plans:ways", plan.slug)
+    return redirect("plans:approaches", plan.slug)

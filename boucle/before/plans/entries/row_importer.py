@@ -1,5 +1,6 @@
 """Turn each imported row into a new entry, a correction of an existing entry, or a rejection."""
 
+import re
 from collections import defaultdict
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -11,9 +12,10 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 from django.utils.translation import override
 
-from boucle.before.plans.entries import corrections, directory_import, namesakes, publication
+from boucle.before.plans.entries import corrections, directory_import, publication
 from boucle.before.plans.entries.actions import editing
 from boucle.before.plans.entries.row_parser import (
+    MAX_NAME_LENGTH,
     PHONE_FIELDS,
     REMARK_SEPARATOR,
     SUMMED_FIELDS,
@@ -28,6 +30,8 @@ from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.foundation import files
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.actions import ContactDetails
+
+IDENTIFIER = re.compile(r"(?=.*\d)(?=.*[A-Z])[A-Z\d][A-Z\d ./-]{1,19}")  # a plate or a serial number
 
 MAX_MISSING = 20
 CHOICE_LANGUAGES = ("fr", "en")  # files may label choices in either language
@@ -83,11 +87,11 @@ class RowImporter:
             data = self.parser.parse(row).data
             name, *others = (data.get(each, "") for each in self.type.key)
             groups[self.build_key([name, *others])].append(row)
-            for identifier in namesakes.list_identifiers(row, self.parser.columns):
-                if self.build_key([namesakes.add_suffix(name, identifier), *others]) in self.existing:
+            for identifier in list_identifiers(row, self.parser.columns):
+                if self.build_key([add_suffix(name, identifier), *others]) in self.existing:
                     suffixes[row.line] = identifier
         for group in groups.values():
-            suffixes = namesakes.find_suffixes(group, self.parser.columns) | suffixes
+            suffixes = find_suffixes(group, self.parser.columns) | suffixes
         return suffixes
 
     def get_key(self, entry: Entry) -> tuple[str, ...]:
@@ -110,7 +114,7 @@ class RowImporter:
             return None
         parsed = self.parser.parse(row)
         if (suffix := self.suffixes.get(row.line)) and parsed.data.get("name"):
-            parsed.data["name"] = namesakes.add_suffix(parsed.data["name"], suffix)
+            parsed.data["name"] = add_suffix(parsed.data["name"], suffix)
             parsed.notes.append(_("“%(words)s” is added to the name.") % {"words": suffix})
         form = self.build_form(parsed.data, parsed.notes)
         display = self.describe(form)
@@ -341,3 +345,34 @@ def _format_form_errors(form: Any) -> str:
         cell = _("The cell says “%(cell)s”.") % {"cell": form.data[name][:120]} if form.data.get(name) else ""
         parts.append(label + " ".join([*map(str, errors), cell]).strip())
     return " ".join(parts)
+
+
+def list_identifiers(row: files.Row, columns: Mapping[str, str]) -> list[str]:
+    return [cell for column, cell in row.cells.items() if not columns.get(column) and IDENTIFIER.fullmatch(cell)]
+
+
+def find_suffixes(rows: Sequence[files.Row], columns: Mapping[str, str]) -> dict[int, str]:
+    """Return {line number: suffix} to tell apart rows that have the same name.
+
+    Rows get suffixes only if they differ in a column that is not imported. The suffix is a plate or serial number if
+    there is one, or else a counter.
+    """
+    unread = [column for column, name in columns.items() if not name]
+    variants: dict[tuple[str, ...], list[files.Row]] = defaultdict(list)
+    for row in rows:
+        variants[tuple(text.fold(row.cells.get(column, "")) for column in unread)].append(row)
+    if len(variants) < 2:
+        return {}
+    firsts = [each[0] for each in variants.values()]
+    suffixes = ["", *map(str, range(2, len(variants) + 1))]
+    for column in unread:
+        cells = [row.cells.get(column, "") for row in firsts]
+        if len({tuple(text.tokenize(cell)) for cell in cells}) == len(cells) and all(map(IDENTIFIER.fullmatch, cells)):
+            suffixes = cells
+            break
+    return {row.line: suffix for suffix, same in zip(suffixes, variants.values(), strict=True) for row in same}
+
+
+def add_suffix(name: str, suffix: str) -> str:
+    own, separator, remark = name.partition(REMARK_SEPARATOR)
+    return f"{own[: MAX_NAME_LENGTH - len(suffix) - 3]} ({suffix}){separator}{remark}"[:MAX_NAME_LENGTH]

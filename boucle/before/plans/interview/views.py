@@ -64,7 +64,7 @@ def _create_plan_and_redirect(request: HttpRequest, place: Territory) -> HttpRes
         plan = actions.create_plans(territory=place, user=current_user.get_member(request))
     except NotAllowedError as error:
         messages.error(request, str(error))
-        return redirect("plans:kept", place.slug)
+        return redirect("plans:managed_plans", place.slug)
     if plan.is_public:
         messages.success(request, _("The plan is ready to activate and print. Its new sections are drafts."))
     else:

@@ -8,29 +8,31 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
-from boucle.before.plans.enums import NoteFate, NoteType, Speaker
+from boucle.before.plans.enums import NoteResolution, NoteType, Speaker
 from boucle.before.plans.models.section import Section
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import LinkType, Origin, State
 from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 
-UNANSWERED = (NoteFate.WAITING,)
+UNANSWERED = (NoteResolution.WAITING,)
 
 
 class Note(models.Model):
     """A remark or proposed change on a section.
 
-    Its text is in its contribution. `fate` records whether it was answered, accepted or declined.
+    Its text is in its contribution. `resolution` records whether it was answered, accepted or declined.
     """
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="note")
     section = models.ForeignKey(Section, models.PROTECT, related_name="notes")
     revision = models.PositiveIntegerField(default=1)  # number of the section revision that the note's author read
-    variety = models.CharField(max_length=6, choices=NoteType.choices, default=NoteType.REMARK)
+    type = models.CharField(max_length=6, choices=NoteType.choices, default=NoteType.REMARK, db_column="variety")
     passage = models.CharField(max_length=300, blank=True)  # quoted from the section
     proposed = models.TextField(max_length=8000, blank=True)  # Markdown: replacement text
     speaker = models.CharField(max_length=8, choices=Speaker.choices, default=Speaker.RESIDENT)
-    fate = models.CharField(max_length=8, choices=NoteFate.choices, default=NoteFate.WAITING)
+    resolution = models.CharField(
+        max_length=8, choices=NoteResolution.choices, default=NoteResolution.WAITING, db_column="fate"
+    )
     answer = models.CharField(max_length=1000, blank=True)
     answered_at = models.DateTimeField(null=True, blank=True)
     answered_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -42,23 +44,23 @@ class Note(models.Model):
         ordering = ["-contribution"]
         constraints = [
             models.CheckConstraint(
-                condition=Q(fate__in=UNANSWERED, answered_at__isnull=True)
-                | (~Q(fate__in=UNANSWERED) & Q(answered_at__isnull=False)),
+                condition=Q(resolution__in=UNANSWERED, answered_at__isnull=True)
+                | (~Q(resolution__in=UNANSWERED) & Q(answered_at__isnull=False)),
                 name="note_answered_dated",
                 violation_error_message=_("An answer has a date."),
             ),
             models.CheckConstraint(
-                condition=Q(fate__in=[NoteFate.WAITING, NoteFate.TAKEN]) | ~Q(answer=""),
+                condition=Q(resolution__in=[NoteResolution.WAITING, NoteResolution.TAKEN]) | ~Q(answer=""),
                 name="note_answer_said",
                 violation_error_message=_("Give the author a reason."),
             ),
             models.CheckConstraint(
-                condition=~Q(variety=NoteType.CHANGE) | ~Q(proposed=""),
+                condition=~Q(type=NoteType.CHANGE) | ~Q(proposed=""),
                 name="note_change_written",
                 violation_error_message=_("A proposed change must include a text."),
             ),
             models.CheckConstraint(
-                condition=Q(variety__in=NoteType.values, fate__in=NoteFate.values, speaker__in=Speaker.values),
+                condition=Q(type__in=NoteType.values, resolution__in=NoteResolution.values, speaker__in=Speaker.values),
                 name="note_words_known",
                 violation_error_message=_("A note is a remark or a change."),
             ),
@@ -78,7 +80,7 @@ class Note(models.Model):
     @cached_property
     def source(self) -> Contribution | None:
         """The lesson, workshop or consultation that proposed the change."""
-        if (self.variety, self.speaker) != (NoteType.CHANGE, Speaker.OTHER):
+        if (self.type, self.speaker) != (NoteType.CHANGE, Speaker.OTHER):
             return None
         links = self.contribution.links_out.all()
         return next((link.target for link in links if link.type == LinkType.LEARNT_FROM), None)

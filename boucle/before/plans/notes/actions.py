@@ -10,7 +10,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, events, queries, rules
-from boucle.before.plans.enums import NoteFate, NoteType, Speaker
+from boucle.before.plans.enums import NoteResolution, NoteType, Speaker
 from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import queries as notes_queries
 from boucle.before.plans.notes import rules as notes_rules
@@ -29,13 +29,14 @@ from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 
 TITLE_LENGTH, MAX_ANSWER_LENGTH, MAX_TEXT_LENGTH = 100, 1000, 8000
-NOTE_FIELDS = ("variety", "passage", "proposed", "speaker", "revision")
+NOTE_FIELDS = ("passage", "proposed", "speaker", "revision")
 
 
 def save_note_content(contribution: Contribution, content: dict[str, Any]) -> None:
     note = Note.objects.filter(pk=contribution.pk).first() or Note(contribution=contribution)
     if note._state.adding:
         note.section = Section.objects.get(contribution__reference=content["section"])
+    note.type = content.get("variety", note.type)
     for name in NOTE_FIELDS:
         if name in content:
             setattr(note, name, content[name])
@@ -47,7 +48,7 @@ def submit_note(
     *,
     section: Section,
     text: str,
-    variety: NoteType = NoteType.REMARK,
+    type_: NoteType = NoteType.REMARK,
     contact: lifecycle_actions.ContactDetails | None = None,
     by: lifecycle_rules.Principal = lifecycle_rules.ANONYMOUS,
     form_key: UUID | None = None,
@@ -64,7 +65,7 @@ def submit_note(
     proposal = lifecycle_actions.propose(
         kind="note",
         territory=section.plan.territory,
-        content=_build_first_content(section, revision, variety, text, fields),
+        content=_build_first_content(section, revision, type_, text, fields),
         by=by,
         contact=contact,
         form_key=form_key,
@@ -130,22 +131,22 @@ def revise_note(
     *, note: Note, text: str, by: lifecycle_rules.Principal, seen: int | None = None, word: str = "", **fields: Any
 ) -> Contribution:
     """Submit the author's revision of a note for moderation. `word` is a message to the moderators."""
-    if note.variety == NoteType.CHANGE:
+    if note.type == NoteType.CHANGE:
         _validate_proposed_text(note.section, note.revision, fields.get("proposed", ""))
     content = _build_note_content(text, fields)
     return lifecycle_actions.revise(contribution=note.contribution, content=content, by=by, note=word, seen=seen)
 
 
 def _build_first_content(
-    section: Section, revision: int | None, variety: NoteType, text: str, fields: dict[str, Any]
+    section: Section, revision: int | None, type_: NoteType, text: str, fields: dict[str, Any]
 ) -> dict[str, Any]:
     revision = notes_queries.resolve_revision(section, revision)
-    if variety == NoteType.CHANGE:
+    if type_ == NoteType.CHANGE:
         _validate_proposed_text(section, revision, fields.get("proposed", ""))
     return {
         **_build_note_content(text, fields),
         "section": section.contribution.reference,
-        "variety": NoteType(variety),
+        "variety": NoteType(type_),
         "revision": revision,
         "language": get_language() or "fr",
     }
@@ -164,23 +165,25 @@ def _validate_proposed_text(section: Section, revision: int, proposed: str) -> N
 
 
 @transaction.atomic
-def answer_note(*, note: Note, user: User, fate: NoteFate, words: str, note_seen: int | None = None) -> Note:
+def answer_note(
+    *, note: Note, user: User, resolution: NoteResolution, words: str, note_seen: int | None = None
+) -> Note:
     """Answer or decline a note and notify its author. A new answer replaces the previous one.
 
     Raises if the user cannot edit the section, the answer is empty, or the note is already accepted.
     """
     words = core_text.clean(words)
-    if NoteFate(fate) not in (NoteFate.ANSWERED, NoteFate.DECLINED):
+    if NoteResolution(resolution) not in (NoteResolution.ANSWERED, NoteResolution.DECLINED):
         raise NotAllowedError(_("Select the outcome: answered, incorporated or declined."))
     if not words:
         raise NotAllowedError(_("Give the author a reason."))
     locked = _lock_note(note, user, note_seen)
-    if locked.fate == NoteFate.TAKEN:
+    if locked.resolution == NoteResolution.TAKEN:
         raise NotAllowedError(_("This note has already been incorporated."))
     return (
         locked
-        if (locked.fate, locked.answer) == (fate, words[:MAX_ANSWER_LENGTH])
-        else _record_answer(locked, user, fate, words)
+        if (locked.resolution, locked.answer) == (resolution, words[:MAX_ANSWER_LENGTH])
+        else _record_answer(locked, user, resolution, words)
     )
 
 
@@ -204,7 +207,7 @@ def accept_note(
     Raises if the user cannot edit the section, or if `into` belongs to another plan.
     """
     locked = _lock_note(note, user, note_seen)
-    if locked.fate == NoteFate.TAKEN:  # duplicate submission
+    if locked.resolution == NoteResolution.TAKEN:  # duplicate submission
         return locked
     target = into or locked.section
     if target.plan_id != locked.section.plan_id:
@@ -216,7 +219,7 @@ def accept_note(
     locked.taken_into = section
     after = section.contribution.number
     return _record_answer(
-        locked, user, NoteFate.TAKEN, core_text.clean(words), (before, after) if after > before else None
+        locked, user, NoteResolution.TAKEN, core_text.clean(words), (before, after) if after > before else None
     )
 
 
@@ -235,9 +238,9 @@ def _lock_note(note: Note, user: User, note_seen: int | None) -> Note:
 
 
 def _record_answer(
-    note: Note, user: User, fate: NoteFate, words: str, revisions: tuple[int, int] | None = None
+    note: Note, user: User, resolution: NoteResolution, words: str, revisions: tuple[int, int] | None = None
 ) -> Note:
-    note.fate, note.answer = fate, words[:MAX_ANSWER_LENGTH]
+    note.resolution, note.answer = resolution, words[:MAX_ANSWER_LENGTH]
     note.answered_at, note.answered_by = clock.now(), user
     note.save()
     if (
@@ -257,7 +260,7 @@ def _notify_author(note: Note) -> None:
     row, template = note.contribution, Template.NOTE_ANSWERED
     dedupe = f"note:{row.uid}:{note.answered_at:%Y%m%d%H%M%S%f}"
     context = {
-        "fate": NoteFate(note.fate).value,
+        "fate": NoteResolution(note.resolution).value,
         "answer": note.answer,
         "section": (note.taken_into or note.section).contribution.title,
         "is_unpublished": not note.is_public,

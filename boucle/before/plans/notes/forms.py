@@ -7,7 +7,7 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.before.plans.enums import NoteFate, NoteType, Speaker
+from boucle.before.plans.enums import NoteResolution, NoteType, Speaker
 from boucle.before.plans.notes.engine import plain_text
 from boucle.foundation.core.fields import EmailField, LineField, TextField, textarea
 from boucle.foundation.guard.forms import GuardedForm
@@ -43,9 +43,9 @@ class NoteForm(forms.Form):
         widget=forms.RadioSelect,
     )
 
-    def __init__(self, *args: Any, variety: NoteType, **options: Any) -> None:
+    def __init__(self, *args: Any, type_: NoteType, **options: Any) -> None:
         super().__init__(*args, **options)
-        if variety == NoteType.CHANGE:
+        if type_ == NoteType.CHANGE:
             del self.fields["passage"]
             self.fields["text"].label = _("Why")
         else:
@@ -115,8 +115,8 @@ class AnswerForm(forms.Form):
     fate = forms.ChoiceField(
         label=gettext_lazy("Follow-up"),
         choices=[
-            (NoteFate.ANSWERED, gettext_lazy("Answered: the section stays as it is")),
-            (NoteFate.DECLINED, gettext_lazy("Declined, with a reason")),
+            (NoteResolution.ANSWERED, gettext_lazy("Answered: the section stays as it is")),
+            (NoteResolution.DECLINED, gettext_lazy("Declined, with a reason")),
         ],
         widget=forms.RadioSelect,
         error_messages={"required": gettext_lazy("Select the outcome: answered, incorporated or declined.")},

@@ -9,7 +9,7 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import queries
-from boucle.before.plans.enums import NoteFate, NoteType, Speaker
+from boucle.before.plans.enums import NoteResolution, NoteType, Speaker
 from boucle.before.plans.models import Note, Plan, Section
 from boucle.before.plans.notes.engine import merge, plain_text
 from boucle.before.plans.sections import tree
@@ -21,7 +21,12 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.registry import Panel
 
 SOURCES = "contribution__links_out__target"
-TONES = {NoteFate.WAITING: "info", NoteFate.ANSWERED: "success", NoteFate.TAKEN: "success", NoteFate.DECLINED: ""}
+TONES = {
+    NoteResolution.WAITING: "info",
+    NoteResolution.ANSWERED: "success",
+    NoteResolution.TAKEN: "success",
+    NoteResolution.DECLINED: "",
+}
 
 
 @dataclass(frozen=True)
@@ -45,7 +50,7 @@ def list_section_notes(section: Section, *, is_staff: bool) -> list[Note]:
     notes = list(_select_shown(is_staff=is_staff).filter(section=section).order_by("-contribution_id"))
     prefetch_related_objects([note for note in notes if note.speaker == Speaker.OTHER], SOURCES)
     for note in notes:
-        note.tone = TONES[NoteFate(note.fate)]  # type: ignore[attr-defined]  # read by the template
+        note.tone = TONES[NoteResolution(note.resolution)]  # type: ignore[attr-defined]  # read by the template
     return notes
 
 
@@ -73,14 +78,14 @@ def list_proposals(source: Contribution) -> QuerySet[Note]:
 def build_note_display(note: Note) -> NoteDisplay:
     return NoteDisplay(
         note=note,
-        tone=TONES[NoteFate(note.fate)],
+        tone=TONES[NoteResolution(note.resolution)],
         pieces=_diff_note(note),
-        is_outdated=note.fate != NoteFate.TAKEN and note.revision != note.section.contribution.number,
+        is_outdated=note.resolution != NoteResolution.TAKEN and note.revision != note.section.contribution.number,
     )
 
 
 def _diff_note(note: Note) -> list[moderation_engine.DiffChunk]:
-    if note.variety != NoteType.CHANGE:
+    if note.type != NoteType.CHANGE:
         return []
     return diff_wording(get_revision_text(note.section, note.revision), note.proposed)
 
@@ -122,11 +127,11 @@ def suggest_reason(note: Note) -> str:
 def list_rivals(note: Note) -> QuerySet[Note]:
     """Return the other changes that await a decision on the note's section."""
     waiting = list_unanswered_notes(note.section.plan)
-    return waiting.filter(section=note.section, variety=NoteType.CHANGE).exclude(pk=note.pk)
+    return waiting.filter(section=note.section, type=NoteType.CHANGE).exclude(pk=note.pk)
 
 
 def list_unanswered_notes(plan: Plan) -> QuerySet[Note]:
-    notes = _select_live().filter(section__plan=plan, fate=NoteFate.WAITING)
+    notes = _select_live().filter(section__plan=plan, resolution=NoteResolution.WAITING)
     return notes.prefetch_related(SOURCES).order_by("contribution_id")
 
 
@@ -159,4 +164,4 @@ def _list_note_blocks(note: Note) -> Iterator[str]:
         yield f"#### {_('Proposed changes')}"
         yield moderation_engine.render_markdown(pieces)
     yield f"#### {_('Outcome')}"
-    yield f"**{capfirst(note.get_fate_display())}.** {documents_engine.escape_markdown(note.answer)}"
+    yield f"**{capfirst(note.get_resolution_display())}.** {documents_engine.escape_markdown(note.answer)}"

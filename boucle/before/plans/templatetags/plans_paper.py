@@ -40,7 +40,7 @@ def _list_short_documents(plan: Plan, section: Section | None, *, is_staff: bool
     is_in_plan = section is not None and section.contribution.state in presets.ACTIVE_STATES
     if section is not None and is_in_plan and (is_staff or section.contribution.is_public):
         yield DocumentLink(_("Action card for this section"), _get_section_pdf_url(section, is_staff=is_staff), "PDF")
-    url = reverse("plans:papers", args=[plan.slug]) if is_staff else ""
+    url = reverse("plans:documents", args=[plan.slug]) if is_staff else ""
     yield DocumentLink(_("Alert directory"), url, _("staff only"))
 
 

@@ -12,7 +12,7 @@ STAFF = {"is_staff": True}
 
 patterns: list[URLPattern] = [
     path("plans/offline.js", serve_worker, name="offline_worker"),
-    path(f"{PLAN}paper/", documents.document_list, name="papers"),
+    path(f"{PLAN}paper/", documents.document_list, name="documents"),
     path(f"{PLAN}plan.pdf", documents.download_plan, name="plan_pdf"),
     path(f"{PLAN}role.pdf", documents.download_pack, name="role_pdf"),
     path(f"{SECTION}sheet.pdf", documents.download_section, name="sheet_pdf"),

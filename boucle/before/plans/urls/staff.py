@@ -7,13 +7,13 @@ from boucle.before.plans.notes.views import staff
 from boucle.before.plans.sections.views import edit, plans
 
 patterns: list[URLPattern] = [
-    path("t/<slug:slug>/plans/work/", plans.managed_plan_list, name="kept"),
+    path("t/<slug:slug>/plans/work/", plans.managed_plan_list, name="managed_plans"),
     path("t/<slug:slug>/plans/new/", plans.create_plan, name="new"),
     path("t/<slug:slug>/plans/interview/", interview_views.answer_interview, name="interview"),
     path("plans/<slug:slug>/change/", plans.edit_plan, name="change"),
     path("plans/<slug:slug>/open/", plans.open_plan, name="open"),
     path("plans/<slug:slug>/close/", plans.close_plan, name="close"),
-    path("plans/<slug:slug>/out/", plans.removed_section_list, name="out"),
+    path("plans/<slug:slug>/out/", plans.removed_section_list, name="removed_sections"),
     path("plans/<slug:slug>/notes/", staff.pending_note_list, name="notes"),
     path("plans/<slug:slug>/sections/new/", edit.create_section, name="section_new"),
     path("s/<str:reference>/write/", edit.edit_section, name="write"),
@@ -28,5 +28,5 @@ patterns: list[URLPattern] = [
     path("s/<str:reference>/measures/<int:number>/", edit.edit_measure, name="measure"),
     path("s/<str:reference>/measures/<int:number>/retire/", edit.toggle_measure_retired, name="measure_retire"),
     path("n/<str:reference>/answer/", staff.answer_note, name="answer"),
-    path("n/<str:reference>/take/", staff.accept_note, name="take"),
+    path("n/<str:reference>/take/", staff.accept_note, name="accept_note"),
 ]

@@ -16,7 +16,15 @@ from boucle.foundation.messages import actions as messages_actions
 
 BATCH_SIZE = 200  # items per run; the rest wait for the next one
 ScopeKey = tuple[int | None, int | None]  # (territory id, theme id)
-ASSIGNMENT_FIELDS = ["asked_territory", "asked_theme", "asked_at", "due_at", "climbs", "held_by", "held_until"]
+ASSIGNMENT_FIELDS = [
+    "asked_territory",
+    "asked_theme",
+    "asked_at",
+    "due_at",
+    "escalation_count",
+    "held_by",
+    "held_until",
+]
 
 
 def escalate_overdue() -> int:

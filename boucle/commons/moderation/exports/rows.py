@@ -42,7 +42,7 @@ SHARED_COLUMNS = (
     Column("revision_waits", "whether a revision is pending", lambda row: row.has_waiting_revision),
     Column("asked_at", "pending since, UTC", lambda row: row.asked_at),
     Column("due_at", "next escalation, UTC", lambda row: row.due_at),
-    Column("climbs", "number of escalations", lambda row: row.climbs),
+    Column("climbs", "number of escalations", lambda row: row.escalation_count),
 )
 
 

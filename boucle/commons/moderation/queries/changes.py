@@ -5,7 +5,6 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from django.conf.locale import LANG_INFO
-from django.core.exceptions import FieldDoesNotExist
 from django.utils.translation import get_language_info, gettext_lazy
 from django.utils.translation import gettext as _
 
@@ -118,10 +117,8 @@ def _format_value(kind: str, name: str, value: Any, names: Mapping[tuple[str, An
 
 
 def _get_choice_label(kind: str, name: str, value: Any) -> str:
-    try:
-        field = registry.get_kind(kind).model._meta.get_field(name)
-    except FieldDoesNotExist:
-        return ""
+    # Stored revisions name a value by its column, which a renamed field keeps.
+    field = next((each for each in registry.get_kind(kind).model._meta.fields if each.column == name), None)
     return str(dict(getattr(field, "flatchoices", ())).get(value, ""))
 
 

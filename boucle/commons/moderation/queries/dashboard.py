@@ -7,24 +7,46 @@ submitted no contribution.
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from enum import StrEnum
 
-from boucle.commons.moderation.queries import dashboard_flow, dashboard_places, dashboard_searches, delays, stats
+from django.db.models import Count, Sum
+
+from boucle.commons.moderation.queries import dashboard_flow, dashboard_places, delays, stats
 from boucle.commons.moderation.queries.dashboard_flow import DailyFlow
 from boucle.commons.moderation.queries.dashboard_places import CommuneStats
-from boucle.commons.moderation.queries.dashboard_searches import DailyVisits, ZeroResultSearch
 from boucle.commons.moderation.queries.delays import Decision
 from boucle.commons.moderation.queries.stats import Counts, Scope
+from boucle.commons.search.enums import MIN_SEARCHERS
+from boucle.commons.search.models import EmptySearch, Visit
 from boucle.foundation.accounts.models import Scope as MemberScope
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Theme
+from boucle.foundation.territories.models import Territory
+
+SEARCH_DAYS = 14
+VISIT_DAYS = 14
+MAX_SEARCHES_SHOWN = 8
 
 MAX_STUCK_SHOWN = 12
 MIN_P90_SAMPLE = 10  # with fewer decisions, the 90th percentile is just the slowest one
+
+
+@dataclass(frozen=True)
+class ZeroResultSearch:
+    words: str
+    times: int
+    places: int  # number of territories in which it was searched for
+    share: float  # relative to the most frequent search, 0 to 1
+
+
+@dataclass(frozen=True)
+class DailyVisits:
+    day: date
+    pages: int
 
 
 class StuckReason(StrEnum):
@@ -103,10 +125,8 @@ def build_dashboard(scope: Scope, *, is_complete: bool = False) -> Dashboard:
         silent_total=communes.silent,
         themes=[branch.theme for branch in tree],
         coverage=dashboard_places.count_published_by_root_theme(amounts, {pk: root.pk for pk, root in roots.items()}),
-        searches=dashboard_searches.list_zero_result_searches(
-            scope.territory, None if is_complete else dashboard_searches.MAX_SEARCHES_SHOWN
-        ),
-        visits=dashboard_searches.list_daily_visits(scope.territory),
+        searches=list_zero_result_searches(scope.territory, None if is_complete else MAX_SEARCHES_SHOWN),
+        visits=list_daily_visits(scope.territory),
     )
 
 
@@ -159,7 +179,7 @@ def _get_stuck_reason(contribution: Contribution) -> StuckReason:
         return StuckReason.NOBODY
     if contribution.held_by_id is not None and contribution.held_until is not None and contribution.held_until > now:
         return StuckReason.HELD
-    return StuckReason.ESCALATED if contribution.climbs else StuckReason.LATE
+    return StuckReason.ESCALATED if contribution.escalation_count else StuckReason.LATE
 
 
 def _load_absences(contributions: Sequence[Contribution]) -> dict[tuple[int, int | None], date]:
@@ -174,3 +194,21 @@ def _load_absences(contributions: Sequence[Contribution]) -> dict[tuple[int, int
             if until and key[0] == place and theme in {None, key[1]}:
                 last_days[key] = max(until, last_days.get(key, until))
     return last_days
+
+
+def list_zero_result_searches(territory: Territory, limit: int | None = MAX_SEARCHES_SHOWN) -> list[ZeroResultSearch]:
+    recent = EmptySearch.objects.filter(
+        territory__in=stats.select_descendant_ids(territory), day__gt=clock.today() - timedelta(days=SEARCH_DAYS)
+    )
+    grouped = recent.order_by().values("words").annotate(times=Sum("count"), places=Count("territory", distinct=True))
+    frequent = grouped.filter(times__gte=MIN_SEARCHERS).order_by("-times", "words")[:limit]
+    found = list(frequent)
+    max_times = max((row["times"] for row in found), default=1)
+    return [ZeroResultSearch(row["words"], row["times"], row["places"], row["times"] / max_times) for row in found]
+
+
+def list_daily_visits(territory: Territory) -> list[DailyVisits]:
+    days = stats.list_last_days(VISIT_DAYS)
+    counted = Visit.objects.filter(territory__in=stats.select_descendant_ids(territory), day__gte=days[0]).order_by()
+    found = dict(counted.values_list("day").annotate(pages=Sum("count")))
+    return [DailyVisits(day, found.get(day, 0)) for day in days]

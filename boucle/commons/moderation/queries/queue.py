@@ -42,7 +42,7 @@ class QueueEntry:
 
     @property
     def is_escalated(self) -> bool:
-        return self.row.climbs > 0
+        return self.row.escalation_count > 0
 
     @property
     def is_overdue(self) -> bool:
@@ -185,7 +185,7 @@ def _build_queue_entry(row: Any, user: User) -> QueueEntry:
         row=row,
         kind=registry.get_kind(row.kind).label,
         since=row.since,
-        share=100 if row.climbs else min(100, max(0, round(100 * passed))),
+        share=100 if row.escalation_count else min(100, max(0, round(100 * passed))),
         due_in=row.due_at - now if row.due_at else None,
         delay=delay,
         hold_left=row.held_until - now if is_held else None,

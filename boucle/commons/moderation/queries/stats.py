@@ -141,7 +141,7 @@ class WaitingCounts:
 
 
 def count_waiting(scope: Scope) -> WaitingCounts:
-    late = Q(due_at__lt=clock.now()) | Q(climbs__gt=0) | UNASSIGNED
+    late = Q(due_at__lt=clock.now()) | Q(escalation_count__gt=0) | UNASSIGNED
     rows = select_contributions(scope).filter(WAITING)
     return WaitingCounts(**rows.aggregate(waiting=Count("id"), late=Count("id", filter=late)))
 
@@ -167,7 +167,7 @@ def _match_stuck(scope: Scope) -> Q:
     The queryset must be annotated with `since`, the time of each item's last transition.
     """
     now = clock.now()
-    late = WAITING & (Q(due_at__lt=now) | Q(climbs__gt=0) | UNASSIGNED)
+    late = WAITING & (Q(due_at__lt=now) | Q(escalation_count__gt=0) | UNASSIGNED)
     silent = Q(state=State.RETURNED, since__lt=now - timedelta(hours=scope.decision_hours))
     return (late | silent) & Q(erased_at__isnull=True)
 

@@ -7,9 +7,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
 from boucle.commons.opendata.actions import doubts
-from boucle.commons.opendata.actions.communes import CommuneResolver
 from boucle.commons.opendata.engine import checks, column_content, drafts, mapping, privacy, synonyms
 from boucle.commons.opendata.models import ImportRun
+from boucle.commons.opendata.queries.communes import CommuneResolver
 from boucle.foundation import files
 from boucle.foundation.territories import queries as territories_queries
 

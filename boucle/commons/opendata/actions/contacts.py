@@ -71,7 +71,7 @@ def update_contact(
 
 def _save_contact(fiche: Contribution, contact: Contact | None, details: lifecycle_actions.ContactDetails) -> None:
     if contact and contact.email != details.email:  # two people must never share a private link
-        messages_actions.cancel_emails(contact.letters.all())
+        messages_actions.cancel_emails(contact.emails.all())
         fiche.secret_hash = ids.hash_secret(ids.generate_secret())
         fiche.save(update_fields=["secret_hash"])
     if contact and not details:

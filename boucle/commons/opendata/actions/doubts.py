@@ -5,10 +5,10 @@ from functools import cache
 
 from django.utils.translation import gettext as _
 
-from boucle.commons.opendata.actions.communes import CommuneResolver
 from boucle.commons.opendata.engine import checks, synonyms
 from boucle.commons.opendata.engine.drafts import Draft
 from boucle.commons.opendata.models import ImportRun
+from boucle.commons.opendata.queries.communes import CommuneResolver
 from boucle.foundation import files
 from boucle.foundation.core import text
 from boucle.foundation.territories import queries as territories_queries

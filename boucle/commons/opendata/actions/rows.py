@@ -13,13 +13,13 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.commons.imports import sheets
-from boucle.commons.opendata.actions.communes import CommuneResolver
 from boucle.commons.opendata.actions.doubts import RowChecker
 from boucle.commons.opendata.actions.fiches import FicheWriter, RowResult
 from boucle.commons.opendata.engine import cells, checks, drafts, mapping, privacy, schedules
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports
+from boucle.commons.opendata.queries.communes import CommuneResolver
 from boucle.foundation import files
 from boucle.foundation.core import phones
 from boucle.foundation.files import queries as files_queries

@@ -97,11 +97,11 @@ def mark_hits_notified(subscription: Subscription, contributions: Sequence[Contr
     waiting = AlertHit.objects.filter(
         alert=subscription.pk, contribution__in=[contribution.pk for contribution in contributions]
     )
-    waiting.update(told_at=clock.now())
+    waiting.update(notified_at=clock.now())
 
 
 def purge_alert_hits() -> int:
     old = clock.now() - HIT_RETENTION
-    gone = Q(told_at__isnull=True, contribution__published_at__lt=old) & ~Q(contribution__state=State.PUBLISHED)
-    count, _details = AlertHit.objects.filter(Q(told_at__lt=old) | gone).delete()
+    gone = Q(notified_at__isnull=True, contribution__published_at__lt=old) & ~Q(contribution__state=State.PUBLISHED)
+    count, _details = AlertHit.objects.filter(Q(notified_at__lt=old) | gone).delete()
     return count

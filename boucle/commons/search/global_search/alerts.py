@@ -62,7 +62,7 @@ def _describe_place(search_filter: GlobalFilter) -> str:
 
 def build_alert_url(subscription: Subscription) -> str:
     query = "" if subscription.search == "?" else subscription.search
-    return reverse("search:everywhere", args=[subscription.territory.slug]) + query
+    return reverse("search:global", args=[subscription.territory.slug]) + query
 
 
 @dataclass(frozen=True)
@@ -119,7 +119,7 @@ def list_pending_hits(subscription: Subscription, until: datetime, limit: int) -
     """Return the contributions that matched the subscription's saved search and have not been emailed yet."""
     contributions = Contribution.objects.filter(
         alert_hits__alert=subscription.pk,
-        alert_hits__told_at__isnull=True,
+        alert_hits__notified_at__isnull=True,
         state=State.PUBLISHED,
         nature__in=PUBLIC_NATURES,
         published_at__lte=until,

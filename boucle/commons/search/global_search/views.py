@@ -219,14 +219,14 @@ def follow_search(request: HttpRequest, slug: str) -> HttpResponseBase:
             form.add_error(None, _("Too many requests came from your network this hour. Try again later."))
         else:
             _save_search_from_form(form, search_filter)
-            return redirect("messages:asked", slug=slug)
+            return redirect("messages:subscription_pending", slug=slug)
     return page_cache.mark_private(_render_follow_form(request, form, search_filter, requested))
 
 
 def _render_follow_form(
     request: HttpRequest, form: BaseSubscriptionForm, search_filter: GlobalFilter, requested: GlobalFilter
 ) -> HttpResponse:
-    back = reverse("search:everywhere", args=[search_filter.territory.slug])
+    back = reverse("search:global", args=[search_filter.territory.slug])
     context = {
         "form": form,
         "search_filter": search_filter,

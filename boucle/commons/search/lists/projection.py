@@ -22,7 +22,8 @@ Point = tuple[float, float]
 
 # Fields that no list shows; Django loads them on access.
 DEFERRED_FIELDS = frozenset(
-    "secret_hash form_key author held_by held_until asked_territory asked_theme asked_at due_at climbs".split()
+    "secret_hash form_key author held_by held_until asked_territory asked_theme asked_at due_at"
+    " escalation_count".split()
 )
 
 

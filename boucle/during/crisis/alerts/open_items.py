@@ -109,7 +109,9 @@ def _build_disputed_denial_source() -> ItemSource:
     # Without this subquery, SQLite may scan every published contribution when it has no statistics on notices.
     ids = Notice.objects.filter(is_denial=True, signal__isnull=False).values("pk")
     denials = Notice.objects.published().filter(pk__in=ids)
-    disputed = denials.exclude(signal__rung=VerificationLevel.DENIED).annotate(moved_at=Max("signal__checks__at"))
+    disputed = denials.exclude(signal__verification_level=VerificationLevel.DENIED).annotate(
+        moved_at=Max("signal__checks__at")
+    )
     return ItemSource(
         kind="disputed_denial",
         label=_("Public denials to check again"),
@@ -118,7 +120,7 @@ def _build_disputed_denial_source() -> ItemSource:
             key=f"disputed_denial:{notice.pk}",
             title=notice.said,
             status=_("confirmed since, notice to publish")
-            if notice.signal.rung == VerificationLevel.CONFIRMED
+            if notice.signal.verification_level == VerificationLevel.CONFIRMED
             else _("denial suspended, to check again"),
             url=reverse("crisis:signal", args=[notice.signal.room_id, notice.signal_id]),
             territory_id=notice.contribution.territory_id,

@@ -91,7 +91,7 @@ def _build_activity_figure(timestamps: list[datetime]) -> Figure:
 def _list_unfinished(room: Room) -> list[tuple[int, Any, str]]:
     """Return (count, label, URL) for the unverified signals and for the open log entries, omitting zero counts."""
     entry_count = log_queries.select_open_entries(room).count()
-    waiting = Q(rung__in=(VerificationLevel.REPORTED, VerificationLevel.CHECKING)) & queue.OPEN
+    waiting = Q(verification_level__in=(VerificationLevel.REPORTED, VerificationLevel.CHECKING)) & queue.OPEN
     signals = room.signals.filter(waiting).count()
     unfinished = [
         (
@@ -117,13 +117,13 @@ def list_facts(situation: Situation) -> list[Fact]:
     page = reverse("crisis:debrief", args=[room.pk])
     signals = room.signals.filter(merged_into=None)
     denied = signals.filter(checks__target=VerificationLevel.DENIED).distinct()
-    counts = list(denied.values_list("pk", "rung"))
+    counts = list(denied.values_list("pk", "verification_level"))
     withdrawn = sum(level != VerificationLevel.DENIED for _pk, level in counts)
     alerts = PublicAlert.objects.filter(room=room, type=CapMessageType.ALERT).exclude(sent_at=None)
     facts = [
         *list_people_facts(room),
         Fact(_("Signals received in the crisis room"), signals.count(), "", page),
-        Fact(_("Signals confirmed"), signals.filter(rung=VerificationLevel.CONFIRMED).count(), "", page),
+        Fact(_("Signals confirmed"), signals.filter(verification_level=VerificationLevel.CONFIRMED).count(), "", page),
         Fact(_("Signals denied"), len(counts), "", page),
         *([Fact(_("Of these, denials later withdrawn or suspended"), withdrawn, "", page)] if withdrawn else []),
         Fact(_("Alerts published"), alerts.count(), "", reverse("crisis:alerts", args=[room.pk])),

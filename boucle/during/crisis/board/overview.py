@@ -33,7 +33,7 @@ def list_changes(room: Room) -> list[Change]:
     checks = Check.objects.filter(signal__room=room, at__gte=since).values_list("target").annotate(Count("id"))
     count_by_level = dict(checks.order_by())
     done = urlencode({"show": "done", "since": since.isoformat()})
-    finished = Task.objects.filter(situation=room.situation, standing=TaskStatus.DONE, ended_at__gte=since).count()
+    finished = Task.objects.filter(situation=room.situation, status=TaskStatus.DONE, ended_at__gte=since).count()
     new = room.signals.filter(first_at__gte=since, merged_into=None).count()
     confirmed, denied = (
         count_by_level.get(VerificationLevel.CONFIRMED, 0),

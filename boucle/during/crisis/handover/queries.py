@@ -69,7 +69,7 @@ def load_handover(room: Room, *, limit: int = 10) -> Handover:
     now = clock.now()
     entries = list(select_open_entries(room))
     by_kind = {kind: [entry for entry in entries if entry.kind == kind] for kind in OPEN_ENTRY_KINDS}
-    done = Task.objects.filter(situation=room.pk, standing=TaskStatus.DONE, ended_at__gte=now - SHIFT)
+    done = Task.objects.filter(situation=room.pk, status=TaskStatus.DONE, ended_at__gte=now - SHIFT)
     return Handover(
         decisions=by_kind[EntryKind.DECISION],
         promises=by_kind[EntryKind.PROMISE],

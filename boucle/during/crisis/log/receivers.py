@@ -58,14 +58,14 @@ def log_task_step(*, task: Task, source: str, user: User | None, note: str, **kw
 def _format_task_step(task: Task, previous_status: str) -> str:
     if task.is_refused:
         return _("Task returned by %(to)s, to be reassigned: %(title)s. %(note)s")
-    if task.standing == previous_status == TaskStatus.DONE:
+    if task.status == previous_status == TaskStatus.DONE:
         return _("Note on a finished task: %(title)s. %(note)s")
-    if task.standing == TaskStatus.DONE:
+    if task.status == TaskStatus.DONE:
         return _("Task done: %(title)s. %(note)s")
-    if task.standing == TaskStatus.DROPPED:
+    if task.status == TaskStatus.DROPPED:
         return _("Task cancelled: %(title)s. %(note)s")
-    if task.standing == previous_status:
+    if task.status == previous_status:
         return _("Task assigned to %(to)s: %(title)s")
-    if task.standing == TaskStatus.UNDER_WAY:
+    if task.status == TaskStatus.UNDER_WAY:
         return _("Task started: %(title)s")
     return _("Task to do again: %(title)s. %(note)s")

@@ -35,13 +35,15 @@ class Signal(models.Model):
     lat = models.FloatField(null=True, blank=True)
     lon = models.FloatField(null=True, blank=True)
     # The verification level.
-    rung = models.CharField(max_length=9, choices=VerificationLevel.choices, default=VerificationLevel.REPORTED)
+    verification_level = models.CharField(
+        max_length=9, choices=VerificationLevel.choices, default=VerificationLevel.REPORTED, db_column="rung"
+    )
     holder = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")  # who is verifying it
     held_until = models.DateTimeField(null=True, blank=True)
     first_at = models.DateTimeField()  # earliest message
     last_at = models.DateTimeField()
     messages_count = models.PositiveIntegerField(default=0)
-    voices = models.PositiveIntegerField(default=0)  # independent sources
+    source_count = models.PositiveIntegerField(default=0, db_column="voices")  # independent sources
     merged_into = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="merged")
     ended_at = models.DateTimeField(null=True, blank=True)  # nothing left to do
     outcome = models.CharField(max_length=300, blank=True)  # what was done
@@ -60,7 +62,9 @@ class Signal(models.Model):
         constraints = [
             models.CheckConstraint(
                 condition=Q(
-                    rung__in=VerificationLevel.values, reading__in=MessageCategory.values, topic__in=Topic.values
+                    verification_level__in=VerificationLevel.values,
+                    reading__in=MessageCategory.values,
+                    topic__in=Topic.values,
                 ),
                 name="signal_words_known",
                 violation_error_message=_("Select values from the lists."),
@@ -79,11 +83,11 @@ class Signal(models.Model):
         ]
         indexes = [
             models.Index(
-                fields=["room", "-urgency", "-voices", "first_at"],
+                fields=["room", "-urgency", "-source_count", "first_at"],
                 condition=Q(ended_at__isnull=True, merged_into__isnull=True),
                 name="signal_queue",
             ),
-            models.Index(fields=["room", "rung", "-last_at"], name="signal_rung"),
+            models.Index(fields=["room", "verification_level", "-last_at"], name="signal_rung"),
             models.Index(
                 fields=["ungrouped_since"], condition=Q(ungrouped_since__isnull=False), name="signal_ungrouped"
             ),
@@ -94,7 +98,7 @@ class Signal(models.Model):
 
     @property
     def is_open(self) -> bool:
-        is_dismissed = self.rung == VerificationLevel.DENIED or (
+        is_dismissed = self.verification_level == VerificationLevel.DENIED or (
             self.is_sorted and self.reading == MessageCategory.NOISE
         )
         return self.ended_at is None and self.merged_into_id is None and not is_dismissed
@@ -243,12 +247,12 @@ class Notice(models.Model):
     @cached_property
     def is_disputed(self) -> bool:
         """Whether this notice denies a rumour although staff have since withdrawn their "denied" verdict."""
-        return self.is_denial and self.signal is not None and self.signal.rung != VerificationLevel.DENIED
+        return self.is_denial and self.signal is not None and self.signal.verification_level != VerificationLevel.DENIED
 
     @property
     def warning(self) -> str:
         """The text that the public reads instead of a disputed denial."""
-        if self.signal is not None and self.signal.rung == VerificationLevel.CONFIRMED:
+        if self.signal is not None and self.signal.verification_level == VerificationLevel.CONFIRMED:
             return gettext(
                 "We denied this, but it has proved at least partly true. Stay careful and follow the instructions."
             )

@@ -15,7 +15,7 @@ USER = settings.AUTH_USER_MODEL
 
 class Source(models.Model):
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
-    variety = models.CharField(max_length=8, choices=SourceType.choices)  # the type
+    type = models.CharField(max_length=8, choices=SourceType.choices, db_column="variety")
     name = models.CharField(max_length=120)
     address = models.URLField(max_length=500)
     query = models.CharField(max_length=120, blank=True)  # Mastodon: hashtag without #, or account; gauge: station code
@@ -28,7 +28,7 @@ class Source(models.Model):
     modified = models.CharField(max_length=60, blank=True)  # Last-Modified header
     cursor = models.CharField(max_length=200, blank=True)  # latest item fetched; KiWIS: the series' id
     failures = models.PositiveSmallIntegerField(default=0)  # consecutive
-    trouble = models.CharField(max_length=300, blank=True)  # code of the last fetch error
+    error_type = models.CharField(max_length=300, blank=True, db_column="trouble")  # code of the last fetch error
     # For Vigicrues: the river sections near the territory.
     rivers = models.CharField(max_length=500, blank=True, default="")
     # Hash of the territory's borders at the last fetch.
@@ -113,11 +113,11 @@ class GaugeReading(models.Model):
 class ServiceQuota(models.Model):
     """When a rate-limited service may next be called. All the sources that use the service share this row."""
 
-    variety = models.CharField(max_length=8, choices=SourceType.choices, unique=True)
+    type = models.CharField(max_length=8, choices=SourceType.choices, unique=True, db_column="variety")
     next_at = models.DateTimeField()
 
     def __str__(self) -> str:
-        return self.variety
+        return self.type
 
 
 class Proposal(models.Model):

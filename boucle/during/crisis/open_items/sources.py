@@ -35,7 +35,7 @@ def build_signal_source() -> ItemSource:
     tasks = Task.objects.open().filter(signals=OuterRef("pk"), is_refused=False)
     signals = Signal.objects.filter(queue.OPEN, is_followed).annotate(
         has_task=Exists(tasks),
-        has_done_task=Exists(Task.objects.filter(signals=OuterRef("pk"), standing=TaskStatus.DONE)),
+        has_done_task=Exists(Task.objects.filter(signals=OuterRef("pk"), status=TaskStatus.DONE)),
         has_refused_task=Exists(Task.objects.filter(signals=OuterRef("pk"), is_refused=True)),
         task_role=Subquery(tasks.values("role")[:1]),
         is_withdrawn=Exists(Message.objects.filter(signal=OuterRef("pk"), contribution__state=State.WITHDRAWN)),
@@ -69,7 +69,11 @@ def _build_signal_item(signal: Any) -> OpenItem:
     elif signal.has_refused_task:
         status = _("could not be done, to be reassigned")
     else:
-        status = _("the team has finished: check, then close") if signal.has_done_task else signal.get_rung_display()
+        status = (
+            _("the team has finished: check, then close")
+            if signal.has_done_task
+            else signal.get_verification_level_display()
+        )
     title = Truncator(signal.unread[0].text if signal.unread else signal.title).chars(MAX_TITLE)
     if signal.unread and signal.unread[0].origin == Origin.FIELD and signal.has_refused_task:
         title = f"{signal.title} · {title}"  # the team's note does not say what the emergency is
@@ -110,7 +114,7 @@ def _build_task_source() -> ItemSource:
 
 
 def _build_task_item(task: Any) -> OpenItem:
-    is_started = task.standing == TaskStatus.UNDER_WAY
+    is_started = task.status == TaskStatus.UNDER_WAY
     due_at = task.due_at and max(task.due_at, task.created_at + tasks_engine.IMMEDIATE_GRACE)
     # Somebody waits for a signal's task. Any other task without a deadline is a standing duty.
     if due_at is None and task.has_signal:
@@ -126,7 +130,7 @@ def _build_task_item(task: Any) -> OpenItem:
     elif task.evidence:
         status = _("probably done, to be confirmed")
     else:
-        status = task.get_standing_display() if is_started or task.owner else pgettext("task", "not started")
+        status = task.get_status_display() if is_started or task.owner else pgettext("task", "not started")
     return OpenItem(
         key=f"task:{task.pk}",
         title=f"{task.title} ({task.role})" if task.role and task.owner else task.title,

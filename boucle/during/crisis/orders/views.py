@@ -62,10 +62,9 @@ def create_order(request: HttpRequest, number: int) -> HttpResponseBase:
     if form.is_valid() and "back" not in request.POST:
         text = wording.build_text(ctx.room.situation.territory, kind, form.cleaned_data, repeals)
         review = OrderTextForm(request.POST if "text" in request.POST else None, initial={"text": text})
-        issued: list[MunicipalOrder] = []
         data = form.cleaned_data
-        if form_actions.run_form_action(review, lambda: issued.append(_issue(ctx, kind, repeals, data, review))):
-            return redirect("crisis:order", number, issued[0].pk)
+        if saved := form_actions.run_form_action(review, lambda: _issue(ctx, kind, repeals, data, review)):
+            return redirect("crisis:order", number, saved.result.pk)
         status = form_actions.get_form_status(review)
     context = {"form": form, "review": review, "kind": kind.label, "repeals": repeals, "step": 2 if review else 1}
     return render_room(request, ctx, "crisis/orders/form.html", context, status=status)

@@ -260,12 +260,12 @@ def _format_filter_datetime(at: datetime) -> str:
 
 
 def _build_task_figures(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:
-    is_open = Q(standing__in=OPEN_STATUSES)
+    is_open = Q(status__in=OPEN_STATUSES)
     counts = tasks_queries.list_situation_tasks(room.situation).aggregate(
         open=Count("pk", filter=is_open),
         late=Count("pk", filter=Q(pk__in=tasks_queries.list_overdue_tasks(now).values("pk"))),
-        unowned=Count("pk", filter=Q(standing=TaskStatus.TO_DO, owner=None)),
-        done=Count("pk", filter=Q(standing=TaskStatus.DONE, ended_at__gt=since)),
+        unowned=Count("pk", filter=Q(status=TaskStatus.TO_DO, owner=None)),
+        done=Count("pk", filter=Q(status=TaskStatus.DONE, ended_at__gt=since)),
     )
     page = reverse("crisis:report_tasks", args=[room.pk])
     done = urlencode({"show": "done", "since": since.isoformat()})
@@ -306,7 +306,7 @@ def _build_need_figures(room: Room, user: User) -> Iterator[Figure]:
 
 
 def _build_signal_figures(room: Room) -> Iterator[Figure]:
-    found = room.signals.filter(merged_into=None, ended_at=None).order_by().values_list("rung", "topic")
+    found = room.signals.filter(merged_into=None, ended_at=None).order_by().values_list("verification_level", "topic")
     counts = list(found.annotate(Count("pk"), unheld=Count("pk", filter=queue.match_unclaimed())))
     page = reverse("crisis:signals", args=[room.pk])
     for level, label in VERIFICATION_LABELS.items():

@@ -84,7 +84,9 @@ def list_suggested_entries(report: SituationReport) -> list[LogEntry]:
     full_text = "\n".join(each.text for each in sections.load_texts(report).values())
     is_notable = Q(kind=EntryKind.DECISION) | Q(priority=Priority.URGENT) | Q(direction=Direction.OUT)
     later_checks = Check.objects.filter(signal=OuterRef("signal"), at__gt=OuterRef("written_at"))
-    is_notable |= Q(~Exists(later_checks), signal__rung=VerificationLevel.CONFIRMED, written_by__isnull=False)
+    is_notable |= Q(
+        ~Exists(later_checks), signal__verification_level=VerificationLevel.CONFIRMED, written_by__isnull=False
+    )
     is_note = Q(written_by__isnull=False, signal=None, recipient="")
     rows = report.room.entries.filter(is_notable | is_note, written_at__gt=report.from_at, strike=None)
     rows = rows.exclude(kind=EntryKind.QUESTION, written_by=None).select_related("signal")  # reminders to staff

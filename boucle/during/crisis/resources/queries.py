@@ -115,7 +115,7 @@ def list_stocks(room: Room) -> list[Stock]:
 def select_idle_commitments(room_id: int) -> QuerySet[Commitment]:
     """Return the room's unreleased commitments whose task has ended."""
     committed = select_current().filter(room=room_id, is_out_of_service=False, task__isnull=False)
-    return committed.exclude(task__standing__in=OPEN_STATUSES)
+    return committed.exclude(task__status__in=OPEN_STATUSES)
 
 
 def describe(commitment: Commitment, room: Room) -> str:

@@ -29,7 +29,7 @@ PAGE_SIZE = 25
 MAX_BESIDE = 10  # signals listed beside the open one
 MAX_UNREAD_IN_ROW = 4
 USUAL_GROUPING_DELAY = timedelta(seconds=10)
-DISMISSED = Q(reading=MessageCategory.NOISE, is_sorted=True) | Q(rung=VerificationLevel.DENIED)
+DISMISSED = Q(reading=MessageCategory.NOISE, is_sorted=True) | Q(verification_level=VerificationLevel.DENIED)
 OPEN = Q(ended_at=None, merged_into=None) & ~DISMISSED
 UNREAD = Q(unread_since__isnull=False)
 UNGROUPED = Q(ungrouped_since__isnull=False)
@@ -42,7 +42,7 @@ class Filters:
     reading: str = ""  # a MessageCategory
     topic: str = ""
     urgency: str = ""
-    rung: str = ""  # a VerificationLevel
+    rung: str = ""  # a VerificationLevel, under its name in released URLs
     origin: str = ""
     held: str = ""  # who is verifying the signal: a key of CLAIM_LABELS
     words: str = ""
@@ -102,7 +102,7 @@ def build_order() -> tuple[Any, ...]:
         When(reading=MessageCategory.NOISE, then=6),
         default=5,
     )
-    return rank, "-urgency", "-voices", "first_at", "id"
+    return rank, "-urgency", "-source_count", "first_at", "id"
 
 
 @fast_select.cache_values_sql
@@ -163,14 +163,17 @@ def _match_claimed() -> Q:
 
 
 def match_unclaimed() -> Q:
-    return Q(rung__in=(VerificationLevel.REPORTED, VerificationLevel.CHECKING)) & ~_match_claimed() & ~DISMISSED
+    return (
+        Q(verification_level__in=(VerificationLevel.REPORTED, VerificationLevel.CHECKING))
+        & ~_match_claimed()
+        & ~DISMISSED
+    )
 
 
 def _filter_signals(room: Room, user: User, filters: Filters) -> QuerySet[Signal]:
     found = room.signals.filter(merged_into=None, ended_at__isnull=not filters.is_over).select_related("holder")
-    for name in ("topic", "urgency", "rung"):
-        if getattr(filters, name):
-            found = found.filter(**{name: getattr(filters, name)})
+    chosen = {"topic": filters.topic, "urgency": filters.urgency, "verification_level": filters.rung}
+    found = found.filter(**{name: value for name, value in chosen.items() if value})
     if filters.origin:
         found = found.filter(pk__in=room.messages.filter(origin=filters.origin).values("signal"))
     if filters.held == "me":

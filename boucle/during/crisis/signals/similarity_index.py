@@ -34,7 +34,9 @@ def load_candidates(room: Room, all_features: Iterable[TextFeatures]) -> groupin
     signals = grouping.SignalIndex(indexed.count(), frequencies, postings)
     likely = {signal for features in all_features for signal in signals.list_candidates(features)}
     load_members(signals, likely)
-    signals.denied = set(room.signals.filter(pk__in=likely, rung=VerificationLevel.DENIED).values_list("pk", flat=True))
+    signals.denied = set(
+        room.signals.filter(pk__in=likely, verification_level=VerificationLevel.DENIED).values_list("pk", flat=True)
+    )
     return signals
 
 

@@ -33,16 +33,16 @@ class Coverage:
 
 def get_coverage(territory: Territory) -> Coverage:
     # The worker disables a source that answers 410. Such a source still counts as failing.
-    watched = Source.objects.filter(Q(is_on=True) | ~Q(trouble=""), variety__in=WARNING_SOURCE_TYPES)
+    watched = Source.objects.filter(Q(is_on=True) | ~Q(error_type=""), type__in=WARNING_SOURCE_TYPES)
     watched = watched.filter(neighbour_site=None)  # a neighbouring site's feed is not an official source
     around = territories_queries.match_containing(territory.pk)
     sources = list(watched.filter(around | territories_queries.match_within([territory.pk])).annotate(is_around=around))
     return Coverage(
         current=[source for source in sources if is_current(source)],
         failing=[source for source in sources if not is_current(source)],
-        is_whole=any(source.is_around and source.variety in GENERAL_TYPES for source in sources),
+        is_whole=any(source.is_around and source.type in GENERAL_TYPES for source in sources),
     )
 
 
 def is_current(source: Source) -> bool:
-    return not source.trouble and source.read_at is not None and clock.now() - source.read_at <= STALE_AFTER
+    return not source.error_type and source.read_at is not None and clock.now() - source.read_at <= STALE_AFTER

@@ -27,7 +27,7 @@ class Sample:
 class DiscoveredSource:
     """A source found at a URL. `others` holds the URL and title of the other feeds on the same page."""
 
-    variety: SourceType
+    type: SourceType
     name: str
     address: str
     query: str = ""
@@ -88,8 +88,8 @@ def _detect_source(response: http_client.Response) -> DiscoveredSource | None:
     if feed is None:
         return None
     is_alerts = feed.is_alerts or _links_to_alerts(feed.entries)
-    variety = SourceType.ALERTS if is_alerts else SourceType.FEED
-    return DiscoveredSource(variety, feed.title[:120] or host, response.url, samples=_build_samples(feed.entries))
+    type_ = SourceType.ALERTS if is_alerts else SourceType.FEED
+    return DiscoveredSource(type_, feed.title[:120] or host, response.url, samples=_build_samples(feed.entries))
 
 
 def _links_to_alerts(entries: Sequence[Entry]) -> bool:

@@ -41,17 +41,17 @@ OFFICIAL_SITES = {
 class SourcePreset:
     key: str
     name: str
-    variety: SourceType
+    type: SourceType
     address: str
     what: Any  # lazy
 
     @property
     def lacks_credentials(self) -> bool:
-        return self.variety == SourceType.ECOWATT and not get_ecowatt_credentials()
+        return self.type == SourceType.ECOWATT and not get_ecowatt_credentials()
 
     @property
     def needs_key(self) -> bool:
-        return self.variety == SourceType.WEATHER
+        return self.type == SourceType.WEATHER
 
 
 def get_ecowatt_credentials() -> str:
@@ -94,7 +94,7 @@ def _is_overseas(territory: Territory) -> bool:
 
 def list_unused_presets(territory: Territory, watched: Sequence[Source]) -> list[SourcePreset]:
     """Return the presets that are not followed yet, and those whose key was refused and must be replaced."""
-    watched_urls = {source.address.partition("?")[0] for source in watched if source.trouble != "key"}
+    watched_urls = {source.address.partition("?")[0] for source in watched if source.error_type != "key"}
     return [each for each in list_presets(territory) if each.address.partition("?")[0] not in watched_urls]
 
 

@@ -139,10 +139,10 @@ def select_warnings(territory: Territory) -> QuerySet[Any]:
 
 
 def get_public_url(source: Source) -> str:
-    if source.variety == SourceType.GAUGE and (network := kiwis.get_network(source.query)):
+    if source.type == SourceType.GAUGE and (network := kiwis.get_network(source.query)):
         return kiwis.NETWORKS[network].website
-    if source.variety != SourceType.MASTODON:
-        return presets.PUBLIC_URLS.get(SourceType(source.variety), source.address)
+    if source.type != SourceType.MASTODON:
+        return presets.PUBLIC_URLS.get(SourceType(source.type), source.address)
     return mastodon.build_public_url(mastodon.Timeline(source.address, source.query))
 
 
@@ -158,7 +158,7 @@ def list_sources(territory: Territory) -> list[Source]:
 def list_watched_territories(user: accounts_queries.AnyUser) -> list[Territory]:
     """Return the member's territories that are covered, wholly or partly, by an official source."""
     scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.SEE), theme=None)
-    official = Source.objects.filter(variety__in=OFFICIAL_SOURCE_TYPES)
+    official = Source.objects.filter(type__in=OFFICIAL_SOURCE_TYPES)
     around = Exists(official.filter(territory__inward__inside=OuterRef("pk")))
     inside = Exists(official.filter(territory__outward__outside=OuterRef("pk")))
     return list(Territory.objects.filter(around | inside, pk__in=scopes.values("territory")))
@@ -167,7 +167,7 @@ def list_watched_territories(user: accounts_queries.AnyUser) -> list[Territory]:
 def list_unwatched_territories(user: accounts_queries.AnyUser) -> list[Territory]:
     """Return the territories without an official source, if the member may add one there."""
     scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.DECIDE), theme=None)
-    official = Source.objects.filter(variety__in=OFFICIAL_SOURCE_TYPES, territory__inward__inside=OuterRef("pk"))
+    official = Source.objects.filter(type__in=OFFICIAL_SOURCE_TYPES, territory__inward__inside=OuterRef("pk"))
     unwatched = Territory.objects.filter(
         ~Exists(official.filter(neighbour_site=None)), pk__in=scopes.values("territory")
     )

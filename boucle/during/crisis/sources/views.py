@@ -58,7 +58,7 @@ def source_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     context = {
         "place": territory,
         "sources": [
-            (each, error_messages.format_error(each.trouble), queries.get_public_url(each)) for each in sources
+            (each, error_messages.format_error(each.error_type), queries.get_public_url(each)) for each in sources
         ],
         "alerts": queries.list_alerts_in_force(territory),
         "worsenings": proposals_queries.select_unacknowledged_worsenings(territory),
@@ -90,9 +90,9 @@ def preview_source(request: HttpRequest, slug: str) -> HttpResponseBase:
             form.add_error("address", error_messages.format_error(error.code))
     context: dict[str, Any] = {"place": territory, "form": form, "found": found}
     if found is not None:
-        initial = {name: getattr(found, name) for name in ("name", "address", "variety", "query")}
-        context |= {"source_form": SourceForm(initial=initial), "variety": found.variety.label}
-        context["is_unclear"] = found.variety == SourceType.FEED and not found.samples
+        initial = {name: getattr(found, name) for name in ("name", "address", "query")} | {"variety": found.type}
+        context |= {"source_form": SourceForm(initial=initial), "variety": found.type.label}
+        context["is_unclear"] = found.type == SourceType.FEED and not found.samples
     return render(
         request, "crisis/sources/preview.html", context, status=200 if found else form_actions.get_form_status(form)
     )
@@ -107,7 +107,7 @@ def create_source(request: HttpRequest, slug: str) -> HttpResponseBase:
     return form_actions.form_page(
         request,
         form,
-        save=lambda data: sources_actions.add_source(territory=territory, user=user, **data),
+        save=lambda data: sources_actions.add_source(territory=territory, user=user, type_=data.pop("variety"), **data),
         success=_("It is now being followed."),
         next_url=reverse("crisis:sources", args=[territory.slug]),
         template="crisis/sources/preview.html",

@@ -10,5 +10,5 @@ patterns: list[URLPattern] = [
     path("room/offline.js", serve_worker, name="offline_worker"),
     path("room/<int:number>/handover/", handover_views.handover_detail, name="handover"),
     path("room/<int:number>/log/reader/", offline_views.session_status, name="reader"),
-    path("room/<int:number>/log/file/", offline_views.import_entries, name="bring_lines"),
+    path("room/<int:number>/log/file/", offline_views.import_entries, name="import_entries"),
 ]

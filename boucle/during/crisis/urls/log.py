@@ -8,8 +8,8 @@ LOG = "room/<int:number>/log/"
 
 patterns: list[URLPattern] = [
     path(LOG, views.entry_list, name="log"),
-    path(f"{LOG}lines/", views.sync_entries, name="send_lines"),
-    path(f"{LOG}tick/", entry_views.acknowledge_entry, name="tick_line"),
+    path(f"{LOG}lines/", views.sync_entries, name="sync_entries"),
+    path(f"{LOG}tick/", entry_views.acknowledge_entry, name="acknowledge_entry"),
     path(f"{LOG}<int:line>/", entry_views.entry_detail, name="line"),
     path(f"{LOG}<int:line>/emergency/", entry_views.follow_entry, name="follow_line"),
     path(f"{LOG}<int:line>/no-danger/", entry_views.rule_out_danger, name="rule_out_danger"),

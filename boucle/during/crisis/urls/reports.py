@@ -18,6 +18,6 @@ patterns: list[URLPattern] = [
     path(f"{REPORT}report.<str:form>", reports.download_report, name="report_file"),
     path("t/<slug:slug>/report-readers/", readers.reader_list, name="readers"),
     path("report/<str:token>/", readers.reader_report_detail, name="read_report"),
-    path("report/<str:token>/stop/", readers.unsubscribe, name="leave_reports"),
+    path("report/<str:token>/stop/", readers.unsubscribe, name="unsubscribe_reports"),
     path("report/<str:token>/report.<str:form>", readers.download_reader_report, name="read_report_file"),
 ]

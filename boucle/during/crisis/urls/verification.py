@@ -10,10 +10,10 @@ SIGNAL = "room/<int:number>/signals/<int:signal>/"
 
 patterns: list[URLPattern] = [
     path(f"{SIGNAL}take/", views.claim_signal, name="take_signal"),
-    path(f"{SIGNAL}let-go/", views.release_signal, name="let_go"),
-    path(f"{SIGNAL}confirm/", views.decide_signal, {"rung": VerificationLevel.CONFIRMED}, name="confirm_signal"),
-    path(f"{SIGNAL}deny/", views.decide_signal, {"rung": VerificationLevel.DENIED}, name="deny_signal"),
-    path(f"{SIGNAL}take-back/", views.retract_decision, name="take_back"),
+    path(f"{SIGNAL}let-go/", views.release_signal, name="release_signal"),
+    path(f"{SIGNAL}confirm/", views.decide_signal, {"level": VerificationLevel.CONFIRMED}, name="confirm_signal"),
+    path(f"{SIGNAL}deny/", views.decide_signal, {"level": VerificationLevel.DENIED}, name="deny_signal"),
+    path(f"{SIGNAL}take-back/", views.retract_decision, name="retract_decision"),
     path(f"{SIGNAL}notice/", views.publish_notice, name="write_notice"),
     path(f"{SIGNAL}notice/end/", views.end_notice, name="end_notice"),
     path("t/<slug:slug>/checked/", notices_views.notice_list, name="notices"),

@@ -79,7 +79,7 @@ def claim_signal(*, signal: Signal, user: User, role: str = "", is_taking_over: 
 @transaction.atomic
 def release_signal(*, signal: Signal, user: User, role: str = "") -> Signal:
     locked = locks.lock_signal(signal, user)
-    if locked.rung == VerificationLevel.CHECKING and locked.holder_id == user.pk:
+    if locked.verification_level == VerificationLevel.CHECKING and locked.holder_id == user.pk:
         locked.holder = locked.held_until = None
         _set_level(locked, VerificationLevel.REPORTED, user=user, role=role)
     return locked
@@ -117,7 +117,7 @@ def _decide_signal(
 ) -> Signal:
     locked = locks.lock_signal(signal, user)
     last = locked.checks.order_by("-id").first()
-    if locked.rung == level and last is not None and last.by_id == user.pk:
+    if locked.verification_level == level and last is not None and last.by_id == user.pk:
         return locked  # the same form, sent twice
     rules.check_undecided(locked)
     signals_rules.check_not_claimed_by_other(locked, user)
@@ -162,7 +162,7 @@ def retract_decision(*, signal: Signal, user: User, reason: str, role: str = "")
     Raises NotAllowedError without a reason, or if there is no verdict.
     """
     locked = locks.lock_signal(signal, user)
-    if locked.rung not in signals_queries.DECIDED_LEVELS:
+    if locked.verification_level not in signals_queries.DECIDED_LEVELS:
         raise NotAllowedError(_("No decision has been made on this signal: there is nothing to reverse."))
     clean_reason = core_text.clean_line(reason)[:MAX_NOTE_LENGTH]
     if not clean_reason:
@@ -182,7 +182,7 @@ def publish_replacing_notices(
     notice = notices_actions.publish_notice(signal=signal, user=user, content=content, role=role)
     reason = _("Contradicted by “%(title)s”.") % {"title": notice.contribution.title}
     for other in [each.signal for each in replaced if each.signal]:
-        if other.rung in signals_queries.DECIDED_LEVELS:
+        if other.verification_level in signals_queries.DECIDED_LEVELS:
             retract_decision(signal=other, user=user, reason=reason, role=role)
         else:
             notices_actions.retract_notices(signal=locks.lock_signal(other, user), user=user, role=role)
@@ -213,14 +213,16 @@ def reopen_denials_of_messages(room: Room, messages: Collection[Message], **kwar
 
 def _reopen_similar(denials: dict[Notice, bool]) -> None:
     for notice, is_similar in denials.items():
-        if is_similar and notice.signal is not None and notice.signal.rung == VerificationLevel.DENIED:
+        if is_similar and notice.signal is not None and notice.signal.verification_level == VerificationLevel.DENIED:
             actions.lock_room(notice.signal.room)
             attention.reopen_denied(notice.signal)
-            notice.signal.save(update_fields=["rung"])
+            notice.signal.save(update_fields=["verification_level"])
 
 
 def release_expired_claims() -> int:
-    expired = Signal.objects.filter(rung=VerificationLevel.CHECKING, held_until__lte=clock.now(), merged_into=None)
+    expired = Signal.objects.filter(
+        verification_level=VerificationLevel.CHECKING, held_until__lte=clock.now(), merged_into=None
+    )
     return sum(
         _release_if_expired(pk, room_id) for pk, room_id in expired.order_by("pk").values_list("pk", "room_id")[:200]
     )
@@ -232,7 +234,7 @@ def _release_if_expired(pk: int, room_id: int) -> bool:
     room = actions.lock_room(Room(pk=room_id))
     locked = Signal.objects.select_for_update(of=("self",)).select_related("holder").get(pk=pk)
     locked.room = room
-    if locked.rung != VerificationLevel.CHECKING or signals_queries.is_claimed(locked):
+    if locked.verification_level != VerificationLevel.CHECKING or signals_queries.is_claimed(locked):
         return False
     note = _("%(name)s did not end the check in time.") % {"name": signals_rules.get_claimant_name(locked)}
     locked.holder = locked.held_until = None
@@ -251,7 +253,7 @@ def _set_level(
 ) -> Check:
     check = Check.objects.create(
         signal=signal,
-        source=signal.rung,
+        source=signal.verification_level,
         target=level,
         note=note,
         messages=list(messages),
@@ -259,8 +261,8 @@ def _set_level(
         by=user,
         role=role,
     )
-    signal.rung = level
-    signal.save(update_fields=["rung", "holder", "held_until"])
+    signal.verification_level = level
+    signal.save(update_fields=["verification_level", "holder", "held_until"])
     template = {
         VerificationLevel.REPORTED: site_gettext("No longer being checked: “%(title)s”."),
         VerificationLevel.CHECKING: site_gettext("Being checked: “%(title)s”."),

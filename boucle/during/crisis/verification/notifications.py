@@ -22,16 +22,16 @@ def notify_reporters(*, signal: Signal, answer: str = "") -> int:
     if queries.is_exercise(signal.room):
         return 0
     cancel_unsent_verdict_emails(signal)
-    is_decided = signal.rung in DECIDED_LEVELS
+    is_decided = signal.verification_level in DECIDED_LEVELS
     count = 0
     for contribution in _select_reported(signal).select_related("territory", "author"):
         earlier = list(OutgoingEmail.objects.filter(dedupe__startswith=_build_key_prefix(contribution)).order_by("id"))
-        if earlier[-1].context["rung"] != signal.rung if earlier else is_decided:
+        if earlier[-1].context["rung"] != signal.verification_level if earlier else is_decided:
             email = messages_actions.notify_author(
                 contribution=contribution,
                 template=Template.SIGNAL_CHECKED,
-                dedupe=f"{_build_key_prefix(contribution)}{signal.rung}:{len(earlier)}",
-                context={"rung": signal.rung},
+                dedupe=f"{_build_key_prefix(contribution)}{signal.verification_level}:{len(earlier)}",
+                context={"rung": signal.verification_level},
                 once={"answer": text.clean(answer)[:MAX_ANSWER_LENGTH]},
             )
             count += email is not None

@@ -33,14 +33,16 @@ def get_verification_state(signal: Signal, user: User) -> VerificationState:
     return VerificationState(
         is_held=held,
         is_mine=held and signal.holder_id == user.pk,
-        is_decided=signal.rung in DECIDED_LEVELS,
-        has_enough_sources=signal.voices >= MIN_INDEPENDENT_SOURCES,
+        is_decided=signal.verification_level in DECIDED_LEVELS,
+        has_enough_sources=signal.source_count >= MIN_INDEPENDENT_SOURCES,
         levels=[
-            (level, signal.rung == level)
+            (level, signal.verification_level == level)
             for level in (
                 VerificationLevel.REPORTED,
                 VerificationLevel.CHECKING,
-                VerificationLevel.DENIED if signal.rung == VerificationLevel.DENIED else VerificationLevel.CONFIRMED,
+                VerificationLevel.DENIED
+                if signal.verification_level == VerificationLevel.DENIED
+                else VerificationLevel.CONFIRMED,
             )
         ],
         checks=list(signal.checks.select_related("by").order_by("-id")),

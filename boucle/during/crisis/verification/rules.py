@@ -12,10 +12,10 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
 def check_undecided(signal: Signal) -> None:
-    if signal.rung in DECIDED_LEVELS:
+    if signal.verification_level in DECIDED_LEVELS:
         raise NotAllowedError(
             _("This signal is %(rung)s. If this is wrong, first reverse the decision and give the reason.")
-            % {"rung": signal.get_rung_display()}
+            % {"rung": signal.get_verification_level_display()}
         )
 
 

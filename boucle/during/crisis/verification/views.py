@@ -67,7 +67,7 @@ def retract_decision(request: HttpRequest, number: int, signal: int) -> HttpResp
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
-def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> HttpResponseBase:
+def decide_signal(request: HttpRequest, number: int, signal: int, level: str) -> HttpResponseBase:
     """Confirm or deny a signal, giving the evidence."""
     ctx = get_room_context(request, number)
     found = get_signal_or_404(request, ctx, signal)
@@ -77,13 +77,13 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
     form = DecisionForm(
         form_actions.get_post_data(request),
         message_options=message_options,
-        is_denial=rung == VerificationLevel.DENIED,
+        is_denial=level == VerificationLevel.DENIED,
         is_rumour=independence.is_hearsay(found.title) or found.checks.filter(target=VerificationLevel.DENIED).exists(),
         has_reporters=notifications.has_reporters(found),
-        denials=contradictions.list_denials_to_ask_about(found) if rung == VerificationLevel.CONFIRMED else [],
+        denials=contradictions.list_denials_to_ask_about(found) if level == VerificationLevel.CONFIRMED else [],
         initial={"seen": last},
     )
-    action = actions.confirm_signal if rung == VerificationLevel.CONFIRMED else actions.deny_signal
+    action = actions.confirm_signal if level == VerificationLevel.CONFIRMED else actions.deny_signal
 
     def save(data: dict[str, Any]) -> None:
         evidence, answer = form.build_evidence(), data.get("answer", "")
@@ -93,12 +93,12 @@ def decide_signal(request: HttpRequest, number: int, signal: int, rung: str) -> 
         request,
         form,
         save=save,
-        next_url=lambda _saved: _build_url_after_decision(ctx, found, rung),
+        next_url=lambda _saved: _build_url_after_decision(ctx, found, level),
         template="crisis/checking/decide.html",
         signal=found,
         message_options=message_options,
         last_message=last_message,
-        is_true=rung == VerificationLevel.CONFIRMED,
+        is_true=level == VerificationLevel.CONFIRMED,
         is_held=signals_queries.is_claimed(found) and found.holder_id != ctx.user.pk,
         ticked=set(form["messages"].value() or ()),
         **build_page_context(ctx),
@@ -110,7 +110,7 @@ def _build_url_after_decision(ctx: RoomContext, signal: Signal, level: str) -> s
 
     A notice is needed if the signal is or was denied, or if an existing notice says the opposite.
     """
-    signal.refresh_from_db(fields=["rung"])
+    signal.refresh_from_db(fields=["verification_level"])
     needs_notice = level == VerificationLevel.DENIED or signal.notices.filter(is_denial=True).exists()
     opposite = contradictions.list_opposite_notices(signal, ctx.user)
     needs_notice = needs_notice or any(
@@ -127,7 +127,7 @@ def publish_notice(request: HttpRequest, number: int, signal: int) -> HttpRespon
     ctx = get_room_context(request, number)
     crisis_rules.check_publish(ctx.room, ctx.user)
     found = get_signal_or_404(request, ctx, signal)
-    if found.rung not in signals_queries.DECIDED_LEVELS:
+    if found.verification_level not in signals_queries.DECIDED_LEVELS:
         messages.error(request, rules.get_unverified_error())
         return redirect("crisis:signal", number, signal)
     notice = notices_actions.find_correctable_notice(found)

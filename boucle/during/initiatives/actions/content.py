@@ -37,6 +37,7 @@ def build_initiative(contribution: Contribution, content: dict[str, Any]) -> lis
 
 
 def _set_fields(initiative: Initiative, content: dict[str, Any]) -> None:
+    initiative.type = content.get("variety", initiative.type)
     for name in fields.TEXT_FIELDS:
         if name in content:
             setattr(initiative, name, text.clean_line(content[name]))

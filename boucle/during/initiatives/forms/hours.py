@@ -10,9 +10,9 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from boucle.during.initiatives import hours as hours_display
 from boucle.during.initiatives.engine import hours as initiatives_hours
 from boucle.during.initiatives.engine import normalisation, semantics
-from boucle.during.initiatives.queries import hours as initiatives_queries_hours
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.files.cells import opening_hours, weekly_hours
 
@@ -101,8 +101,8 @@ def _to_minutes(value: time) -> int:
 def _format_hours_error(error: weekly_hours.HoursError) -> str:
     if error.code == "order":
         times = {
-            "closes": initiatives_queries_hours.format_minutes(error.closes),
-            "opens": initiatives_queries_hours.format_minutes(error.opens),
+            "closes": hours_display.format_minutes(error.closes),
+            "opens": hours_display.format_minutes(error.opens),
         }
         return _("The end (%(closes)s) comes before the beginning (%(opens)s). Correct one of the two.") % times
     if error.code == "overlap":

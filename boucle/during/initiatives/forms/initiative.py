@@ -9,7 +9,6 @@ from django.utils.translation import gettext as _
 
 from boucle.during.initiatives import enums
 from boucle.during.initiatives.forms import hours
-from boucle.during.initiatives.forms.fields import ThemeField
 from boucle.during.initiatives.forms.hours import HoursForm
 from boucle.foundation.core.fields import (
     DateField,
@@ -38,6 +37,15 @@ PLAIN_FIELDS = (
     "is_full",
 )
 PUBLIC_CONTACT_FIELDS = ("public_phone", "public_email", "public_url")
+
+
+class ThemeField(forms.ChoiceField):
+    """A choice of theme that accepts any slug in `known`, even one that is not displayed. Imports may use subthemes."""
+
+    known: frozenset[str] = frozenset()
+
+    def valid_value(self, value: Any) -> bool:
+        return str(value) in self.known
 
 
 class InitiativeForm(PlaceForm, HoursForm):

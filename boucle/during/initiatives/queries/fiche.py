@@ -7,8 +7,8 @@ from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from boucle.during.initiatives import place_names
 from boucle.during.initiatives.models import Photo
-from boucle.during.initiatives.queries import places
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
@@ -112,9 +112,9 @@ def _format_actor(contribution: Contribution, role: str) -> str:
     if role == Role.AUTHOR:
         return contribution.initiative.organisation or _("its author")
     if role == Role.REFERENT:
-        return _("referents %(of_place)s") % {"of_place": places.format_of_place(contribution.territory)}
+        return _("referents %(of_place)s") % {"of_place": place_names.format_of_place(contribution.territory)}
     if role == Role.COORDINATOR:
-        return _("coordination %(of_place)s") % {"of_place": places.format_of_place(contribution.territory)}
+        return _("coordination %(of_place)s") % {"of_place": place_names.format_of_place(contribution.territory)}
     return "Boucle"
 
 

@@ -6,7 +6,7 @@ from boucle.during.initiatives import enums
 from boucle.during.initiatives.models import Initiative
 from boucle.foundation.lifecycle.models import Contribution
 
-TEXT_FIELDS = ("variety", "side", "hours", "access", "organisation", "public_phone", "public_email", "public_url")
+TEXT_FIELDS = ("side", "hours", "access", "organisation", "public_phone", "public_email", "public_url")
 
 
 def serialize_initiative(contribution: Contribution) -> dict[str, Any]:
@@ -14,6 +14,7 @@ def serialize_initiative(contribution: Contribution) -> dict[str, Any]:
     if fiche is None:
         return {}
     return {
+        "variety": fiche.type,
         **{name: getattr(fiche, name) for name in TEXT_FIELDS},
         "audiences": enums.decode_audiences(fiche.audiences),
         "starts_on": fiche.starts_on.isoformat() if fiche.starts_on else None,
@@ -35,4 +36,4 @@ def get_search_text(contribution: Contribution) -> str:
     if fiche is None:
         return ""
     audiences = [str(audience.label) for audience in enums.Audience if fiche.audiences & audience]
-    return " ".join([fiche.organisation, fiche.access, fiche.get_variety_display(), *audiences])
+    return " ".join([fiche.organisation, fiche.access, fiche.get_type_display(), *audiences])

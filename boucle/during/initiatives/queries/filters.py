@@ -31,7 +31,7 @@ def _filter_by_side(rows: Rows, value: str) -> Rows:
 
 
 def _filter_by_type(rows: Rows, value: str) -> Rows:
-    return rows.filter(initiative__variety=value) if value in enums.InitiativeType.values else rows
+    return rows.filter(initiative__type=value) if value in enums.InitiativeType.values else rows
 
 
 def _filter_open_now(rows: Rows, value: str) -> Rows:

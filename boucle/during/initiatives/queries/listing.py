@@ -10,8 +10,8 @@ from boucle.commons.maps.queries import static_map
 from boucle.commons.search.enums import AGES_DAYS, DISTANCES_KM, Sort
 from boucle.commons.search.lists import filters, pagination, projection
 from boucle.commons.search.lists.choices import Choice, build_choices, list_choices
-from boucle.during.initiatives import enums
-from boucle.during.initiatives.queries import fiche, hours, places
+from boucle.during.initiatives import enums, hours, place_names
+from boucle.during.initiatives.queries import fiche
 from boucle.foundation.core import clock
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
@@ -95,7 +95,7 @@ def format_heading(search_filter: filters.Filter) -> str:
     if search_filter.place is not None and search_filter.point is not None:
         return _("%(what)s, near %(of_place)s") % {
             "what": what,
-            "of_place": places.format_near_place(search_filter.place),
+            "of_place": place_names.format_near_place(search_filter.place),
         }
     if search_filter.point is not None:
         return _("%(what)s, near the point given") % {"what": what}
@@ -120,7 +120,7 @@ def get_origin_labels(search_filter: filters.Filter) -> OriginLabels | None:
     if search_filter.is_around_me:
         return OriginLabels(_("you"), _("from you"))
     if search_filter.is_from_centre and search_filter.place is not None:
-        of_place = {"of_place": places.format_of_place(search_filter.place)}
+        of_place = {"of_place": place_names.format_of_place(search_filter.place)}
         return OriginLabels(_("the centre %(of_place)s") % of_place, _("from the centre %(of_place)s") % of_place)
     return OriginLabels(_("the point given"), _("from the point given"))
 

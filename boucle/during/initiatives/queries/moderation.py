@@ -4,8 +4,8 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from boucle.during.initiatives import enums
-from boucle.during.initiatives.queries import hours, requests
+from boucle.during.initiatives import enums, hours
+from boucle.during.initiatives.queries import requests
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.registry import Panel

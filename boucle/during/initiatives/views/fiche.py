@@ -14,8 +14,8 @@ from django.views.decorators.http import require_safe
 
 from boucle.commons.maps.queries import static_map
 from boucle.commons.opendata.queries import followed
-from boucle.during.initiatives import enums
-from boucle.during.initiatives.queries import fiche, fields, hours, json_ld
+from boucle.during.initiatives import enums, hours
+from boucle.during.initiatives.queries import fiche, fields, json_ld
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock, page_cache
 from boucle.foundation.core.shortcuts import or_404

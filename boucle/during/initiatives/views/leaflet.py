@@ -12,8 +12,9 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from boucle.commons.search.lists import pagination, parser
+from boucle.during.initiatives import hours
 from boucle.during.initiatives.models import Initiative
-from boucle.during.initiatives.queries import fields, hours, listing
+from boucle.during.initiatives.queries import fields, listing
 from boucle.foundation.core import clock, downloads, formatting, page_cache
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.documents import exports as documents_exports

@@ -103,7 +103,7 @@ def _decide_reports(command: Command, *, keeps_apart: bool) -> None:
 
 def _cancel_match(command: Command) -> None:
     match = workflow.lock_match(command.match)
-    if match.standing in ACTIVE_STATUSES:
+    if match.status in ACTIVE_STATUSES:
         workflow.end_match(match, _("cancelled by a dispatcher"))
 
 
@@ -140,8 +140,8 @@ def _propose_match(command: Command) -> None:
                 _("Nothing was sent. This volunteer is not fully verified: confirm what the request involves first.")
             )
         _check_revision(command)
-        cares: list[str] = [*list_sensitivities(command.need)] or [NOT_SENSITIVE]
-        needs_actions.review_sensitivities(need=command.need, cares=cares, user=command.user)
+        sensitivities: list[str] = [*list_sensitivities(command.need)] or [NOT_SENSITIVE]
+        needs_actions.review_sensitivities(need=command.need, sensitivities=sensitivities, user=command.user)
     workflow.propose_match(need=command.need, offer=offer, user=command.user, summary=command.data["summary"])
 
 
@@ -150,7 +150,7 @@ def _review_sensitivities(command: Command) -> None:
     _check_revision(command)
     if not form.is_valid() or not form.cleaned_data["cares"]:
         raise NotAllowedError(_("Tick what the help involves, or “none of these”."))
-    needs_actions.review_sensitivities(need=command.need, cares=form.cleaned_data["cares"], user=command.user)
+    needs_actions.review_sensitivities(need=command.need, sensitivities=form.cleaned_data["cares"], user=command.user)
 
 
 def _set_volunteer_trust(command: Command) -> None:

@@ -144,12 +144,12 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
     such access is logged.
     """
     sensitivities, reference = list_sensitivities(need), need.contribution.reference
-    ticked = [each.value for each in sensitivities] or ([] if need.are_cares_unknown else [NOT_SENSITIVE])
+    ticked = [each.value for each in sensitivities] or ([] if need.are_sensitivities_unknown else [NOT_SENSITIVE])
     matches = list(need.matches.select_related("offer__contribution__territory").prefetch_related("notes"))
     _set_helper_names(matches, user)
-    active_match = next((match for match in matches if match.standing in ACTIVE_STATUSES), None)
+    active_match = next((match for match in matches if match.status in ACTIVE_STATUSES), None)
     reported = [match for match in matches if match.is_reported]
-    notifications = list(need.notifications.select_related("letter", "sms", "contact", "called_by", "match"))
+    notifications = list(need.notifications.select_related("email", "sms", "contact", "called_by", "match"))
     undelivered = [each for each in notifications if each.is_callback]
     context: dict[str, object] = {
         **_build_queue_context(request, user),
@@ -168,7 +168,7 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
         "required_trust": get_required_trust(need),
         "is_text_withheld": active_match is not None and disclosure.is_text_withheld(active_match),
         "may_claim": need.owner != user or get_unattended_since(need) is not None,
-        "command_url": f"{reverse('mutual_aid:press', args=[reference])}?seen={len(need.danger_text)}",
+        "command_url": f"{reverse('mutual_aid:need_command', args=[reference])}?seen={len(need.danger_text)}",
     }
     if "who" in request.GET or need.is_urgent or reported:
         helpers = [match.offer_id for match in matches if match.is_reported or match == active_match]

@@ -82,11 +82,8 @@ def campaign_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     territory = get_board_territory(request, slug)
     name = _("Calls of %(day)s") % {"day": formats.date_format(clock.today(), "j F")}
     form = CampaignForm(form_actions.get_post_data(request), request.FILES or None, initial={"name": name})
-    responses: list[HttpResponseBase] = []
-    if form_actions.run_form_action(
-        form, lambda: responses.append(_start_campaign(request, territory, form.cleaned_data))
-    ):
-        return responses[0]
+    if saved := form_actions.run_form_action(form, lambda: _start_campaign(request, territory, form.cleaned_data)):
+        return saved.result
     campaigns = [
         (campaign, actions.count_outcomes(campaign)) for campaign in Campaign.objects.filter(territory=territory)[:50]
     ]

@@ -43,7 +43,7 @@ def _select_available(need: Need) -> QuerySet[Offer]:
     # Closing a situation archives its offers, but leaves its needs open.
     if situation := need.contribution.situation_id:
         is_open |= Q(contribution__state=State.ARCHIVED, contribution__situation=situation)
-    helping = Count("matches", filter=Q(matches__standing__in=ACTIVE_STATUSES), distinct=True)
+    helping = Count("matches", filter=Q(matches__status__in=ACTIVE_STATUSES), distinct=True)
     offers = Offer.objects.filter(
         Exists(Contact.objects.filter(contribution=OuterRef("pk"))),  # not yet purged
         Q(rests_until=None) | Q(rests_until__lte=clock.today()),
@@ -63,7 +63,7 @@ def _select_eligible(need: Need) -> QuerySet[Offer]:
     themes = situations_queries.list_theme_subtree_ids(row.theme_id) if row.theme_id else []
     has_theme = Q(themes__in=themes) | Q(contribution__theme__in=themes) if themes else Q()
     # A volunteer who said yes may be asked again, if the match lapsed only because the requester was not reached.
-    is_reusable = Q(standing=MatchStatus.DONE) | Q(helper_agrees=True, needy_agrees=None, agreed_at=None)
+    is_reusable = Q(status=MatchStatus.DONE) | Q(helper_agrees=True, needy_agrees=None, agreed_at=None)
     tried = Match.objects.filter(need=need).exclude(is_reusable)
     return (
         _select_available(need)

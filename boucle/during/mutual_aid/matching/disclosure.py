@@ -54,9 +54,9 @@ def build_visible_match(match: Match, *, is_helper: bool) -> VisibleMatch:
     request = match.need.contribution
     contact = identity.find_author_contact(request if is_helper else match.offer.contribution)
     name, street = (contact.name, contact.street) if contact else ("", "")
-    if match.standing != MatchStatus.AGREED or match.is_paused or not match.need.is_open:
+    if match.status != MatchStatus.AGREED or match.is_paused or not match.need.is_open:
         return VisibleMatch(match, is_helper, name)  # the report form names the other side
-    sent = {each.mark: each for each in match.notifications.filter(event=Event.NOTE).select_related("letter", "sms")}
+    sent = {each.mark: each for each in match.notifications.filter(event=Event.NOTE).select_related("email", "sms")}
     notes = [(note, sent.get(str(note.pk))) for note in match.notes.filter(is_withheld=False)]
     is_withheld = is_text_withheld(match)
     if is_helper and not is_withheld:
@@ -70,4 +70,4 @@ def is_text_withheld(match: Match) -> bool:
     A request that was edited after a dispatcher reviewed it may have become more sensitive. Until the next review, only
     a volunteer who is verified enough for any request may read it.
     """
-    return match.need.cares_reviewed_at is not None and match.offer.trust < get_safe_trust(match.need)
+    return match.need.sensitivities_reviewed_at is not None and match.offer.trust < get_safe_trust(match.need)

@@ -1,7 +1,7 @@
 """Requests for help (needs), volunteers' offers, their matches and messages, and each territory's matching rules.
 
-In field names, `helper` is the volunteer, `needy` is the requester, and `cares` are the sensitive aspects of a request,
-such as children or money (`Sensitivity`).
+In field names, `helper` is the volunteer, `needy` is the requester, and `sensitivities` are the sensitive aspects of a
+request, such as children or money (`Sensitivity`).
 """
 
 from datetime import datetime, time, timedelta
@@ -61,11 +61,17 @@ class Need(models.Model):
     # needs confirming.
     next_visit_at = models.DateTimeField(null=True, blank=True)
     moments = models.PositiveSmallIntegerField(default=ANY_TIME_SLOT)  # bitmask of time slots
-    cares = models.JSONField(default=list)  # the requester's answer: Sensitivity values or NOT_SENSITIVE
-    reviewed_cares = models.JSONField(default=list)  # a dispatcher's answer
-    are_cares_reviewed = models.BooleanField(default=False)  # reset to False when the request changes
-    cares_reviewed_at = models.DateTimeField(null=True, blank=True)
-    cares_reviewed_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+    sensitivities = models.JSONField(
+        default=list, db_column="cares"
+    )  # the requester's answer: Sensitivity values or NOT_SENSITIVE
+    reviewed_sensitivities = models.JSONField(default=list, db_column="reviewed_cares")  # a dispatcher's answer
+    are_sensitivities_reviewed = models.BooleanField(
+        default=False, db_column="are_cares_reviewed"
+    )  # reset to False when the request changes
+    sensitivities_reviewed_at = models.DateTimeField(null=True, blank=True, db_column="cares_reviewed_at")
+    sensitivities_reviewed_by = models.ForeignKey(
+        USER, models.SET_NULL, null=True, blank=True, related_name="+", db_column="cares_reviewed_by_id"
+    )
     erasure_requested_at = models.DateTimeField(null=True, blank=True)
     service = models.CharField(max_length=120, blank=True)  # the service that the need was referred to
     outcome = models.CharField(max_length=500, blank=True)  # the service's answer, or why the need stays unmet
@@ -119,8 +125,8 @@ class Need(models.Model):
         return self.is_open or self.is_urgent
 
     @property
-    def are_cares_unknown(self) -> bool:
-        return not self.cares and not self.are_cares_reviewed
+    def are_sensitivities_unknown(self) -> bool:
+        return not self.sensitivities and not self.are_sensitivities_reviewed
 
     @property
     def has_default_deadline(self) -> bool:
@@ -221,13 +227,15 @@ class SuspendedContact(models.Model):
 
 class MatchQuerySet(models.QuerySet["Match"]):
     def active(self) -> Self:
-        return self.filter(standing__in=ACTIVE_STATUSES)
+        return self.filter(status__in=ACTIVE_STATUSES)
 
 
 class Match(models.Model):
     need = models.ForeignKey(Need, models.CASCADE, related_name="matches")
     offer = models.ForeignKey(Offer, models.CASCADE, related_name="matches")
-    standing = models.CharField(max_length=6, choices=MatchStatus.choices, default=MatchStatus.ASKED)  # status
+    status = models.CharField(
+        max_length=6, choices=MatchStatus.choices, default=MatchStatus.ASKED, db_column="standing"
+    )
     proposed_at = models.DateTimeField()
     proposed_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     # Written by a dispatcher; the only free text shown before both sides agree.
@@ -236,8 +244,10 @@ class Match(models.Model):
     helper_agrees = models.BooleanField(null=True)
     agreed_at = models.DateTimeField(null=True, blank=True)
     checked_at = models.DateTimeField(null=True, blank=True)  # when both sides were asked whether the help took place
-    needy_says = models.BooleanField(null=True)  # the requester's answer on whether the help took place
-    helper_says = models.BooleanField(null=True)
+    requester_outcome = models.BooleanField(
+        null=True, db_column="needy_says"
+    )  # the requester's answer on whether the help took place
+    volunteer_outcome = models.BooleanField(null=True, db_column="helper_says")
     ended_at = models.DateTimeField(null=True, blank=True)
     reason = models.CharField(max_length=300, blank=True)  # why it ended without help
     is_reported = models.BooleanField(default=False)  # paused until a dispatcher decides
@@ -256,19 +266,19 @@ class Match(models.Model):
         ordering = ["-pk"]
         constraints = [
             models.CheckConstraint(
-                condition=Q(standing__in=MatchStatus.values),
+                condition=Q(status__in=MatchStatus.values),
                 name="match_standing_known",
                 violation_error_message=_("Unknown match status."),
             ),
             models.CheckConstraint(
-                condition=~Q(standing=MatchStatus.AGREED)
+                condition=~Q(status=MatchStatus.AGREED)
                 | Q(needy_agrees=True, helper_agrees=True, agreed_at__isnull=False),
                 name="match_agreed_by_both",
                 violation_error_message=_("Both people must have accepted."),
             ),
             models.UniqueConstraint(
                 fields=["need"],
-                condition=Q(standing__in=ACTIVE_STATUSES),
+                condition=Q(status__in=ACTIVE_STATUSES),
                 name="match_one_for_a_need",
                 violation_error_message=_("A volunteer has just been asked for this request."),
             ),
@@ -289,7 +299,7 @@ class Match(models.Model):
     @property
     def awaits_new_consent(self) -> bool:
         """Return whether both sides had agreed but must agree again, because the time or place changed."""
-        return self.standing == MatchStatus.ASKED and self.agreed_at is not None
+        return self.status == MatchStatus.ASKED and self.agreed_at is not None
 
     @property
     def status_label(self) -> str:
@@ -298,9 +308,13 @@ class Match(models.Model):
         A match that ended after both sides agreed shows as "help not confirmed", unless one side said that no help
         came.
         """
-        if self.standing == MatchStatus.ENDED and self.agreed_at and False not in (self.needy_says, self.helper_says):
+        if (
+            self.status == MatchStatus.ENDED
+            and self.agreed_at
+            and False not in (self.requester_outcome, self.volunteer_outcome)
+        ):
             return str(_("help not confirmed"))
-        return self.get_standing_display()
+        return self.get_status_display()
 
     @property
     def answer_delay(self) -> timedelta:

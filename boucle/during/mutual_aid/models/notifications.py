@@ -13,7 +13,7 @@ from boucle.foundation.sms.models import OutgoingSms
 
 MAX_UNANSWERED_CALLBACKS = 3
 SMS_SENT = models.Q(sms__status__in=(Status.SENT, Status.DELIVERED))
-UNSENT = models.Q(letter__sent_at=None, was_texted=False) & ~SMS_SENT
+UNSENT = models.Q(email__sent_at=None, was_texted=False) & ~SMS_SENT
 
 
 class Notification(models.Model):
@@ -27,7 +27,9 @@ class Notification(models.Model):
     event = models.CharField(max_length=10, choices=Event.choices)
     text = models.TextField(blank=True)
     # The email, or else the SMS, that carries this notification.
-    letter = models.ForeignKey(OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+")
+    email = models.ForeignKey(
+        OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+", db_column="letter_id"
+    )
     sms = models.ForeignKey(OutgoingSms, models.SET_NULL, null=True, blank=True, related_name="+")
     was_texted = models.BooleanField(default=False)  # by an SMS that has since been purged
     created_at = models.DateTimeField()
@@ -54,7 +56,7 @@ class Notification(models.Model):
 
     @property
     def delivery_state(self) -> DeliveryState:
-        return DeliveryState.SENT if self.was_texted else get_delivery_state(self.letter or self.sms)
+        return DeliveryState.SENT if self.was_texted else get_delivery_state(self.email or self.sms)
 
     @property
     def is_callback(self) -> bool:

@@ -95,8 +95,8 @@ def revise_need(
     if not need.is_open:
         need = workflow.reopen_need(need=need)
     save_need_fields(need, attention_at=clock.now())
-    if (need.contribution.text, need.cares) != (previous.contribution.text, previous.cares):
-        save_need_fields(need, are_cares_reviewed=False)
+    if (need.contribution.text, need.sensitivities) != (previous.contribution.text, previous.sensitivities):
+        save_need_fields(need, are_sensitivities_reviewed=False)
     if need.contribution.text != previous.contribution.text:
         save_need_fields(need, text_changed_at=clock.now())
         alarm = alarm or (need.contribution.text if detector.may_be_in_danger(need.contribution.text) else "")
@@ -108,7 +108,7 @@ def revise_need(
     has_moved = _get_street(need) != text.fold(former_street)
     _renew_emergency(need, previous, former_street if has_moved else "")
     if has_moved:
-        save_need_fields(need, are_cares_reviewed=False)
+        save_need_fields(need, are_sensitivities_reviewed=False)
     is_rescheduled = need.next_due_at != previous.next_due_at or (need.is_weekly and not previous.is_weekly)
     workflow.update_match_after_revision(need=need, has_new_terms=has_moved or is_rescheduled)
 
@@ -131,13 +131,17 @@ def _renew_emergency(need: Need, previous: Need, former_street: str) -> None:
 
 
 @transaction.atomic
-def review_sensitivities(*, need: Need, cares: list[str], user: User) -> None:
-    """Save a dispatcher's assessment of what the request involves. `cares` holds `Sensitivity` values.
+def review_sensitivities(*, need: Need, sensitivities: list[str], user: User) -> None:
+    """Save a dispatcher's assessment of what the request involves. `sensitivities` holds `Sensitivity` values.
 
     A match ends if its volunteer's verification level is no longer high enough.
     """
     save_need_fields(
-        need, reviewed_cares=cares, are_cares_reviewed=True, cares_reviewed_at=clock.now(), cares_reviewed_by=user
+        need,
+        reviewed_sensitivities=sensitivities,
+        are_sensitivities_reviewed=True,
+        sensitivities_reviewed_at=clock.now(),
+        sensitivities_reviewed_by=user,
     )
     for match in need.matches.active():
         workflow.end_if_untrusted(workflow.lock_match(match))
@@ -272,6 +276,7 @@ def save_need_content(contribution: Contribution, content: dict[str, Any]) -> No
     need = lifecycle_queries.load_kind_row(contribution, Need)
     need.contribution = contribution
     requested = need.due_on, need.due_time
+    need.sensitivities = content.get("cares", need.sensitivities)
     for name in NEED_FIELDS:
         if name in content:
             setattr(need, name, content[name])

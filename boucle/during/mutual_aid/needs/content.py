@@ -8,7 +8,7 @@ from django.utils import timezone
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contribution
 
-NEED_FIELDS = ("is_weekly", "moments", "cares")
+NEED_FIELDS = ("is_weekly", "moments")
 DEFAULT_DELAY, DEFAULT_TIME = timedelta(days=1), time(18)
 MIN_DELAY = timedelta(hours=1)
 
@@ -17,6 +17,7 @@ def serialize_need(contribution: Contribution) -> dict[str, Any]:
     need = contribution.need
     return {
         **{name: getattr(need, name) for name in NEED_FIELDS},
+        "cares": need.sensitivities,
         "due_on": need.due_on.isoformat() if need.due_on else "",
         "due_time": need.due_time.isoformat("minutes") if need.due_time else "",
     }

@@ -61,7 +61,7 @@ class NeedPages(HelpPages):
             "due_on": own.due_on,
             "due_time": own.due_time,
             "is_weekly": own.is_weekly,
-            "cares": own.cares,
+            "cares": own.sensitivities,
             "theme": row.theme and row.theme.slug,
         }
         time_slots, seen = list_time_slots(own.moments), queries.get_version(row)
@@ -80,7 +80,7 @@ class NeedPages(HelpPages):
         extra = {
             "phone": find_help_phone(row.territory),
             "is_reachable": contact is not None and bool(contact.phone or contact.email),
-            "has_email": contact is not None and bool(contact.email) and contact.letters.exists(),
+            "has_email": contact is not None and bool(contact.email) and contact.emails.exists(),
         }
         if row.need.is_urgent or "rerouted_from" in context:
             return super().render_receipt(request, made, {**context, **extra, "need": row.need})

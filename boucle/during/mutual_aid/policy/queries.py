@@ -38,9 +38,9 @@ def list_sensitivities(need: Need) -> list[Sensitivity]:
     Before a dispatcher's review, use the theme, the requester's answer and the text. After the review, use only the
     theme and the dispatcher's answer.
     """
-    theme, sensitivities = need.contribution.theme, set(need.reviewed_cares)
-    if not need.are_cares_reviewed:
-        sensitivities.update(need.cares, _infer_sensitivities(need))
+    theme, sensitivities = need.contribution.theme, set(need.reviewed_sensitivities)
+    if not need.are_sensitivities_reviewed:
+        sensitivities.update(need.sensitivities, _infer_sensitivities(need))
     while theme is not None:
         sensitivities.update(THEME_SENSITIVITIES.get(theme.slug, ()))
         theme = theme.parent
@@ -62,7 +62,9 @@ def get_required_trust(need: Need) -> TrustLevel:
 
     If nobody has said what the need involves, it is assumed to involve every `Sensitivity`.
     """
-    return _get_trust_for_sensitivities(need, list(Sensitivity) if need.are_cares_unknown else list_sensitivities(need))
+    return _get_trust_for_sensitivities(
+        need, list(Sensitivity) if need.are_sensitivities_unknown else list_sensitivities(need)
+    )
 
 
 def get_safe_trust(need: Need) -> TrustLevel:
@@ -71,7 +73,9 @@ def get_safe_trust(need: Need) -> TrustLevel:
     This is stricter than `get_required_trust`, because requesters and keyword lists both miss some sensitive needs.
     """
     return (
-        get_required_trust(need) if need.are_cares_reviewed else _get_trust_for_sensitivities(need, list(Sensitivity))
+        get_required_trust(need)
+        if need.are_sensitivities_reviewed
+        else _get_trust_for_sensitivities(need, list(Sensitivity))
     )
 
 

@@ -12,7 +12,7 @@ from boucle.foundation.messages.models import MAX_PENDING
 
 def select_callbacks() -> QuerySet[Notification]:
     """Return the notifications that staff must phone, because no email, SMS or call has delivered them."""
-    has_error = Q(letter__trouble__gt="") | Q(sms__error__gt="") | Q(letter__next_at=None, sms__next_at=None)
+    has_error = Q(email__error_type__gt="") | Q(sms__error__gt="") | Q(email__next_at=None, sms__next_at=None)
     has_failed = has_error | Q(created_at__lt=clock.now() - MAX_PENDING)
     pending = Notification.objects.filter(has_failed, UNSENT, called_at=None, is_obsolete=False)
     return pending.select_related("need__contribution", "need__owner", "contact").order_by("due_at", "pk")

@@ -54,7 +54,7 @@ def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
                 at__gt=Coalesce("need__acknowledged_at", "need__contribution__created_at"),
             )
         ),
-        is_unconfirmed=Exists(matches.active().filter(helper_says=True)),
+        is_unconfirmed=Exists(matches.active().filter(volunteer_outcome=True)),
     )
 
 

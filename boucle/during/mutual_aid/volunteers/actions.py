@@ -28,7 +28,7 @@ def set_trust(*, offer: Offer, user: User, trust: TrustLevel) -> Offer:
         locked = workflow.lock_match(match)
         if workflow.end_if_untrusted(locked) or not is_lowered:
             continue
-        if locked.standing == MatchStatus.ASKED:
+        if locked.status == MatchStatus.ASKED:
             workflow.end_match(locked, _("verification level too low"))
         else:
             save_need_fields(locked.need, attention_at=clock.now())
@@ -47,9 +47,9 @@ def suspend_pending_review(*, offer: Offer) -> None:
     _save_suspended_contacts(offers)
     _warn_former_requesters(offers)
     for match in map(workflow.lock_match, others):
-        if match.standing == MatchStatus.ASKED:
+        if match.status == MatchStatus.ASKED:
             workflow.end_match(match, _("volunteer suspended"))
-        elif match.standing == MatchStatus.AGREED:
+        elif match.status == MatchStatus.AGREED:
             save_need_fields(match.need, attention_at=clock.now())
             for to_helper in workflow.BOTH_SIDES:
                 notifications.notify_match(match, Event.PAUSED, to_helper=to_helper, mark=clock.now().isoformat())
@@ -108,15 +108,15 @@ def resume_match(match: Match) -> None:
 
     If the visit's date has passed without the help being given, the volunteer must agree again.
     """
-    if match.standing == MatchStatus.AGREED and match.need.is_past_due and not match.helper_says:
+    if match.status == MatchStatus.AGREED and match.need.is_past_due and not match.volunteer_outcome:
         notifications.supersede_pause_warnings(match)
         workflow.reset_consent(match)
-    elif match.standing == MatchStatus.ASKED:
+    elif match.status == MatchStatus.ASKED:
         Match.objects.filter(pk=match.pk).update(proposed_at=clock.now())
         if match.agreed_at:
             notifications.supersede_pause_warnings(match)
             notifications.request_new_consent(match)
-    elif match.standing == MatchStatus.AGREED:
+    elif match.status == MatchStatus.AGREED:
         Match.objects.filter(pk=match.pk).update(checked_at=None)
         notifications.supersede_pause_warnings(match)
         for to_helper in workflow.BOTH_SIDES:
@@ -133,7 +133,7 @@ def _select_active_matches(offers: QuerySet[Offer]) -> QuerySet[Match]:
 
 def _select_past_matches(offers: QuerySet[Offer]) -> QuerySet[Match]:
     """Return the ended matches of these offers in which the volunteer was given the requester's address."""
-    return Match.objects.filter(offer__in=offers, agreed_at__isnull=False).exclude(standing__in=ACTIVE_STATUSES)
+    return Match.objects.filter(offer__in=offers, agreed_at__isnull=False).exclude(status__in=ACTIVE_STATUSES)
 
 
 def _warn_former_requesters(offers: QuerySet[Offer]) -> None:

@@ -35,7 +35,7 @@ def volunteer_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     offers = (
         Offer.objects.filter(contribution__territory__outward__outside=territory)
         .annotate(
-            done=Count("matches", filter=Q(matches__standing=MatchStatus.DONE)),
+            done=Count("matches", filter=Q(matches__status=MatchStatus.DONE)),
             reports=Count("matches", filter=Q(matches__reported_by_helper=False)),
         )
         .select_related("contribution__territory")

@@ -87,7 +87,7 @@ def _accept_as_member(request: HttpRequest, invitation: Invitation) -> HttpRespo
         actions.update_profile(user=user, name=user.name, phone=form.cleaned_data["phone"] or phone)
         actions.accept_invitation(invitation_id=invitation.pk, user=user)
         messages.success(request, _("This scope has been assigned to you."))
-        return redirect("accounts:space")
+        return redirect("accounts:account")
     return render(
         request, "accounts/invitation.html", {"invitation": invitation, "form": form}, status=get_form_status(form)
     )

@@ -42,9 +42,9 @@ def edit_profile(request: MemberRequest) -> HttpResponse:
         form_options={"initial": {"name": user.name, "phone": user.phone}},
         save=lambda data: actions.update_profile(user=user, **data),
         success=_("Your name and phone number are saved."),
-        next_url=reverse("accounts:space"),
+        next_url=reverse("accounts:account"),
         title=_("My name and phone number"),
-        cancel_url=reverse("accounts:space"),
+        cancel_url=reverse("accounts:account"),
     )
 
 
@@ -64,9 +64,9 @@ def edit_absence(request: MemberRequest) -> HttpResponse:
         form_options={"initial": {"until": held and held.absent_until}},
         save=save,
         success=str,
-        next_url=reverse("accounts:space"),
+        next_url=reverse("accounts:account"),
         title=_("My absence"),
-        cancel_url=reverse("accounts:space"),
+        cancel_url=reverse("accounts:account"),
     )
 
 
@@ -85,7 +85,7 @@ def delete_account(request: MemberRequest) -> HttpResponse:
         next_url=sign_out,
         template="accounts/delete.html",
         title=_("Delete my account"),
-        cancel_url=reverse("accounts:space"),
+        cancel_url=reverse("accounts:account"),
         guards_enter=True,
         orphans=queries.list_solely_coordinated(request.user),
     )

@@ -35,7 +35,7 @@ class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth ha
         return False
 
     def get_login_redirect_url(self, request: HttpRequest) -> str:
-        return reverse("moderation:queue" if queries.list_scopes(request.user).exists() else "accounts:space")
+        return reverse("moderation:queue" if queries.list_scopes(request.user).exists() else "accounts:account")
 
     def get_client_ip(self, request: HttpRequest) -> str:
         # Use the same IP address as the spam guard.

@@ -88,7 +88,7 @@ def clear_assignment(contribution: Contribution) -> None:
     contribution.held_by = contribution.held_until = None
     contribution.asked_territory = contribution.asked_theme = None
     contribution.asked_at = contribution.due_at = None
-    contribution.climbs = 0
+    contribution.escalation_count = 0
 
 
 def apply_move(

@@ -22,7 +22,7 @@ def _get_decision_delay(contribution: Contribution) -> timedelta:
 
 def set_first_assignee(contribution: Contribution) -> None:
     """Assign the contribution to the closest moderators and set its deadline, if its kind is moderated."""
-    contribution.climbs = 0
+    contribution.escalation_count = 0
     if registry.get_kind(contribution.kind).is_moderated:
         set_assignee_and_deadline(contribution)
 
@@ -41,7 +41,7 @@ def set_first_assignees(contributions: Sequence[Contribution]) -> None:
 
 def set_next_assignee(contribution: Contribution) -> None:
     """Move up one escalation level. At the top level, only the deadline is renewed."""
-    contribution.climbs += 1
+    contribution.escalation_count += 1
     contribution.held_by = contribution.held_until = None
     set_assignee_and_deadline(contribution)
 
@@ -53,7 +53,7 @@ def set_assignee_and_deadline(contribution: Contribution) -> None:
 
 def _assign(contribution: Contribution, chain: Sequence[accounts_queries.Assignment]) -> None:
     now = clock.now()
-    assignment = chain[min(contribution.climbs, len(chain) - 1)] if chain else None
+    assignment = chain[min(contribution.escalation_count, len(chain) - 1)] if chain else None
     contribution.asked_territory_id = assignment.territory_id if assignment else None
     contribution.asked_theme_id = assignment.theme_id if assignment else None
     contribution.asked_at = now

@@ -221,7 +221,7 @@ def notify_assignees(*, contribution: Contribution) -> list[OutgoingEmail]:
     return [
         enqueue_email(
             template=Template.ESCALATION,
-            dedupe=f"escalation:{contribution.uid}:{contribution.climbs}:{person.pk}",
+            dedupe=f"escalation:{contribution.uid}:{contribution.escalation_count}:{person.pk}",
             user=person,
             context={**build_contribution_context(contribution), "path": "/moderation/" + contribution.reference + "/"},
         )

@@ -104,7 +104,7 @@ def _postpone_queue(email: OutgoingEmail, error: str) -> None:
     _save_outcome(email, ErrorType.CONNECTION)
     due = queries.list_due_emails()
     OutgoingEmail.objects.filter(pk__in=due.values("pk")).update(
-        next_at=retry_at, trouble=ErrorType.CONNECTION, error=error
+        next_at=retry_at, error_type=ErrorType.CONNECTION, error=error
     )
     if email.contact_id:  # a resident's emails stay in order, since a later one may contradict this one
         OutgoingEmail.objects.filter(contact=email.contact_id, next_at=retry_at).update(next_at=email.next_at)
@@ -114,7 +114,7 @@ def _postpone_queue(email: OutgoingEmail, error: str) -> None:
 def release_claim(email: OutgoingEmail) -> None:
     """Put a claimed email back in the queue, due now, without counting an attempt."""
     email.attempts, email.next_at = email.attempts - 1, clock.now()
-    _save_outcome(email, email.trouble)
+    _save_outcome(email, email.error_type)
 
 
 def reset_skewed_emails() -> int:
@@ -124,13 +124,13 @@ def reset_skewed_emails() -> int:
 
 @transaction.atomic
 def retry_emails(emails: QuerySet[OutgoingEmail]) -> int:
-    return emails.filter(sent_at__isnull=True).update(next_at=clock.now(), attempts=0, trouble="", taken_by="")
+    return emails.filter(sent_at__isnull=True).update(next_at=clock.now(), attempts=0, error_type="", taken_by="")
 
 
 @transaction.atomic
 def discard_emails(emails: QuerySet[OutgoingEmail]) -> int:
     """Give up on unsent emails and erase their private content."""
-    return emails.filter(sent_at__isnull=True).update(next_at=None, once={}, trouble="", taken_by="")
+    return emails.filter(sent_at__isnull=True).update(next_at=None, once={}, error_type="", taken_by="")
 
 
 @_retry_on_database_error
@@ -141,5 +141,5 @@ def abandon_email(email: OutgoingEmail, error: str) -> None:
 
 
 def _save_outcome(email: OutgoingEmail, error_type: str) -> None:
-    email.trouble, email.taken_by = error_type, ""
-    email.save(update_fields=["attempts", "sent_at", "next_at", "once", "error", "trouble", "taken_by"])
+    email.error_type, email.taken_by = error_type, ""
+    email.save(update_fields=["attempts", "sent_at", "next_at", "once", "error", "error_type", "taken_by"])

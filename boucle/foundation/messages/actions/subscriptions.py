@@ -91,7 +91,7 @@ def confirm_subscription(*, subscription: Subscription) -> Subscription:
         search=locked.search,
     )
     Contact.objects.filter(subscription__in=same.exclude(pk=locked.pk).values("pk")).delete()
-    locked.confirmed_at = locked.told_until = clock.now()
+    locked.confirmed_at = locked.notified_until = clock.now()
     locked.next_at = _compute_next_check(locked, has_sent=False)
     locked.save()
     _renew_contact_retention(locked)
@@ -130,17 +130,17 @@ def process_next_digest() -> bool:
 
 def _process_subscription(subscription: Subscription) -> None:
     now = clock.now()
-    if subscription.told_until is not None and subscription.told_until > now:  # set by a wrong clock
-        subscription.told_until = now - A_DAY
+    if subscription.notified_until is not None and subscription.notified_until > now:  # set by a wrong clock
+        subscription.notified_until = now - A_DAY
     contributions = queries.list_digest_items(subscription, now)
     if contributions:
         _enqueue_digest(subscription, contributions)
         if subscription.search:
             registry.get_search_provider().mark_notified(subscription, contributions)
         _renew_contact_retention(subscription)
-        subscription.told_until = now
+        subscription.notified_until = now
     subscription.next_at = _compute_next_check(subscription, has_sent=bool(contributions))
-    subscription.save(update_fields=["told_until", "next_at"])
+    subscription.save(update_fields=["notified_until", "next_at"])
 
 
 def reset_skewed_digests() -> None:
@@ -159,11 +159,11 @@ def _lock_next_subscription() -> Subscription | None:
 
 
 def _enqueue_digest(subscription: Subscription, contributions: list[Contribution]) -> None:
-    assert subscription.told_until is not None, "only a confirmed subscription is due"
+    assert subscription.notified_until is not None, "only a confirmed subscription is due"
     enqueue_email(
         template=Template.DIGEST,
         contact=subscription.contact,
-        dedupe=f"digest:{subscription.pk}:{subscription.told_until.isoformat()}",
+        dedupe=f"digest:{subscription.pk}:{subscription.notified_until.isoformat()}",
         context={
             **_build_subscription_context(subscription),
             "subscription": subscription.pk,

@@ -41,7 +41,7 @@ def notify_task_contact(
 def notify_task_ended(*, task: Task, user: User | None, **kwargs: Any) -> None:
     """Cancel unsent assignments and, if the task was dropped, notify its assignees."""
     cancel_notifications(prefix=f"given:{task.uid}:")
-    if task.standing != TaskStatus.DROPPED or task.ended_at is None:
+    if task.status != TaskStatus.DROPPED or task.ended_at is None:
         return
     key, once = f"dropped:{task.uid}:{task.ended_at.timestamp():.0f}", {"is_dropped": True, "reason_given": task.reason}
     with translation.override(settings.LANGUAGE_CODE):

@@ -33,7 +33,7 @@ def subscribe(request: HttpRequest, slug: str) -> HttpResponse:
         else:
             if not form.cleaned_data["website"]:
                 _submit_subscription(form)
-            return redirect("messages:asked", slug=slug)
+            return redirect("messages:subscription_pending", slug=slug)
     return page_cache.mark_private(
         render(request, "messages/subscribe.html", {"form": form}, status=422 if form.errors else 200)
     )

@@ -19,8 +19,8 @@ from django.conf import settings
 from django.utils import formats
 from django.utils.translation import gettext as _
 
+from boucle.foundation.server import os_errors
 from boucle.foundation.server.backups import copy_format
-from boucle.foundation.server.queries import os_errors
 from boucle.foundation.territories.basemap import tilefile
 
 FORMAT_VERSION = 1

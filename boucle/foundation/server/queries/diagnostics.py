@@ -9,6 +9,7 @@ from importlib import metadata
 from importlib.util import find_spec
 from pathlib import Path
 from pkgutil import iter_modules
+from threading import Thread
 from zoneinfo import ZoneInfo
 
 from django.apps import apps
@@ -17,6 +18,7 @@ from django.db import DatabaseError, connection
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
+from django.utils.translation import get_language, gettext_lazy, ngettext, override
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.enums import Post
@@ -24,16 +26,36 @@ from boucle.foundation.accounts.models import Scope
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle.models import Delivery
+from boucle.foundation.messages import queries as messages_queries
+from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.server.backups import retention
-from boucle.foundation.server.queries import failures, health, outages, servers, stored_settings
-from boucle.foundation.server.queries.email_diagnostics import diagnose_email_queue, diagnose_mail
-from boucle.foundation.server.queries.findings import Finding
-from boucle.foundation.server.queries.sms_diagnostics import diagnose_sms
+from boucle.foundation.server.findings import Finding
+from boucle.foundation.server.models import Failure
+from boucle.foundation.server.queries import health, mail_server, outages, servers, stored_settings
 from boucle.foundation.situations.models import Theme
+from boucle.foundation.sms import backends, queries
+from boucle.foundation.sms.backends.base import GatewayError
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.basemap.tile_source import get_tile_config
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import time_zones
+
+RECENT_PERIOD = timedelta(days=7)
+MAX_LISTED = 5
+
+
+MAIL_TIMEOUT_SECONDS = 4
+EMAIL_REMEDIES = {
+    ErrorType.CONNECTION: gettext_lazy(
+        "Check the mail server, its password and BOUCLE_MAIL_FROM: they leave by themselves then."
+    ),
+    ErrorType.SERVER: gettext_lazy(
+        "Run: boucle testemail EMAIL, which shows what the mail server answers. Once it is fixed:"
+        " boucle undelivered --again"
+    ),
+    ErrorType.MESSAGE: gettext_lazy("Run: boucle undelivered, and tell the makers of Boucle what it says."),
+    ErrorType.MAILBOX: gettext_lazy("Run: boucle undelivered, which names the fiches; then: boucle undelivered --drop"),
+}
 
 MAX_LISTED_NAMES = 5  # per finding
 MIN_FREE_BYTES = 512 * 1024 * 1024
@@ -383,8 +405,72 @@ def _diagnose_outbox() -> Finding:
 
 
 def diagnose_server_errors() -> Finding:
-    recent_failures = failures.list_recent_failures()
+    recent_failures = list_recent_failures()
     if recent_failures:
         what = _("Pages with errors this week: %(places)s") % {"places": "; ".join(recent_failures)}
         return Finding("advice", what, _("Send this line to the Boucle maintainers."))
     return Finding("ok", _("No page errors this week"))
+
+
+def diagnose_mail() -> Finding:
+    """Probe the mail server in a thread, so that the page that calls this never waits beyond the timeout."""
+    if not settings.EMAIL_BACKEND.endswith("smtp.EmailBackend"):
+        return Finding("ok", _("Emails stay on this machine"))
+    findings: list[Finding] = []
+    language = get_language()
+
+    def probe() -> None:
+        with override(language):
+            findings.append(_probe_mail_server())
+
+    thread = Thread(target=probe, daemon=True)
+    thread.start()
+    thread.join(MAIL_TIMEOUT_SECONDS)
+    where = {"where": f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"}
+    silent = _("The mail server %(where)s is not responding") % where
+    return findings[0] if findings else Finding("problem", silent, _("Set BOUCLE_SMTP_HOST and BOUCLE_SMTP_PORT."))
+
+
+def _probe_mail_server() -> Finding:
+    try:
+        with mail_server.smtp_session(timeout=MAIL_TIMEOUT_SECONDS) as server:
+            mail_server.check_sender(server)
+    except mail_server.MailServerError as error:
+        return Finding("problem", error.what, error.remedy)
+    return Finding("ok", _("The mail server is responding"))
+
+
+def diagnose_email_queue() -> Finding:
+    found = messages_queries.count_failures_by_type()
+    for error_type, remedy in EMAIL_REMEDIES.items():
+        if error_type in found:
+            count, error = found[error_type]
+            level = "advice" if error_type == ErrorType.MAILBOX else "problem"
+            what = {"count": count, "why": ErrorType(error_type).label, "error": error}
+            message = ngettext(
+                "%(count)d email was not sent: %(why)s (%(error)s)",
+                "%(count)d emails were not sent: %(why)s (%(error)s)",
+                count,
+            )
+            return Finding(level, message % what, str(remedy))
+    return Finding("ok", _("All emails are being sent"))
+
+
+def diagnose_sms() -> Finding:
+    if not queries.has_gateway():
+        return Finding("ok", _("No SMS gateway is configured, so no SMS is sent"))
+    remedy = _("Check the gateway and the BOUCLE_SMS settings, then run: boucle sms --test NUMBER")
+    try:
+        backends.get_backend()
+    except GatewayError as error:
+        return Finding("problem", _("SMS are not being sent: %(reason)s.") % {"reason": error}, remedy)
+    if blocking := queries.get_blocking_error():
+        return Finding("problem", _("SMS are not being sent: %(reason)s.") % {"reason": blocking.label}, remedy)
+    return Finding("ok", _("The SMS gateway has reported no error"))
+
+
+def list_recent_failures() -> list[str]:
+    failures = Failure.objects.filter(day__gt=clock.today() - RECENT_PERIOD)[:MAX_LISTED]
+    return [
+        f"{failure.day} {failure.route}: {failure.error} at {failure.place} (× {failure.count})" for failure in failures
+    ]

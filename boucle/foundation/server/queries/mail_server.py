@@ -13,7 +13,8 @@ from django.utils.translation import gettext as _
 from boucle.foundation.messages import engine, oauth
 from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import OutgoingEmail
-from boucle.foundation.server.queries import os_errors, stored_settings
+from boucle.foundation.server import os_errors
+from boucle.foundation.server.queries import stored_settings
 
 QUEUE_BACKEND = "boucle.foundation.messages.backends.QueueBackend"
 SUBMISSION_PORTS = "465, 587"

@@ -11,9 +11,9 @@ from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock
+from boucle.foundation.server.findings import Finding
 from boucle.foundation.server.models import Heartbeat
 from boucle.foundation.server.queries import health
-from boucle.foundation.server.queries.findings import Finding
 
 PREFIX = "server "
 

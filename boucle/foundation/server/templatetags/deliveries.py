@@ -48,7 +48,7 @@ def mail_outage(context: dict[str, Any], otherwise: str = "") -> dict[str, objec
     """
     if getattr(context.get("request"), "shown_outage", outages.Outage()).stops_email:
         return {}
-    stuck = Q(trouble=ErrorType.CONNECTION, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
+    stuck = Q(error_type=ErrorType.CONNECTION, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
     is_down = OutgoingEmail.objects.filter(stuck).exists() or mail_server.is_unconfigured()
     return {"is_down": is_down or outages.get_recent_outage().stops_email, "otherwise": otherwise}
 
@@ -106,5 +106,5 @@ def task_deliveries(task: Task, reader: User) -> dict[str, Any]:
         "task": task,
         "reader": reader,
         "emails": list(latest),
-        "is_waiting": task.owner_id is None and task.standing == TaskStatus.TO_DO,
+        "is_waiting": task.owner_id is None and task.status == TaskStatus.TO_DO,
     }

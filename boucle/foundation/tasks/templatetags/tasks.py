@@ -41,7 +41,7 @@ def status_badge(task: Task, now: datetime | None = None) -> Badge:
         else pgettext("task", "done"),
         TaskStatus.DROPPED: pgettext("task", "dropped"),
     }
-    return Badge(STATUS_TONES.get(TaskStatus(task.standing), ""), labels[TaskStatus(task.standing)])
+    return Badge(STATUS_TONES.get(TaskStatus(task.status), ""), labels[TaskStatus(task.status)])
 
 
 @register.simple_tag

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from typing import Any
 
+from django.db import connection
 from django.db.models import BooleanField, Case, Exists, F, IntegerField, Min, OuterRef, Q, QuerySet, Value, When
 from django.db.models.functions import Length
 from rapidfuzz.distance import OSA
@@ -13,7 +14,7 @@ from rapidfuzz.distance import OSA
 from boucle.foundation.territories.engine import names, points
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import PostalName, Territory, Within
-from boucle.foundation.territories.queries import hierarchy, prefixes, reverse_geocoder
+from boucle.foundation.territories.queries import hierarchy, reverse_geocoder
 
 EXACT, PREFIX, WORD, FUZZY = range(4)
 MIN_FUZZY_LENGTH = 4  # in a shorter name, changing one letter gives another real name
@@ -130,11 +131,11 @@ def _match_inside(inside: Territory | None) -> Exists:
 def _match_name_prefix(query: names.PlaceQuery) -> Q:
     condition = Q(territory__code=query.code) if query.code else Q()
     if query.postal_code and query.name:
-        coded = prefixes.match_prefix("postal_code", query.postal_code)
+        coded = match_prefix("postal_code", query.postal_code)
         condition &= Q(territory__in=PostalName.objects.filter(coded).values("territory"))
     elif query.postal_code:
-        condition &= prefixes.match_prefix("postal_code", query.postal_code)
-    return condition & prefixes.match_prefix("folded", query.name) if query.name else condition
+        condition &= match_prefix("postal_code", query.postal_code)
+    return condition & match_prefix("folded", query.name) if query.name else condition
 
 
 def match_word_prefix(query: names.PlaceQuery) -> Q:
@@ -217,3 +218,14 @@ def _filter_inside_ids(ids: Iterable[int], inside: Territory | None) -> set[int]
     if inside is None:
         return set()
     return set(Within.objects.filter(inside__in=ids, outside=inside).values_list("inside_id", flat=True))
+
+
+def match_prefix(field: str, prefix: str) -> Q:
+    """Match the rows whose `field` starts with `prefix`, using an index. The field holds lower-case text or a code.
+
+    SQLite gets a range condition, because its LIKE ignores the index. PostgreSQL gets LIKE, because its sort order
+    depends on the locale and a range would be wrong.
+    """
+    if connection.vendor == "sqlite":
+        return Q(**{f"{field}__gte": prefix, f"{field}__lt": prefix + "\U0010ffff"})
+    return Q(**{f"{field}__startswith": prefix})

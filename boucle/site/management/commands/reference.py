@@ -56,5 +56,5 @@ def _summarize_view(view: Any) -> str:
 
 def _iter_commands() -> Iterator[tuple[str, str]]:
     for name, app in get_commands().items():
-        if str(app).startswith("boucle."):
-            yield name, str(load_command_class(str(app), name).help)
+        if str(app).startswith("boucle.") and (summary := load_command_class(str(app), name).help):
+            yield name, str(summary)

@@ -66,7 +66,7 @@ def _record_choice(conflict: Conflict, change: Change, user: User) -> None:
     text %= {"what": comparison.describe_row(change, with_name=change.model is Task)}
     if change.model is Task and (task := Task.objects.filter(pk=change.pk).first()):
         last = task.steps.latest("number")
-        step = {"number": last.number + 1, "source": last.target, "target": task.standing, "note": text}
+        step = {"number": last.number + 1, "source": last.target, "target": task.status, "note": text}
         Step.objects.create(task=task, at=clock.now(), by=user, role=task.role, owner=task.owner, **step)
     if room := Room.objects.filter(pk=conflict.situation_id or 0).first():
         draft = entries.EntryDraft(text, sender=user.name, is_follow_up=True)

@@ -105,7 +105,7 @@ def _fail_unsent_messages() -> None:
     AlertDispatch.objects.filter(finished_at=None).update(finished_at=clock.now())
     AlertPush.objects.filter(next_at__isnull=False).update(next_at=None, status=Status.FAILED)
     enqueue.fail_queued(OutgoingSms.objects.all(), ErrorType.EXPIRED)
-    OutgoingEmail.objects.filter(next_at__isnull=False).update(next_at=None, taken_by="", trouble=EmailError.MESSAGE)
+    OutgoingEmail.objects.filter(next_at__isnull=False).update(next_at=None, taken_by="", error_type=EmailError.MESSAGE)
 
 
 def _reserve_ids() -> None:

@@ -83,18 +83,18 @@ def _build_lines(items: list[Item], answers: dict[int, Answer]) -> tuple[BallotL
 
 
 def find_previous_answer(participant: Participant, item: Item, round_: Round) -> Answer | None:
-    sent = Answer.objects.filter(sheet__voice=participant, sheet__is_sent=True, item=item)
+    sent = Answer.objects.filter(sheet__participant=participant, sheet__is_sent=True, item=item)
     return sent.filter(sheet__round__number__lt=round_.number).order_by("-sheet__round__number").first()
 
 
 def list_own_source_answers(participant: Participant, item: Item) -> list[str]:
     """Return the participant's answers to open questions from which this item was derived."""
-    answers = Answer.objects.filter(sheet__voice=participant, sheet__is_sent=True, codings__code__items=item)
+    answers = Answer.objects.filter(sheet__participant=participant, sheet__is_sent=True, codings__code__items=item)
     return [str(value) for value in answers.order_by("item__number").distinct().values_list("value", flat=True)]
 
 
 def list_submitted_ballots(participant: Participant) -> list[Ballot]:
-    ballots = Ballot.objects.filter(voice=participant, is_sent=True).select_related("round")
+    ballots = Ballot.objects.filter(participant=participant, is_sent=True).select_related("round")
     return list(ballots.prefetch_related("answers__item").order_by("round__number"))
 
 
@@ -102,5 +102,5 @@ def list_unsent(consultation: Consultation, participant: Participant | None = No
     """Return the rounds with answers that were saved but not submitted. Each has its number of ballots in `unsent`."""
     ballots = Ballot.objects.filter(round__consultation=consultation, is_sent=False, answers__isnull=False)
     if participant is not None:
-        ballots = ballots.filter(voice=participant)
+        ballots = ballots.filter(participant=participant)
     return list(consultation.rounds.filter(sheets__in=ballots).annotate(unsent=Count("sheets")).order_by("number"))

@@ -221,7 +221,7 @@ def _create_walk_in_ballots(round_: Round, user: User, ballots: Sequence[PaperBa
         code_hash, salt = codes.hash_for_participant(codes.generate_code()), secrets.token_hex(16)
         participant = Participant(consultation=round_.consultation, code_hash=code_hash, is_paper=True, entered_by=user)
         receipt = compute_receipt(salt, {item.number: votes for item, votes in ballot.votes.items()})
-        row = Ballot(voice=participant, round=round_, is_sent=True, salt=salt, receipt=receipt)
+        row = Ballot(participant=participant, round=round_, is_sent=True, salt=salt, receipt=receipt)
         participants.append(participant)
         rows.append(row)
         answers += [Answer(sheet=row, item=item, value=votes) for item, votes in ballot.votes.items()]

@@ -81,7 +81,9 @@ def load_ballot_box(consultation: Consultation) -> BallotBox:
     options = [asked_item.item for asked_item in asked_items.select_related("item").prefetch_related("item__parents")]
     given = _group_answers_by_ballot(round_.pk)
     option_keys = {item.pk for item in options}
-    rows = Ballot.objects.filter(round=round_, is_sent=True).values_list("pk", "voice__is_paper", "voice__group_id")
+    rows = Ballot.objects.filter(round=round_, is_sent=True).values_list(
+        "pk", "participant__is_paper", "participant__group_id"
+    )
     cast = [
         CastBallot(is_paper, group, _compute_points(consultation.rule, given[pk], option_keys))
         for pk, is_paper, group in rows

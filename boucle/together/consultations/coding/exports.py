@@ -24,9 +24,11 @@ NOT_XML = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
 def _list_answers(consultation: Consultation) -> Iterator[tuple[int, Answer, str, list[Coding]]]:
     """Yield (number, answer, group name, codings). The name is "" for a group small enough to identify someone."""
     visible = themes.list_visible_groups(consultation)
-    answers = queries.list_codable_answers(consultation).select_related("item", "sheet__round", "sheet__voice__group")
+    answers = queries.list_codable_answers(consultation).select_related(
+        "item", "sheet__round", "sheet__participant__group"
+    )
     for number, answer in enumerate(answers.prefetch_related("codings__code").order_by("item__number", "id"), 1):
-        group = answer.sheet.voice.group
+        group = answer.sheet.participant.group
         codings = [each for each in answer.codings.all() if each.code.label != queries.EMPTY_CODE_LABEL]
         yield number, answer, group.name if group and group.name in visible else "", codings
 

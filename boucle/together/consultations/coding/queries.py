@@ -134,7 +134,7 @@ def list_quote_candidates(item: Item) -> list[QuoteCandidate]:
     """
     allowed = Answer.objects.filter(may_quote=True, sheet__is_sent=True, sheet__round__closed_at__isnull=False)
     coded = Q(pk__in=Coding.objects.filter(code__items=item).values("answer"))
-    answers = allowed.filter(coded | (Q(item=item) & ~Q(reason=""))).select_related("item", "sheet__voice__group")
+    answers = allowed.filter(coded | (Q(item=item) & ~Q(reason=""))).select_related("item", "sheet__participant__group")
     quotes = {quote.answer_id: quote for quote in Quote.objects.filter(item=item)}
     related = Quote.objects.filter(Q(coding__code__items=item) | Q(item__origins__items=item))
     reworded = dict(related.values_list("answer", "text"))
@@ -156,7 +156,7 @@ def _get_quotable_text(answer: Answer) -> str:
 
 
 def _get_group_name(answer: Answer) -> str:
-    group = answer.sheet.voice.group
+    group = answer.sheet.participant.group
     return group.name if group is not None else ""
 
 

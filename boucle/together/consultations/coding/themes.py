@@ -69,7 +69,7 @@ def build_theme_table(consultation: Consultation) -> ThemeTable:
     people: dict[Code, set[UUID]] = defaultdict(set)
     answers: dict[Code, set[UUID]] = defaultdict(set)
     for coding in select_codings(consultation).select_related("code", "answer__sheet"):
-        people[coding.code].add(coding.answer.sheet.voice_id)
+        people[coding.code].add(coding.answer.sheet.participant_id)
         answers[coding.code].add(coding.answer_id)
     if not people:
         return ThemeTable(0, (), ())
@@ -107,6 +107,6 @@ def _select_visible(members: dict[str, set[UUID]], minimum: int) -> list[str]:
 def _group_respondents(consultation: Consultation) -> dict[str, set[UUID]]:
     members: dict[str, set[UUID]] = defaultdict(set)
     answers = queries.list_codable_answers(consultation)
-    for participant_id, group in answers.values_list("sheet__voice", "sheet__voice__group__name"):
+    for participant_id, group in answers.values_list("sheet__participant", "sheet__participant__group__name"):
         members[group or ""].add(participant_id)
     return members

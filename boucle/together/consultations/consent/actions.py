@@ -90,7 +90,7 @@ def _save_remark(
     _record_attendance(consultation, code, is_again=True)
     row, _created = Remark.objects.get_or_create(
         consultation=consultation,
-        voice=participant,
+        participant=participant,
         type=kind,
         text=_clean_and_validate_text(text, MAX_REMARK_LENGTH, empty_message),
     )
@@ -126,7 +126,7 @@ def raise_objection(*, participant: Participant, reason: str, amendment: str = "
     amended = _clean_and_validate_text(amendment, MAX_AMENDMENT_LENGTH)
     _record_attendance(consultation, code, is_again=quorum.has_responded(participant, version))
     row, _created = Objection.objects.get_or_create(
-        consultation=consultation, version=version, voice=participant, reason=why, defaults={"amendment": amended}
+        consultation=consultation, version=version, participant=participant, reason=why, defaults={"amendment": amended}
     )
     return row
 
@@ -140,7 +140,7 @@ def declare_no_objection(*, participant: Participant, code: str = "") -> Remark:
     assert version is not None, "a process begins with a written proposal"
     _record_attendance(consultation, code, is_again=quorum.has_responded(participant, version))
     row, _created = Remark.objects.get_or_create(
-        consultation=consultation, voice=participant, type=RemarkType.HARMLESS, text=str(version.number)
+        consultation=consultation, participant=participant, type=RemarkType.HARMLESS, text=str(version.number)
     )
     return row
 
@@ -154,14 +154,14 @@ def _record_attendance(consultation: Consultation, code: str, *, is_again: bool)
 @transaction.atomic
 def lift_objection(*, objection: Objection, participant: Participant, resolution: str) -> Objection:
     """Let an objection's author withdraw it, with a reason. Raise ForbiddenError for anyone else."""
-    if objection.voice_id != participant.pk:
+    if objection.participant_id != participant.pk:
         raise lifecycle_rules.ForbiddenError(_("Only the person who raised an objection can lift it."))
     consent_rules.check_step(lock_consultation(participant.consultation), ConsentStep.OBJECT, ConsentStep.INTEGRATE)
     return _resolve_objection(objection, ObjectionOutcome.LIFTED, resolution)
 
 
 @transaction.atomic
-def settle_objection(*, objection: Objection, user: User, fate: ObjectionOutcome, resolution: str) -> Objection:
+def settle_objection(*, objection: Objection, user: User, outcome: ObjectionOutcome, resolution: str) -> Objection:
     """Mark an objection as lifted (dropped) or upheld (it blocks the proposal).
 
     An objection that a new text resolves is settled by `amend_proposal` instead.
@@ -169,22 +169,22 @@ def settle_objection(*, objection: Objection, user: User, fate: ObjectionOutcome
     consultation = lock_consultation(objection.consultation)
     rules.check_facilitate(consultation, user)
     consent_rules.check_step(consultation, ConsentStep.OBJECT, ConsentStep.INTEGRATE)
-    if fate not in (ObjectionOutcome.LIFTED, ObjectionOutcome.UPHELD):
+    if outcome not in (ObjectionOutcome.LIFTED, ObjectionOutcome.UPHELD):
         raise NotAllowedError(_("Integrating an objection requires a new text: amend the proposal."))
-    return _resolve_objection(objection, fate, resolution)
+    return _resolve_objection(objection, outcome, resolution)
 
 
 def _resolve_objection(
-    objection: Objection, fate: ObjectionOutcome, resolution: str, version: Version | None = None
+    objection: Objection, outcome: ObjectionOutcome, resolution: str, version: Version | None = None
 ) -> Objection:
     current = Objection.objects.select_for_update().get(pk=objection.pk)
-    if current.fate != ObjectionOutcome.RAISED:
+    if current.outcome != ObjectionOutcome.RAISED:
         raise NotAllowedError(_("This objection is already settled."))
     current.resolution = _clean_and_validate_text(
         resolution, MAX_REMARK_LENGTH, _("Say in one sentence how the objection was resolved.")
     )
-    current.fate, current.resolved_in = fate, version
-    current.save(update_fields=["fate", "resolution", "resolved_in"])
+    current.outcome, current.resolved_in = outcome, version
+    current.save(update_fields=["outcome", "resolution", "resolved_in"])
     return current
 
 

@@ -94,7 +94,7 @@ class ReplyForm(forms.Form):
 class SettleForm(forms.Form):
     fate = forms.ChoiceField(
         label=_("Outcome"),
-        choices=[(fate.value, fate.label) for fate in (ObjectionOutcome.LIFTED, ObjectionOutcome.UPHELD)],
+        choices=[(outcome.value, outcome.label) for outcome in (ObjectionOutcome.LIFTED, ObjectionOutcome.UPHELD)],
         widget=forms.RadioSelect,
         error_messages={"required": _("Select the outcome of the objection.")},
     )

@@ -60,7 +60,7 @@ class ProposalHistory:
 
     @property
     def open_objections(self) -> list[NumberedRemark]:
-        return [remark for remark in self.objections if remark.row.fate == ObjectionOutcome.RAISED]  # type: ignore[union-attr]  # all rows are objections
+        return [remark for remark in self.objections if remark.row.outcome == ObjectionOutcome.RAISED]  # type: ignore[union-attr]  # all rows are objections
 
 
 @dataclass(frozen=True)
@@ -101,7 +101,10 @@ def load_proposal_history(consultation: Consultation, participant: Participant |
 
     def number_remarks(rows: list[Remark] | list[Objection]) -> list[NumberedRemark]:
         mine = participant.pk if participant else None
-        numbered = [NumberedRemark(row, number_by_participant[str(row.voice_id)], row.voice_id == mine) for row in rows]
+        numbered = [
+            NumberedRemark(row, number_by_participant[str(row.participant_id)], row.participant_id == mine)
+            for row in rows
+        ]
         return sorted(numbered, key=lambda remark: (remark.number, remark.row.pk))
 
     return ProposalHistory(
@@ -118,7 +121,7 @@ def _assign_pseudonym_numbers(consultation: Consultation, rows: list[Remark | Ob
     For the numbers to be stable, pass the remarks and then the objections, each oldest first.
     """
     salt = f"{consultation.contribution.uid}"
-    return dict(pseudonyms.assign_pseudonyms(salt, (str(row.voice_id) for row in rows)))
+    return dict(pseudonyms.assign_pseudonyms(salt, (str(row.participant_id) for row in rows)))
 
 
 def _diff_versions(versions: list[Version]) -> list[VersionDiff]:
@@ -134,7 +137,7 @@ def compute_result(consultation: Consultation) -> ConsentResult:
     """Tally the final votes. The caller must check that the result may be shown."""
     values = _select_final_votes(consultation).values_list("value", flat=True)
     votes = [TALLY_VALUES[value] if value is not None else tally.ABSTAIN for value in values]
-    upheld = Counter(consultation.objections.values_list("fate", flat=True))[ObjectionOutcome.UPHELD]
+    upheld = Counter(consultation.objections.values_list("outcome", flat=True))[ObjectionOutcome.UPHELD]
     judged = electorate.judge(consultation, votes, electorate.count_electorate(consultation), is_blocked=bool(upheld))
     return ConsentResult(judged.compared, judged.answered, upheld, judged.answered >= consultation.minimum_cell)
 
@@ -146,7 +149,7 @@ def _select_final_votes(consultation: Consultation) -> QuerySet[Answer]:
 
 
 def count_final_votes(consultation: Consultation) -> int:
-    return _select_final_votes(consultation).values("sheet__voice").distinct().count()
+    return _select_final_votes(consultation).values("sheet__participant").distinct().count()
 
 
 STYLES = ("f-loop", "f-line", "f-clay")

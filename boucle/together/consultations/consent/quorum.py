@@ -29,9 +29,11 @@ def count_responses(consultation: Consultation) -> ResponseCounts:
     if version is None:
         return ResponseCounts(0, 0, 0)
     no_objection = set(
-        consultation.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number)).values_list("voice", flat=True)
+        consultation.remarks.filter(type=RemarkType.HARMLESS, text=str(version.number)).values_list(
+            "participant", flat=True
+        )
     )
-    objecting = set(consultation.objections.filter(version=version).values_list("voice", flat=True))
+    objecting = set(consultation.objections.filter(version=version).values_list("participant", flat=True))
     people = electorate.count_electorate(consultation)
     return ResponseCounts(
         len(no_objection | objecting), people, electorate.compute_quorum(consultation, 0, people).needed

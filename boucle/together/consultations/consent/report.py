@@ -98,7 +98,7 @@ def _build_objections_section(remarks: list[NumberedRemark]) -> Section:
 
 def _build_objection_row(remark: NumberedRemark, objection: Objection) -> tuple[str, ...]:
     against = _("against version %(number)s") % {"number": objection.version.number}
-    ended = [f"{capfirst(objection.get_fate_display())}.", objection.resolution]
+    ended = [f"{capfirst(objection.get_outcome_display())}.", objection.resolution]
     if objection.resolved_in is not None:
         ended.append(_("In version %(number)s.") % {"number": objection.resolved_in.number})
     return (
@@ -198,8 +198,8 @@ def _list_rule_lines(consultation: Consultation) -> Iterator[Line]:
 
 
 def _list_objection_lines(history: ProposalHistory) -> Iterator[Line]:
-    fates = Counter(remark.row.fate for remark in history.objections if isinstance(remark.row, Objection))
-    counted = [f"{fate.label} : {fates[fate]}" for fate in ObjectionOutcome if fates[fate]]
+    outcomes = Counter(remark.row.outcome for remark in history.objections if isinstance(remark.row, Objection))
+    counted = [f"{outcome.label} : {outcomes[outcome]}" for outcome in ObjectionOutcome if outcomes[outcome]]
     yield Line(_("Objections and their outcomes"), _("; ").join(counted) or _("No objection."))
 
 

@@ -43,7 +43,7 @@ def check_final_vote_open(item: Item) -> None:
 
 def find_next_step(consultation: Consultation) -> ConsentStep | None:
     step = ConsentStep(consultation.step)
-    if step == ConsentStep.OBJECT and not consultation.objections.filter(fate=ObjectionOutcome.RAISED).exists():
+    if step == ConsentStep.OBJECT and not consultation.objections.filter(outcome=ObjectionOutcome.RAISED).exists():
         return ConsentStep.DECIDE
     return NEXT_STEP.get(step)
 
@@ -70,7 +70,7 @@ def _check_questions_answered(consultation: Consultation) -> None:
 
 
 def _check_objections_settled(consultation: Consultation) -> None:
-    waiting = consultation.objections.filter(fate=ObjectionOutcome.RAISED).count()
+    waiting = consultation.objections.filter(outcome=ObjectionOutcome.RAISED).count()
     if waiting:
         message = _("Record the outcome of each objection before continuing: %(count)s remaining.")
         raise NotAllowedError(message % {"count": waiting})

@@ -50,8 +50,8 @@ def _find_last_answered_round(round_: Round, item: Item) -> Round | None:
 
 
 def _list_item_answers(source: Round, item: Item) -> list[tuple[Any, Any, str]]:
-    sent = Answer.objects.filter(item=item, sheet__round=source, sheet__is_sent=True).order_by("sheet__voice_id")
-    answers = sent.values_list("sheet__voice_id", "value", "sheet__voice__group__name")
+    sent = Answer.objects.filter(item=item, sheet__round=source, sheet__is_sent=True).order_by("sheet__participant_id")
+    answers = sent.values_list("sheet__participant_id", "value", "sheet__participant__group__name")
     return [(key, value, group or "") for key, value, group in answers]
 
 
@@ -80,7 +80,9 @@ def _with_quotes(base: Feedback, item: Item, named: frozenset[str]) -> Feedback:
     """
     quotes = Quote.objects.filter(item=item, answer__may_quote=True).order_by("-said", "id")
     by_side: dict[str, list[PublicQuote]] = {side: [] for side in Side}
-    for side, text, count, group in quotes.values_list("side", "text", "said", "answer__sheet__voice__group__name"):
+    for side, text, count, group in quotes.values_list(
+        "side", "text", "said", "answer__sheet__participant__group__name"
+    ):
         by_side[side].append(PublicQuote(text, count, group if group in named else ""))
     origins = Coding.objects.filter(code__items=item).values("answer").distinct().count()
     return replace(
@@ -132,13 +134,13 @@ def list_quotes(answers: DelphiAnswers, item: Item) -> list[PublicQuote]:
     quotes = Quote.objects.filter(item=item, answer__may_quote=True).order_by("-said", "text")
     return [
         PublicQuote(text, count, group if group in named else "")
-        for text, count, group in quotes.values_list("text", "said", "answer__sheet__voice__group__name")
+        for text, count, group in quotes.values_list("text", "said", "answer__sheet__participant__group__name")
     ]
 
 
 def list_nameable_groups(consultation: Consultation, minimum: int) -> frozenset[str]:
     """Return the groups large enough to be named next to a quote."""
-    respondents = Count("voices", filter=Q(voices__sheets__is_sent=True), distinct=True)
+    respondents = Count("participants", filter=Q(participants__sheets__is_sent=True), distinct=True)
     sizes: dict[str, int] = dict(
         consultation.groups.annotate(respondents=respondents).values_list("name", "respondents")
     )

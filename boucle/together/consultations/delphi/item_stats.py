@@ -34,7 +34,7 @@ class PublicQuote:
     """
 
     text: str
-    said: int
+    count: int
     group: str
 
 

@@ -182,7 +182,13 @@ def _list_asked_items(rounds: Sequence[Round]) -> tuple[tuple[Item, ...], dict[i
 def _list_submitted_answers(consultation: Consultation, rounds: Sequence[Round], rule: Rule) -> list[SubmittedAnswer]:
     """Return the answers in pseudonym order, which is random and does not reveal who answered first."""
     sent = Answer.objects.filter(sheet__round__in=rounds, sheet__is_sent=True, item__is_withdrawn=False)
-    names = ("sheet__voice_id", "sheet__round__number", "item__number", "value", "sheet__voice__group__name")
+    names = (
+        "sheet__participant_id",
+        "sheet__round__number",
+        "item__number",
+        "value",
+        "sheet__participant__group__name",
+    )
     rows = list(sent.order_by().values_list(*names))
     group_of = {participant: group or "" for participant, _round, _item, _value, group in rows}
     shown = delphi_groups.select_visible_groups(Counter(filter(None, group_of.values())), rule.minimum_cell)
@@ -271,7 +277,7 @@ def count_turnout(answers: DelphiAnswers) -> PanelTurnout:
 def _count_ballots(answers: DelphiAnswers) -> dict[object, Counts]:
     ballots = Ballot.objects.filter(round__in=answers.rounds, is_sent=True).order_by()
     counts: dict[object, Counts] = {consultation_round.number: {} for consultation_round in answers.rounds}
-    for number, group, count in ballots.values_list("round__number", "voice__group").annotate(Count("pk")):
+    for number, group, count in ballots.values_list("round__number", "participant__group").annotate(Count("pk")):
         counts[number][group] = count
     return counts
 

@@ -21,9 +21,8 @@ def draw_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List a consultation's draws and request a new one. The same files and seed give the same draw."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     form = DrawForm(form_actions.get_post_data(request), request.FILES or None, initial={"seed": consultation.seed})
-    draws: list[Draw] = []
-    if form_actions.run_form_action(form, lambda: draws.append(_queue_draw_from_form(consultation, user, form))):
-        return redirect(_get_draw_url(consultation, draws[0]))
+    if saved := form_actions.run_form_action(form, lambda: _queue_draw_from_form(consultation, user, form)):
+        return redirect(_get_draw_url(consultation, saved.result))
     context = {"form": form, "draws": draw_files.list_draws(consultation)}
     return layout.render_page(request, consultation, "facilitate/draw", context)
 

@@ -6,22 +6,28 @@ even zero: a statistic that cannot be computed is None.
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from typing import Any
 
 import numpy as np
+import scipy
 
-from boucle.together.consultations.engine import (
-    delphi_groups,
-    delphi_interval,
-    delphi_summary,
-    delphi_verdict,
-    quantiles,
-)
+from boucle.together.consultations.engine import delphi_groups, delphi_summary, delphi_verdict, quantiles
 from boucle.together.consultations.engine.delphi_groups import Group
-from boucle.together.consultations.engine.delphi_interval import Interval
 from boucle.together.consultations.engine.delphi_summary import Summary
 from boucle.together.consultations.engine.delphi_types import Rule, Verdict
 from boucle.together.consultations.engine.errors import TranslatableError, gettext_noop
 from boucle.together.consultations.engine.quantiles import Answers
+
+CONFIDENCE = 0.95
+RESAMPLES = 1999
+MAX_BATCH_CELLS = 2_000_000  # resampled answers held in memory: 16 MB
+
+
+@dataclass(frozen=True)
+class Interval:
+    low: float
+    high: float
+    confidence: float = CONFIDENCE
 
 
 @dataclass(frozen=True)
@@ -53,7 +59,7 @@ def scale(values: Answers, rule: Rule, groups: Sequence[str] = (), seed: int | N
     return Item(
         summary=summary,
         verdict=delphi_verdict.compute_verdict(summary, rule),
-        interval=None if seed is None else delphi_interval.median_interval(answers, rule.quantile, seed),
+        interval=None if seed is None else median_interval(answers, rule.quantile, seed),
         groups=delphi_groups.summarize_groups(answers, groups, rule) if groups else (),
     )
 
@@ -79,3 +85,29 @@ def _check_lengths(*columns: Sequence[str] | np.ndarray[tuple[int, ...], np.dtyp
         raise TranslatableError(
             gettext_noop("Each answer has its place in every column: the columns have different lengths.")
         )
+
+
+def median_interval(values: Answers, method: str, seed: int = 0) -> Interval | None:
+    """Percentile bootstrap of the median (Efron & Tibshirani, An Introduction to the Bootstrap, 1993, chapter 13).
+
+    It returns None with fewer than two opinions. The interval depends on the seed but not on the order of the answers,
+    and always lies within their range.
+    """
+    opinions = quantiles.sort_opinions(values)
+    if opinions.size < 2:
+        return None
+
+    def median(sample: Any, axis: int) -> Any:
+        return np.quantile(sample, 0.5, axis=axis, method=method)  # type: ignore[call-overload]  # `method` is a plain str
+
+    confidence_interval = scipy.stats.bootstrap(
+        (opinions,),
+        median,
+        n_resamples=RESAMPLES,
+        batch=max(1, MAX_BATCH_CELLS // opinions.size),
+        confidence_level=CONFIDENCE,
+        method="percentile",
+        vectorized=True,
+        rng=np.random.default_rng(seed),
+    ).confidence_interval
+    return Interval(float(confidence_interval.low), float(confidence_interval.high))

@@ -27,7 +27,7 @@ class Remark(models.Model):
     """A participant's question, reaction or "no objection". Only a question gets an `answer`."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="remarks")
-    voice = models.ForeignKey(Participant, models.CASCADE, related_name="remarks")
+    participant = models.ForeignKey(Participant, models.CASCADE, related_name="remarks", db_column="voice_id")
     type = models.CharField(max_length=8, choices=RemarkType.choices)
     text = models.CharField(max_length=1000)
     answer = models.CharField(max_length=2000, blank=True)
@@ -42,10 +42,14 @@ class Remark(models.Model):
 class Objection(models.Model):
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="objections")
     version = models.ForeignKey(Version, models.PROTECT, related_name="objections")
-    voice = models.ForeignKey(Participant, models.CASCADE, related_name="objections")  # author
+    participant = models.ForeignKey(
+        Participant, models.CASCADE, related_name="objections", db_column="voice_id"
+    )  # author
     reason = models.CharField(max_length=1000)
     amendment = models.CharField(max_length=2000, blank=True)
-    fate = models.CharField(max_length=10, choices=ObjectionOutcome.choices, default=ObjectionOutcome.RAISED)  # outcome
+    outcome = models.CharField(
+        max_length=10, choices=ObjectionOutcome.choices, default=ObjectionOutcome.RAISED, db_column="fate"
+    )
     resolution = models.CharField(max_length=1000, blank=True)
     resolved_in = models.ForeignKey(Version, models.PROTECT, null=True, blank=True, related_name="integrated")
 
@@ -53,7 +57,7 @@ class Objection(models.Model):
         ordering = ["id"]
         constraints = [
             models.CheckConstraint(
-                condition=models.Q(fate=ObjectionOutcome.RAISED) | ~models.Q(resolution=""),
+                condition=models.Q(outcome=ObjectionOutcome.RAISED) | ~models.Q(resolution=""),
                 name="objection_resolved_said",
                 violation_error_message=_("Say how the objection was resolved."),
             )

@@ -18,8 +18,8 @@ class Participant(models.Model):
     """
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="voices")
-    group = models.ForeignKey(Group, models.PROTECT, null=True, blank=True, related_name="voices")
+    consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="participants")
+    group = models.ForeignKey(Group, models.PROTECT, null=True, blank=True, related_name="participants")
     code_hash = models.CharField(max_length=64, unique=True)
     is_paper = models.BooleanField(default=False)
     entered_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -37,7 +37,7 @@ class ParticipantPass(models.Model):
     """An additional access code that leads to an existing participant."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    voice = models.ForeignKey(Participant, models.CASCADE, related_name="passes")
+    participant = models.ForeignKey(Participant, models.CASCADE, related_name="passes", db_column="voice_id")
     code_hash = models.CharField(max_length=64, unique=True)
 
     class Meta:
@@ -52,7 +52,7 @@ class Ballot(models.Model):
     """A participant's answers in a round. It counts once it is submitted, and can be edited until the round closes."""
 
     id = models.UUIDField(primary_key=True, default=uuid.uuid4, editable=False)
-    voice = models.ForeignKey(Participant, models.CASCADE, related_name="sheets")
+    participant = models.ForeignKey(Participant, models.CASCADE, related_name="sheets", db_column="voice_id")
     round = models.ForeignKey(Round, models.CASCADE, related_name="sheets")
     is_sent = models.BooleanField(default=False)  # submitted, as opposed to a draft
     salt = models.CharField(max_length=32, blank=True)  # given only to the ballot's author, never published
@@ -63,7 +63,7 @@ class Ballot(models.Model):
         ordering = ["id"]
         constraints = [
             models.UniqueConstraint(
-                fields=["voice", "round"],
+                fields=["participant", "round"],
                 name="sheet_once",
                 violation_error_message=_("This person is already responding to this round."),
             ),
@@ -125,7 +125,7 @@ class Vote(models.Model):
     """An append-only vote on a statement. A participant's latest vote supersedes their earlier ones."""
 
     consultation = models.ForeignKey(Consultation, models.CASCADE, related_name="votes")
-    voice = models.ForeignKey(Participant, models.CASCADE, related_name="votes")
+    participant = models.ForeignKey(Participant, models.CASCADE, related_name="votes", db_column="voice_id")
     item = models.ForeignKey(Item, models.CASCADE, related_name="votes")
     value = models.SmallIntegerField()  # 1 agree, 0 pass, -1 disagree
 
@@ -140,7 +140,7 @@ class Vote(models.Model):
         ]
         indexes = [
             models.Index(fields=["consultation", "id"], name="vote_consultation"),
-            models.Index(fields=["voice", "item"], name="vote_voice"),
+            models.Index(fields=["participant", "item"], name="vote_voice"),
         ]
 
     def __str__(self) -> str:

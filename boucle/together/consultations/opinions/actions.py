@@ -92,11 +92,11 @@ def cast_vote(*, participant: Participant, item: Item, value: object) -> Vote:
     rules.check_accepts_votes(participant.consultation)
     checked = validators.clean_value(item, value)
     vote_value = 0 if checked is None else checked
-    last = Vote.objects.filter(voice=participant, item=item).order_by("-id").first()
+    last = Vote.objects.filter(participant=participant, item=item).order_by("-id").first()
     if last is not None and last.value == vote_value:
         return last
     return Vote.objects.create(
-        consultation_id=participant.consultation_id, voice=participant, item=item, value=vote_value
+        consultation_id=participant.consultation_id, participant=participant, item=item, value=vote_value
     )
 
 

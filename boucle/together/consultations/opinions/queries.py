@@ -185,7 +185,7 @@ def _list_asked_statements(consultation: Consultation) -> list[Item]:
 
 
 def get_latest_votes(participant: Participant) -> dict[int, int]:
-    return dict(Vote.objects.filter(voice=participant).order_by("id").values_list("item_id", "value"))
+    return dict(Vote.objects.filter(participant=participant).order_by("id").values_list("item_id", "value"))
 
 
 def list_own_votes(participant: Participant) -> list[OwnVote]:

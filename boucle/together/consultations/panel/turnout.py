@@ -80,10 +80,10 @@ def _build_turnout_line(group: Group | None, row: Counts) -> TurnoutLine:
 
 def _count_respondents(consultation: Consultation, round_: Round | None) -> tuple[int, int]:
     """Return how many participants submitted an answer in the round, and how many of them did so on paper."""
-    participants = consultation.voices.all()
+    participants = consultation.participants.all()
     if consultation.method == Method.OPINIONS:
         # One index lookup per participant is faster than scanning all votes.
-        participants = participants.filter(Exists(Vote.objects.filter(voice=OuterRef("pk"))))
+        participants = participants.filter(Exists(Vote.objects.filter(participant=OuterRef("pk"))))
     elif round_ is not None:
         participants = participants.filter(sheets__round=round_, sheets__is_sent=True)
     else:

@@ -111,9 +111,8 @@ def panel_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     form = InviteForm(
         form_actions.get_post_data(request), consultation=consultation, initial={"group": request.GET.get("group")}
     )
-    invitation: list[actions.Invitation] = []
-    if form_actions.run_form_action(form, lambda: invitation.append(_invite_from_form(consultation, user, form))):
-        return _redirect_after_invite(request, consultation, invitation[0])
+    if saved := form_actions.run_form_action(form, lambda: _invite_from_form(consultation, user, form)):
+        return _redirect_after_invite(request, consultation, saved.result)
     return render_panel(request, consultation, user, form=form)
 
 

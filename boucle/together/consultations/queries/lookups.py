@@ -84,13 +84,13 @@ def find_participant_by_code(code: str) -> Participant | None:
     participants = Participant.objects.select_related("consultation__contribution__territory", "group")
     code_hash = codes.hash_for_participant(code)
     first = Participant.objects.filter(code_hash=code_hash).order_by().values("pk")
-    later = ParticipantPass.objects.filter(code_hash=code_hash).order_by().values("voice")
+    later = ParticipantPass.objects.filter(code_hash=code_hash).order_by().values("participant")
     return participants.filter(pk__in=first.union(later)).first()
 
 
 def find_ballot(participant: Participant, round_: Round) -> Ballot | None:
 
-    return Ballot.objects.filter(voice=participant, round=round_).prefetch_related("answers").first()
+    return Ballot.objects.filter(participant=participant, round=round_).prefetch_related("answers").first()
 
 
 def has_answered_open_round(panellist: Panellist) -> bool:

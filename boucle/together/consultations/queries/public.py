@@ -66,10 +66,12 @@ def _select_active_participants(consultation: Consultation) -> QuerySet[Particip
     participants = Participant.objects.filter(consultation=consultation)
     if consultation.method == Method.OPINIONS:
         # One index lookup per participant is faster than scanning all votes.
-        return participants.filter(Exists(Vote.objects.filter(voice=OuterRef("pk"))))
-    condition = Q(pk__in=Ballot.objects.filter(round__consultation=consultation, is_sent=True).values("voice"))
+        return participants.filter(Exists(Vote.objects.filter(participant=OuterRef("pk"))))
+    condition = Q(pk__in=Ballot.objects.filter(round__consultation=consultation, is_sent=True).values("participant"))
     if consultation.method == Method.CONSENT:
-        condition |= Q(pk__in=consultation.remarks.values("voice")) | Q(pk__in=consultation.objections.values("voice"))
+        condition |= Q(pk__in=consultation.remarks.values("participant")) | Q(
+            pk__in=consultation.objections.values("participant")
+        )
     return participants.filter(condition)
 
 

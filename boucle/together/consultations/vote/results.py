@@ -59,7 +59,9 @@ def list_cast_votes(consultation: Consultation) -> list[CastVote]:
     answers_by_ballot: dict[Any, dict[int, Any]] = {}
     for ballot_id, number, value in answers.order_by("item__number").values_list("sheet_id", "item__number", "value"):
         answers_by_ballot.setdefault(ballot_id, {})[number] = value
-    sent = Ballot.objects.filter(round=round_, is_sent=True).values_list("pk", "voice__is_paper", "voice__group_id")
+    sent = Ballot.objects.filter(round=round_, is_sent=True).values_list(
+        "pk", "participant__is_paper", "participant__group_id"
+    )
     cast = [CastVote(is_paper, group, answers_by_ballot.get(pk, {})) for pk, is_paper, group in sent]
     return sorted(
         cast,

@@ -38,7 +38,7 @@ def card_detail(request: MemberRequest, reference: str, number: int) -> HttpResp
     card = board.cards.get(number)
     if card is None:
         raise Http404
-    form = _build_sheet_form(request, board, card, user) if card.step.way == StepType.MODELS else None
+    form = _build_sheet_form(request, board, card, user) if card.step.type == StepType.MODELS else None
     if form is not None and form_actions.run_form_action(form, lambda: _save_sheet(form, card, user)):
         messages.success(request, _("Your changes are saved."))
         return redirect(access.build_dashboard_url(workshop, card.step.number))
@@ -127,7 +127,7 @@ def _find_project_step(request: HttpRequest, board: Board, card_id: int) -> tupl
     card = board.cards.get(card_id)
     if card_id and (card is None or card.is_aside):
         raise Http404
-    steps = [step for step in board.steps if step.way == StepType.PROJECT]
+    steps = [step for step in board.steps if step.type == StepType.PROJECT]
     wanted = parse_int(request.GET.get("step"), card.step.number if card else 0)
     step = next((step for step in steps if step.number == wanted), next(iter(steps), None))
     if step is not None and request.method != "POST":

@@ -12,7 +12,7 @@ from boucle.together.workshops.enums import TYPES_WITH_INPUTS, StepType
 class StepKind:
     """A preset step. Its texts are lazy translations, and are saved in the language of the user who adds the step."""
 
-    way: StepType
+    type: StepType
     title: Any
     instruction: Any
     help: Any = ""
@@ -22,7 +22,7 @@ class StepKind:
 
     @property
     def has_inputs(self) -> bool:
-        return self.way in TYPES_WITH_INPUTS
+        return self.type in TYPES_WITH_INPUTS
 
 
 CRITERIA = (_("Stakes"), _("Actors"), _("Principles"), _("Dynamics of change"), _("Advantages"), _("Disadvantages"))

@@ -7,7 +7,7 @@ from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.enums import NoteFate
+from boucle.before.plans.enums import NoteResolution
 from boucle.before.plans.notes import queries as notes_queries
 from boucle.foundation.core import tokens
 from boucle.foundation.lifecycle.enums import State
@@ -67,15 +67,17 @@ def list_changes(activity: LabActivity) -> Iterator[Change]:
             Card.objects.filter(step__workshop=workshop, is_aside=False).exclude(task=None).select_related("task")
         ):
             if card.task:
-                tone = "success" if card.task.standing == TaskStatus.DONE else ""
-                yield Change(card.text, card.task.get_standing_display(), tone)
+                tone = "success" if card.task.status == TaskStatus.DONE else ""
+                yield Change(card.text, card.task.get_status_display(), tone)
     statuses = {
-        NoteFate.TAKEN: (_("Included in the plan"), "success"),
-        NoteFate.DECLINED: (_("Not included in the plan"), ""),
+        NoteResolution.TAKEN: (_("Included in the plan"), "success"),
+        NoteResolution.DECLINED: (_("Not included in the plan"), ""),
     }
     for note in notes_queries.list_proposals(source):
         section = note.taken_into or note.section
-        status = statuses.get(NoteFate(note.fate), (_("Reply given") if note.answer else _("Awaiting a decision"), ""))
+        status = statuses.get(
+            NoteResolution(note.resolution), (_("Reply given") if note.answer else _("Awaiting a decision"), "")
+        )
         if section.is_public:
             yield Change(
                 section.contribution.title, *status, reverse("plans:section", args=[section.contribution.reference])

@@ -62,7 +62,7 @@ def notify_plan_decision(sender: object, note: Note, **options: Any) -> None:
             context={
                 "proposal": card.text,
                 "section": change.section_title,
-                "fate": str(note.fate),
+                "fate": str(note.resolution),
                 "answer": change.answer,
             },
             once={"private_path": path},

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.enums import NoteFate, NoteType
+from boucle.before.plans.enums import NoteResolution, NoteType
 from boucle.before.plans.models import Note, Section
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.enums import State
@@ -61,9 +61,12 @@ class PlanChange:
     def status(self) -> str:
         if self.note.awaits_moderation or self.note.contribution.state == State.RETURNED:
             return _("Awaiting moderation")
-        if self.note.fate == NoteFate.TAKEN:
+        if self.note.resolution == NoteResolution.TAKEN:
             return _("Included in the plan")
-        if self.note.fate == NoteFate.DECLINED or self.note.contribution.state not in (State.PROPOSED, State.PUBLISHED):
+        if self.note.resolution == NoteResolution.DECLINED or self.note.contribution.state not in (
+            State.PROPOSED,
+            State.PUBLISHED,
+        ):
             return _("Not included in the plan")
         return _("Reply given") if self.note.answer else _("Awaiting a decision")
 
@@ -117,7 +120,7 @@ def list_plan_changes(workshop: Workshop) -> list[PlanChange]:
 def build_section_panel(notes: Sequence[Note]) -> Panel | None:
     """Build the panel shown on a plan section. It lists the changes that workshops proposed, with their cards."""
     rows = []
-    for change in _list_changes(Q(contribution__in=[note.pk for note in notes if note.variety == NoteType.CHANGE])):
+    for change in _list_changes(Q(contribution__in=[note.pk for note in notes if note.type == NoteType.CHANGE])):
         workshop = change.card.step.workshop
         board = load_board(workshop)
         lineage = board.list_lineage(board.cards[change.card.pk])

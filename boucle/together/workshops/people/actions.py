@@ -91,7 +91,7 @@ def clean_nickname(workshop: Workshop, nickname: str) -> str:
 
 
 def _announce_arrival(workshop: Workshop) -> None:
-    breakout = workshop.steps.filter(number=workshop.step, way=StepType.BREAKOUT).first()
+    breakout = workshop.steps.filter(number=workshop.step, type=StepType.BREAKOUT).first()
     if breakout is not None and breakout.settings.get("assigns_seats"):
         tables_actions.seat_remaining(breakout)
     base.refresh_counts(workshop)
@@ -138,7 +138,7 @@ def resume_participant(workshop: Workshop, secret: str) -> Participant | None:
 @transaction.atomic
 def choose_role(*, step: Step, participant: Participant, index: int) -> None:
     rules.check_not_ended(step.workshop)
-    if step.way != StepType.ROLES or not 0 <= index < len(step.lanes):
+    if step.type != StepType.ROLES or not 0 <= index < len(step.lanes):
         raise NotAllowedError(_("Choose one of the roles."))
     participant.scenario_role = step.lanes[index]
     participant.save(update_fields=["scenario_role"])

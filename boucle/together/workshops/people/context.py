@@ -57,7 +57,7 @@ def build_context(board: Board, participant: Participant, number: int | None) ->
 
 def _find_seat(board: Board, participant: Participant) -> Table | None:
     step = board.current
-    if step is None or step.way != StepType.BREAKOUT:
+    if step is None or step.type != StepType.BREAKOUT:
         return None
     return next((table for table in board.list_tables(step) if participant.pk in board.seats[table.pk]), None)
 
@@ -99,7 +99,7 @@ def _list_scopes(board: Board, step: Step | None) -> list[str]:
         return []
     scopes = [
         f"step-{step.number}",
-        f"table-{step.table_id}" if step.table_id else "summaries" if step.way == StepType.SUMMARY else "plenary",
+        f"table-{step.table_id}" if step.table_id else "summaries" if step.type == StepType.SUMMARY else "plenary",
     ]
     upstream = board.list_sources(step)
     for source in upstream:
@@ -109,7 +109,7 @@ def _list_scopes(board: Board, step: Step | None) -> list[str]:
 
 def _build_participant_input_context(result: StepResult, participant: Participant) -> dict[str, Any]:
     step = result.step
-    if step.way == StepType.ROTATION and result.board.is_current(step):
+    if step.type == StepType.ROTATION and result.board.is_current(step):
         worksheet = step.get_worksheet(participant.pk)
         return {"worksheet": worksheet, "own_rows": [Row("", [result.build_worksheet(worksheet, "")])]}
     if not step.is_vote:

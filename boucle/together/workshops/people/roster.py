@@ -37,7 +37,7 @@ def participant_list(request: MemberRequest, reference: str) -> HttpResponseBase
         )
         return redirect(request.get_full_path())
     board = load_board(workshop)
-    breakouts = [step for step in board.steps if step.way == StepType.BREAKOUT]
+    breakouts = [step for step in board.steps if step.type == StepType.BREAKOUT]
     number = parse_int(request.GET.get("step"), workshop.step)
     breakout = next((step for step in breakouts if step.number == number), next(iter(breakouts), None))
     tables = board.list_tables(breakout) if breakout else []

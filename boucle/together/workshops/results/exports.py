@@ -85,7 +85,7 @@ def _serialize_card(card: Card) -> dict[str, Any]:
 def _list_votes(result: Result) -> list[dict[str, Any]]:
     return [
         dict.fromkeys(VOTE_COLUMNS)
-        | {"step_number": vote.step.number, "step": vote.step.title, "method": vote.step.way}
+        | {"step_number": vote.step.number, "step": vote.step.title, "method": vote.step.type}
         | {"table": vote.step.table.name if vote.step.table else "", "closed": vote.step.closed_at is not None}
         | {"card": tally.card.pk, "text": tally.text, "number": tally.card.number, "version": tally.wording.version}
         | {"electorate": vote.count.electorate or None}
@@ -96,7 +96,7 @@ def _list_votes(result: Result) -> list[dict[str, Any]]:
 
 
 def _serialize_figures(step: Step, tally: Tally) -> dict[str, Any]:
-    if step.way == StepType.DOTS:
+    if step.type == StepType.DOTS:
         return {
             "rank": tally.rank or None,
             "dots": tally.dots,
@@ -104,7 +104,7 @@ def _serialize_figures(step: Step, tally: Tally) -> dict[str, Any]:
             "selected": tally.is_chosen,
             "tied": tally.is_tied,
         }
-    if step.way == StepType.CONSENT:
+    if step.type == StepType.CONSENT:
         return {
             "yes": tally.yes,
             "no_objection": tally.no_objection,

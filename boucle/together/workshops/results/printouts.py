@@ -43,7 +43,7 @@ def build_board(result: StepResult) -> Document:
         items.append(Table("", head, [row], widths=[1] * len(head), has_row_headers=False, row_height_mm=150))
     else:
         items += report.build_step(result, 2, set())
-    if step.way == StepType.SUMMARY:
+    if step.type == StepType.SUMMARY:
         items.append(Bullets([Bullet(one.table.name, [card.text for card in one.key_cards]) for one in result.tables]))
     return Document(
         _format_title(result), group_parts(items), layout="board", header=result.board.workshop.contribution.title

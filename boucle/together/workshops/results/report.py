@@ -56,7 +56,7 @@ def build_report(result: Result) -> list[Item]:
     grouped = {
         card.pk
         for one in result.steps
-        if one.step.way == StepType.GROUP
+        if one.step.type == StepType.GROUP
         for entry in one.entries
         for card in entry.members
     }
@@ -66,7 +66,7 @@ def build_report(result: Result) -> list[Item]:
             blocks += [Part(_("Comparison of the models")), *_build_cards(one, set())]
         if one.step.table is None:
             blocks += _build_section(one, 1, ranked, grouped)
-        if one.step.way == StepType.BREAKOUT:
+        if one.step.type == StepType.BREAKOUT:
             for table in one.tables:
                 blocks += _build_table_heading(table)
                 table_steps = [
@@ -80,7 +80,7 @@ def build_report(result: Result) -> list[Item]:
 
 def build_step(result: StepResult, level: int, skipped: set[int]) -> list[Item]:
     """Lay out one step, with headings at `level`. Cards whose ids are in `skipped` are left out of plain lists."""
-    step_type = result.step.way
+    step_type = result.step.type
     if result.step.is_vote:
         return list(_build_vote(result)) if result.count.tallies else []
     if step_type == StepType.MODELS:
@@ -130,7 +130,7 @@ def _format_attendance(result: Result) -> str:
 
 def _build_section(result: StepResult, level: int, ranked: set[int], grouped: set[int]) -> list[Item]:
     step = result.step
-    is_elsewhere = step.way in (StepType.PROJECT, StepType.BREAKOUT, StepType.SUMMARY)
+    is_elsewhere = step.type in (StepType.PROJECT, StepType.BREAKOUT, StepType.SUMMARY)
     is_unused = (
         step.began_at is None and not result.board.list_created(step) and not (step.is_vote and result.count.paper)
     )
@@ -222,10 +222,10 @@ def _build_cards(result: StepResult, skipped: set[int]) -> Iterator[Item]:
 
 def _build_item(result: StepResult, entry: Entry, skipped: set[int]) -> list[str]:
     card = entry.card
-    if result.step.way == StepType.GROUP and not entry.members and skipped:
+    if result.step.type == StepType.GROUP and not entry.members and skipped:
         return []  # the card is already listed under its own step or under a vote
     details = [*map(_format_card, entry.members), *map(_format_quote, entry.quotes)]
-    if result.step.way == StepType.REWRITE and result.step.table is None:
+    if result.step.type == StepType.REWRITE and result.step.table is None:
         details += [f"← {origin.text}" for line in result.board.list_lineage(card)[-2:-1] for origin in line]
     return [_format_card(card), *details] if details or card.pk not in skipped else []
 
@@ -250,22 +250,22 @@ def _format_quote(quote: Quote) -> str:
 def _build_vote(result: StepResult) -> Iterator[Item]:
     count, step = result.count, result.step
     voters = ngettext("%(number)d online voter", "%(number)d online voters", count.voters)
-    if step.way in (StepType.CONSENT, StepType.PLANE):  # for these steps, paper ballots are entered one by one
+    if step.type in (StepType.CONSENT, StepType.PLANE):  # for these steps, paper ballots are entered one by one
         voters = ngettext("%(number)d voter, online or on paper", "%(number)d voters, online or on paper", count.voters)
     facts = [voters % {"number": count.voters}]
-    if step.way == StepType.DOTS:
+    if step.type == StepType.DOTS:
         facts.append(ngettext("%(number)d dot each", "%(number)d dots each", step.dots) % {"number": step.dots})
     if count.paper:
         facts.append(_("votes on paper or by show of hands: %(number)d") % {"number": count.paper})
     if step.closed_at is None:
         facts.append(_("provisional result"))
     yield Paragraph(" · ".join(facts))
-    if step.way == StepType.DOTS:
+    if step.type == StepType.DOTS:
         rows = [
             [[str(one.rank or "–")], _list_tally_lines(one), [str(one.dots)], [one.outcome]] for one in count.ranked
         ]
         yield _build_table(head=[_("Rank"), _("Card"), _("Dots"), _("Result")], rows=rows, wide=[1])
-    elif step.way == StepType.CONSENT:
+    elif step.type == StepType.CONSENT:
         yield _build_consent_table(result)
     else:
         yield from (images.build_plane(result), _build_plane_table(result))

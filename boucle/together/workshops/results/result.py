@@ -75,7 +75,7 @@ class ProjectSheet:
         task = self.card.task
         if task is None:
             return _("To be confirmed by the facilitator")
-        return f"{task.get_standing_display()} ({task.reason})" if task.reason else str(task.get_standing_display())
+        return f"{task.get_status_display()} ({task.reason})" if task.reason else str(task.get_status_display())
 
 
 @dataclass(frozen=True)
@@ -97,7 +97,7 @@ class TableResult:
 
     @property
     def card_count(self) -> int:
-        return sum(len(self.board.list_created(step)) for step in self.steps if step.way != StepType.GROUP)
+        return sum(len(self.board.list_created(step)) for step in self.steps if step.type != StepType.GROUP)
 
     @cached_property
     def key_cards(self) -> list[Card]:
@@ -123,7 +123,7 @@ class StepResult:
 
     @cached_property
     def entries(self) -> list[Entry]:
-        if self.step.way == StepType.SUMMARY:
+        if self.step.type == StepType.SUMMARY:
             return [entry for grid in self.grids for entry in grid.entries]
         return self._build_entries(self.board.list_shown(self.step))
 
@@ -144,8 +144,8 @@ class StepResult:
         return [
             one
             for one in results
-            if (one.step.way == StepType.GRID and one.step not in merged and one.entries)
-            or (one.step.way == StepType.PLANE and one.step.closed_at and one.count.voters)
+            if (one.step.type == StepType.GRID and one.step not in merged and one.entries)
+            or (one.step.type == StepType.PLANE and one.step.closed_at and one.count.voters)
         ]
 
     @cached_property
@@ -154,8 +154,8 @@ class StepResult:
 
         Grids are merged if they have the same criteria. The list is empty unless at least two grids qualify.
         """
-        steps = [step for table in self.tables for step in table.steps] if self.step.way == StepType.SUMMARY else []
-        grids = [grid for step in steps if step.way == StepType.GRID and (grid := StepResult(self.board, step)).sheets]
+        steps = [step for table in self.tables for step in table.steps] if self.step.type == StepType.SUMMARY else []
+        grids = [grid for step in steps if step.type == StepType.GRID and (grid := StepResult(self.board, step)).sheets]
         same = [grid for grid in grids if grid.step.lanes == grids[0].step.lanes]
         return same if len(same) > 1 else []
 
@@ -168,7 +168,7 @@ class StepResult:
 
     @cached_property
     def rows(self) -> list[Row]:
-        if self.step.way == StepType.ROTATION:
+        if self.step.type == StepType.ROTATION:
             worksheets = dict.fromkeys(entry.card.worksheet or 0 for entry in self.entries)
             return [
                 Row(
@@ -181,7 +181,7 @@ class StepResult:
             ]
         step = self.grids[0].step if self.grids else self.step
         lanes = list(enumerate(step.lanes if step.is_writing and step.lanes else [""]))
-        subjects = {card.pk: card.text for card in self.subjects} if step.way == StepType.GRID else {}
+        subjects = {card.pk: card.text for card in self.subjects} if step.type == StepType.GRID else {}
         cells: dict[tuple[int, int], list[Entry]] = defaultdict(list)
         for entry in self.entries:
             card = entry.card
@@ -204,7 +204,7 @@ class StepResult:
     @cached_property
     def sheets(self) -> list[ModelSheet]:
         """The description sheets of the planning models that the step presents or compares."""
-        entries = self.entries if self.step.way == StepType.MODELS else self.input_entries
+        entries = self.entries if self.step.type == StepType.MODELS else self.input_entries
         return [
             ModelSheet(
                 entry.card,
@@ -217,16 +217,16 @@ class StepResult:
                 [photo for photo in self.board.photos if photo.card_id == entry.card.pk],
             )
             for entry in entries
-            if entry.card.step.way == StepType.MODELS
+            if entry.card.step.type == StepType.MODELS
         ]
 
     @cached_property
     def reference_sheets(self) -> list[ModelSheet]:
         """The sheets to read beside the step. A table has all those of the plenary, whatever its method."""
         if self.step.table is None:
-            return [] if self.step.way == StepType.MODELS else self.sheets
+            return [] if self.step.type == StepType.MODELS else self.sheets
         earlier = self.board.steps[: self.board.steps.index(self.step)]
-        return [sheet for one in earlier if one.way == StepType.MODELS for sheet in StepResult(self.board, one).sheets]
+        return [sheet for one in earlier if one.type == StepType.MODELS for sheet in StepResult(self.board, one).sheets]
 
     @cached_property
     def matrix(self) -> futures.Matrix | None:
@@ -244,7 +244,7 @@ class StepResult:
                 list_lines(card.project),
                 self.board.list_lineage(card)[:-1],
             )
-            for card in (self.board.list_created(self.step) if self.step.way == StepType.PROJECT else [])
+            for card in (self.board.list_created(self.step) if self.step.type == StepType.PROJECT else [])
         ]
 
     @property

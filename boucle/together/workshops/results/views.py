@@ -149,7 +149,7 @@ def download_ballots(request: HttpRequest, reference: str, number: int) -> HttpR
     """Download paper ballots for a dot vote as PDF. Facilitators only."""
     result = _load_visible_result(request, reference, is_private=True)
     vote = _get_step_result_or_404(result, number)
-    if vote.step.way != StepType.DOTS:
+    if vote.step.type != StepType.DOTS:
         raise Http404
     content = printouts.render_ballots_pdf(vote, _build_join_url(request, result))
     return _attachment_response(content, "application/pdf", f"ballots-{number}.pdf")

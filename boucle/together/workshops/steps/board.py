@@ -36,7 +36,7 @@ class Board:
 
     @cached_property
     def tables(self) -> list[Table]:
-        if all(step.way != StepType.BREAKOUT for step in self.steps):
+        if all(step.type != StepType.BREAKOUT for step in self.steps):
             return []
         return list(
             Table.objects.filter(breakout__workshop=self.workshop).select_related("rapporteur", "topic", "breakout")
@@ -94,7 +94,7 @@ class Board:
 
     def list_tables(self, step: Step) -> list[Table]:
         """Return the tables of `step` if it is a breakout step, or else of the last breakout step before it."""
-        before = [one.pk for one in self.steps[: self.steps.index(step) + 1] if one.way == StepType.BREAKOUT]
+        before = [one.pk for one in self.steps[: self.steps.index(step) + 1] if one.type == StepType.BREAKOUT]
         return [table for table in self.tables if table.breakout_id in before[-1:]]
 
     def list_present(self, table_id: int | None = None) -> list[Participant]:
@@ -120,7 +120,7 @@ class Board:
         A table's step may have the enclosing breakout step as its source. It then works on the table's topic card. If
         the table has no topic, or if the step compares models, it works on the breakout step's inputs instead.
         """
-        if step.way == StepType.CONSENT and step.closed_at and "ballot" in step.progress:
+        if step.type == StepType.CONSENT and step.closed_at and "ballot" in step.progress:
             return [card for pk in step.progress["ballot"] if (card := self.cards.get(pk)) and not card.is_aside]
         cards: list[Card] = []
         for source in self.list_sources(step):
@@ -138,14 +138,16 @@ class Board:
 
     def list_shown(self, step: Step) -> list[Card]:
         """Return the cards on the step's board, each group as one card."""
-        if step.way == StepType.GROUP:
+        if step.type == StepType.GROUP:
             cards = dict.fromkeys(self._find_group(card, step) for card in self.list_inputs(step))
             return sorted(cards, key=lambda card: card.step_id != step.pk)
-        return self.list_created(step) if step.way in (*TYPES_WITH_OWN_CARDS, StepType.TALK) else self.list_inputs(step)
+        return (
+            self.list_created(step) if step.type in (*TYPES_WITH_OWN_CARDS, StepType.TALK) else self.list_inputs(step)
+        )
 
     def list_members(self, card: Card) -> list[Card]:
         """Return the cards of a group, including the cards of the groups nested in it."""
-        return [member for member in self.list_descendants(card) if member.step.way != StepType.GROUP]
+        return [member for member in self.list_descendants(card) if member.step.type != StepType.GROUP]
 
     def list_descendants(self, card: Card) -> list[Card]:
         return [one for member in self._by_group[card.pk] for one in [member, *self.list_descendants(member)]]
@@ -154,10 +156,10 @@ class Board:
         """Return what a table brings to the plenary: its highlighted cards, vote winners and projects."""
         cards: list[Card] = []
         for step in self.list_steps(table.pk):
-            if step.way == StepType.PROJECT or (step.way == StepType.DOTS and step.closed_at):
+            if step.type == StepType.PROJECT or (step.type == StepType.DOTS and step.closed_at):
                 cards += self.list_outputs(step)
             cards += [card for card in self.list_created(step) if card.is_highlighted]
-        projects = [card for card in cards if card.step.way == StepType.PROJECT]
+        projects = [card for card in cards if card.step.type == StepType.PROJECT]
         replaced = {origin for card in projects for origin in self.origins[card.pk]}
         return [card for card in dict.fromkeys(cards) if card.pk not in replaced]
 
@@ -206,7 +208,7 @@ class Board:
         tally = tallies.Tally(card, self._get_wording(card, step.get_version(card)), card.number)
         for one in [*self.list_descendants(card), card]:
             # Agreeing to a card is not agreeing to the group that it joins later.
-            is_same_text = one == card or step.way != StepType.CONSENT or step.is_legacy_vote
+            is_same_text = one == card or step.type != StepType.CONSENT or step.is_legacy_vote
             for mark in self._marks[step.pk].get(one.pk, ()):
                 if is_same_text and mark.version == step.get_version(one):
                     tally.marks.append(mark)
@@ -220,19 +222,19 @@ class Board:
     def _list_table_inputs(self, step: Step, breakout: Step) -> list[Card]:
         topic, inputs = self.cards.get(step.table.topic_id or 0) if step.table else None, self.list_inputs(breakout)
         # When a table compares models, the models stay its input even if the table has its own question.
-        is_comparison = step.way in (StepType.GRID, StepType.PLANE) and any(
-            card.step.way == StepType.MODELS for card in inputs
+        is_comparison = step.type in (StepType.GRID, StepType.PLANE) and any(
+            card.step.type == StepType.MODELS for card in inputs
         )
         return inputs if topic is None or (is_comparison and topic.step_id == breakout.pk) else [topic]
 
     def _compute_outputs(self, step: Step) -> list[Card]:
-        if step.way in (StepType.BREAKOUT, StepType.SUMMARY):
+        if step.type in (StepType.BREAKOUT, StepType.SUMMARY):
             return [card for table in self.list_tables(step) for card in self.list_key_cards(table)]
-        if step.way == StepType.DOTS:
+        if step.type == StepType.DOTS:
             count = self.count(step)
             is_open = count.has_open_tie
             return [tally.card for tally in count.ranked if tally.is_chosen or (tally.is_tied and is_open)]
-        if step.way == StepType.CONSENT:
+        if step.type == StepType.CONSENT:
             needs_quorum = step.began_at is not None and not step.is_legacy_vote  # a skipped step holds nothing back
             rows = self.count(step).tallies
             return [tally.card for tally in rows if (tally.is_adopted if needs_quorum else not tally.objections)]
@@ -289,5 +291,5 @@ def limit_to_table(board: Board, step: Step) -> None:
 
     This has no effect if the workshop has several breakout steps.
     """
-    if sum(one.way == StepType.BREAKOUT for one in board.steps) == 1:
+    if sum(one.type == StepType.BREAKOUT for one in board.steps) == 1:
         board.only_table = step.table_id

@@ -95,7 +95,7 @@ def _go_to_step(command: Command) -> str | None:
     current = next((one for one in board.list_steps(step.table_id) if board.is_current(one)), None)
     if (
         current
-        and current.way == StepType.DOTS
+        and current.type == StepType.DOTS
         and current.position < step.position
         and board.count(current).has_open_tie
     ):

@@ -45,7 +45,7 @@ def build_room_context(board: Board, step: Step | None) -> dict[str, Any]:
     present = board.list_present(step.table_id if step else None)
     remote = sum(person.is_remote for person in present)
     context = build_step_context(board, step) | {"in_room": len(present) - remote, "remote": remote}
-    if step is not None and step.way == StepType.BREAKOUT:
+    if step is not None and step.type == StepType.BREAKOUT:
         seated = set().union(*(board.seats[table.pk] for table in board.list_tables(step)))
         context["unseated"] = sum(person.pk not in seated for person in present)
     return context
@@ -65,12 +65,12 @@ def build_dashboard_context(board: Board, step: Step) -> dict[str, Any]:
         ),
         "can_run": table is None or table.breakout.number == board.workshop.step,
         "slots": programme.list_slots(board, table),
-        "suggestions": suggestions.suggest_groups(board, step) if step.way == StepType.GROUP else [],
+        "suggestions": suggestions.suggest_groups(board, step) if step.type == StepType.GROUP else [],
         "silent": silent[:MAX_SILENT_LISTED] if step.is_writing and step.began_at else [],
         "is_silent_cut": len(silent) > MAX_SILENT_LISTED,
         "aside": [card for card in board.cards.values() if card.step_id == step.pk and card.is_aside],
-        "takes_paper": step.way in TYPES_WITH_OWN_CARDS and board.workshop.ended_at is None,
-        "takes_themes": step.way in TYPES_WITH_THEMES and board.workshop.ended_at is None,
+        "takes_paper": step.type in TYPES_WITH_OWN_CARDS and board.workshop.ended_at is None,
+        "takes_themes": step.type in TYPES_WITH_THEMES and board.workshop.ended_at is None,
         "topic_warnings": topics.list_warnings(board) + futures.list_warnings(board) if board.workshop.is_open else [],
         "open_ties": [
             one for one in context["steps"] if one != step and one.closed_at and board.count(one).has_open_tie

@@ -140,15 +140,15 @@ class StepForm(forms.Form):
         self.earlier = {
             one.number: one
             for one in board.steps[: board.steps.index(step)]
-            if one.table_id in (None, step.table_id) and one.way not in (StepType.TALK, StepType.ROLES)
+            if one.table_id in (None, step.table_id) and one.type not in (StepType.TALK, StepType.ROLES)
         }
         self.fields["sources"].choices = [(number, one.title) for number, one in self.earlier.items()]  # type: ignore[attr-defined]  # a choice field
         self.fields["passed_lane"].choices = [("", _("All columns")), *enumerate(step.lanes)]  # type: ignore[attr-defined]  # a choice field
-        if step.way == StepType.ROLES:
+        if step.type == StepType.ROLES:
             self.fields["lanes"].label = _("Roles, one per line, as “name: brief”")
-        names = {"title", "instruction", "help", "minutes", *FIELDS_BY_TYPE.get(step.way, ())}
+        names = {"title", "instruction", "help", "minutes", *FIELDS_BY_TYPE.get(step.type, ())}
         names |= {"starts_at"} if step.table_id is None else set()
-        names |= {"sources"} if step.way in TYPES_WITH_INPUTS else set()
+        names |= {"sources"} if step.type in TYPES_WITH_INPUTS else set()
         self.fields = {
             name: field
             for name, field in self.fields.items()

@@ -35,6 +35,6 @@ def list_slots(board: Board, table: Table | None = None) -> list[Slot]:
             start = max(start, timezone.localtime(morning) + timedelta(days=1))
         start, previous = step.starts_at or start, slots[-1].starts_at if slots else None
         is_new_day = bool(start and (previous is None or timezone.localdate(previous) != timezone.localdate(start)))
-        slots.append(Slot(step, start, is_new_day, board.list_tables(step) if step.way == StepType.BREAKOUT else []))
+        slots.append(Slot(step, start, is_new_day, board.list_tables(step) if step.type == StepType.BREAKOUT else []))
         start = slots[-1].ends_at
     return slots

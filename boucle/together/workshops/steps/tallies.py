@@ -135,11 +135,11 @@ def to_answer(mark: Mark) -> decision.Answer:
 def count_votes(step: Step, tallies: list[Tally], electorate: int) -> Count:
     for tally in tallies:
         tally.history = [_describe_earlier(step, tally, wording) for wording in tally.earlier]
-    if step.way == StepType.DOTS:
+    if step.type == StepType.DOTS:
         _count_dots(step, tallies)
         return Count(tallies, _select_winners(step, tallies), electorate)
     for position, tally in enumerate(tallies, 1):
-        if step.way == StepType.CONSENT:
+        if step.type == StepType.CONSENT:
             _count_consent(tally, decision.Electorate(electorate, step.quorum_percent))
         else:
             tally.number = position if step.is_legacy_vote else tally.number  # as on the published chart
@@ -189,11 +189,11 @@ def _count_consent(tally: Tally, electorate: decision.Electorate) -> None:
 
 def _describe_earlier(step: Step, tally: Tally, wording: Card | Wording) -> str:
     values, text = [mark.value for mark in tally.earlier[wording]], _quote_difference(wording, tally.wording)
-    if step.way == StepType.CONSENT:
+    if step.type == StepType.CONSENT:
         message = _("Earlier text: “%(text)s” (yes: %(yes)d; no objection: %(none)d; objections: %(no)d).")
         yes, none, no = (values.count(answer) for answer in ConsentAnswer)
         return message % {"text": text, "yes": yes, "none": none, "no": no}
-    number = sum(values) if step.way == StepType.DOTS else len(values)
+    number = sum(values) if step.type == StepType.DOTS else len(values)
     return _("Earlier text: “%(text)s” (votes not carried over: %(number)d).") % {"text": text, "number": number}
 
 

@@ -109,7 +109,7 @@ def dashboard(request: MemberRequest, reference: str) -> HttpResponseBase:
         "step_kinds": {
             code: kind
             for code, kind in STEP_KINDS.items()
-            if not (step and step.table and kind.way in editing.PLENARY_TYPES)
+            if not (step and step.table and kind.type in editing.PLENARY_TYPES)
         },
         "formats": FORMATS,
         "table_formats": TABLE_FORMATS,
@@ -131,7 +131,7 @@ def run_command(request: MemberRequest, reference: str, command: str) -> HttpRes
 
     def get_url(number: int) -> str:
         if not rules.can_facilitate(workshop, user):  # the user has just handed the workshop over to somebody else
-            return reverse("accounts:space")
+            return reverse("accounts:account")
         if command in ("share", "unshare"):
             return reverse("workshops:settings", args=[reference])
         return access.build_dashboard_url(workshop, number)

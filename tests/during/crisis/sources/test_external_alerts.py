@@ -41,7 +41,7 @@ def crew() -> Crew:
 
 def import_alerts(crew: Crew, server: Web, *alerts: str) -> list[ExternalAlert]:
     """Serve each alert in turn from one source; return all stored alerts, oldest first."""
-    source = Source.objects.filter(variety=SourceType.ALERTS).first() or sources.watch(
+    source = Source.objects.filter(type=SourceType.ALERTS).first() or sources.watch(
         crew.room.situation.territory, server.address("/cap"), SourceType.ALERTS
     )
     for text in alerts:
@@ -49,7 +49,7 @@ def import_alerts(crew: Crew, server: Web, *alerts: str) -> list[ExternalAlert]:
         Source.objects.update(next_at=clock.now())
         poller.poll_due_sources()
     source.refresh_from_db()
-    assert source.trouble == ""
+    assert source.error_type == ""
     return list(ExternalAlert.objects.order_by("sent_at", "id"))
 
 
@@ -255,7 +255,7 @@ def test_only_alerts_of_our_zones_are_read_and_each_once(crew: Crew, server: Web
     assert [asked.path for asked in server.asked] == ["/flux", "/1", "/3", "/flux", "/3"]
     assert list_headlines(place) == ["Vigilance orange orages"]
     source.refresh_from_db()
-    assert source.trouble == "partial", "a listed alert that cannot be read may be the red one"
+    assert source.error_type == "partial", "a listed alert that cannot be read may be the red one"
 
 
 def test_the_list_of_be_alert_leads_to_its_alerts(crew: Crew, server: Web) -> None:

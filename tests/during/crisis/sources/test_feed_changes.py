@@ -132,12 +132,12 @@ def test_a_withdrawn_alert_stays_withdrawn_when_its_url_is_reused(bron: Territor
 
 def test_an_empty_feed_of_alerts_is_recognised(server: Web) -> None:
     server.pages |= {"/feed": EMPTY, "/CapGateway/feed": Reply(b'{"items": []}')}
-    assert {discovery.discover_source(server.address(path)).variety for path in server.pages} == {SourceType.ALERTS}
+    assert {discovery.discover_source(server.address(path)).type for path in server.pages} == {SourceType.ALERTS}
 
 
 def test_a_feed_taken_for_news_is_corrected_by_its_first_alert(bron: Territory, server: Web) -> None:
     situations.situation(bron)
-    Source.objects.update(variety=SourceType.FEED)
+    Source.objects.update(type=SourceType.FEED)
     publish(server)
     assert list_warnings(bron) == [("Vent", "Severe")]
     assert not Message.objects.exists()
@@ -145,7 +145,7 @@ def test_a_feed_taken_for_news_is_corrected_by_its_first_alert(bron: Territory, 
 
 def test_each_change_of_a_news_item_is_imported_once(bron: Territory, server: Web) -> None:
     situations.situation(bron)
-    Source.objects.update(variety=SourceType.FEED)
+    Source.objects.update(type=SourceType.FEED)
     titles = ["Rhône : jaune", "Rhône : rouge", "Rhône : jaune"]
     for title in titles:
         for _time in range(2):

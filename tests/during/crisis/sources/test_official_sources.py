@@ -247,7 +247,10 @@ def test_a_page_of_measurements_that_is_not_the_last_is_accepted(bron: Territory
         service.measure(1000, minutes_ago=minutes)
     client.post(GAUGES, {"station": STATION})
     poll()
-    assert (Source.objects.get().trouble, GaugeReading.objects.latest("measured_at").measured_at) == ("", clock.now())
+    assert (Source.objects.get().error_type, GaugeReading.objects.latest("measured_at").measured_at) == (
+        "",
+        clock.now(),
+    )
 
 
 def test_a_silent_gauge_says_so(bron: Territory, server: Web, client: Client) -> None:

@@ -122,7 +122,7 @@ def test_a_failure_is_recorded_and_the_source_backs_off(
     server.pages["/flux"] = reply
     poller.poll_due_sources()
     assert wait_minutes(source) == minutes
-    assert (source.trouble, source.is_on) == (trouble, is_on)
+    assert (source.error_type, source.is_on) == (trouble, is_on)
 
 
 def test_a_failing_source_is_retried_within_ten_minutes_and_recovers_after_one_success(crew: Crew, server: Web) -> None:
@@ -136,7 +136,7 @@ def test_a_failing_source_is_retried_within_ten_minutes_and_recovers_after_one_s
     server.pages["/flux"] = sources.rss(("1", "Pont coupé"))
     Source.objects.update(next_at=clock.now())
     poller.poll_due_sources()
-    assert (wait_minutes(source), source.failures, source.trouble) == (5, 0, "")
+    assert (wait_minutes(source), source.failures, source.error_type) == (5, 0, "")
 
 
 @pytest.mark.parametrize("variety", SourceType.values)
@@ -152,7 +152,7 @@ def test_a_hanging_or_oversized_feed_affects_only_its_own_poll(
     source = sources.watch(crew.room.situation.territory, server.address("/flux"))
     server.pages["/flux"] = Reply(b"<rss>" + b" " * 2000)
     poller.poll_due_sources()
-    assert (wait_minutes(source), source.trouble) == (10, "heavy")
+    assert (wait_minutes(source), source.error_type) == (10, "heavy")
 
 
 def test_a_permanently_moved_feed_is_fetched_at_its_new_url(crew: Crew, server: Web) -> None:
@@ -168,7 +168,7 @@ def test_localhost_is_never_a_source(crew: Crew, server: Web, monkeypatch: pytes
     source = sources.watch(crew.room.situation.territory, server.address("/flux"))
     poller.poll_due_sources()
     source.refresh_from_db()
-    assert (source.trouble, server.asked) == ("inner", [])
+    assert (source.error_type, server.asked) == ("inner", [])
 
 
 def test_a_source_is_watched_once(crew: Crew, server: Web) -> None:

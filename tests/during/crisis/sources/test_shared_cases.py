@@ -34,13 +34,13 @@ def trooz(server: Web) -> Territory:
     server.pages |= {f"/{path.name}": Reply(path.read_bytes()) for path in CASES.glob("cap-*.xml")}
     serve(server, "alerts-0.atom")
     place = territories.open_belgian("BE-62122")
-    sources.watch(place, server.address("/feed"), discovery.discover_source(server.address("/feed")).variety)
+    sources.watch(place, server.address("/feed"), discovery.discover_source(server.address("/feed")).type)
     serve(server, "alerts-1.atom")
     return place
 
 
 def test_a_feed_pasted_on_a_calm_day_gives_the_local_alerts_but_no_green_one(trooz: Territory) -> None:
-    assert Source.objects.get().variety == SourceType.ALERTS
+    assert Source.objects.get().type == SourceType.ALERTS
     assert sorted(list_headlines(trooz)) == [TONIGHT, RED, "Eau non potable", "Quittez les berges"]
 
 

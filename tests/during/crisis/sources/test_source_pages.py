@@ -106,7 +106,7 @@ def test_a_source_is_paused_resumed_and_removed(crew: Crew) -> None:
 
 def test_source_errors_are_displayed_as_messages(crew: Crew) -> None:
     source = sources.watch(crew.room.situation.territory, "https://example.org/flux")
-    Source.objects.filter(pk=source.pk).update(trouble="503", failures=1)
+    Source.objects.filter(pk=source.pk).update(error_type="503", failures=1)
     assert "Le serveur a répondu par l’erreur 503." in enter(crew).get(watch_url(crew, "sources")).content.decode()
 
 
@@ -119,7 +119,7 @@ def test_who_sees_the_territory_reads_the_page_and_who_decides_there_changes_it(
         found = {"name": "a", "address": "https://example.org/a", "variety": "feed"}
         assert phone.post(watch_url(crew, name), found).status_code == 403
     assert phone.post(reverse("crisis:change_source", args=[source.pk]), {"do": "off"}).status_code == 403
-    for name in ("sources", "bring_file"):
+    for name in ("sources", "import_messages"):
         assert outsider.get(watch_url(crew, name)).status_code == 403
 
 
@@ -144,7 +144,7 @@ def upload_file(crew: Crew, content: bytes, name: str = "messages.csv") -> str:
     file = io.BytesIO(content)
     file.name = name
     data = {"file": file, "situation": crew.room.pk}
-    return enter(crew, "phone").post(watch_url(crew, "bring_file"), data).content.decode()
+    return enter(crew, "phone").post(watch_url(crew, "import_messages"), data).content.decode()
 
 
 def test_messages_of_a_file_are_imported_once(crew: Crew) -> None:

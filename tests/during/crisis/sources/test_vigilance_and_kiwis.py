@@ -112,7 +112,7 @@ def test_an_expired_key_is_replaced_and_no_key_is_shown_or_logged(
     assert "refuse cette clé" in refused and 'name="api_key"' in refused
     renewed = enter_key(client, " a-renewed\n-key ")
     poll()
-    assert Source.objects.get().trouble == ""
+    assert Source.objects.get().error_type == ""
     assert not any(key in refused + renewed + caplog.text for key in (Vigilance.KEY, weather.key))
 
 
@@ -169,7 +169,7 @@ def test_belgian_heights_are_read_in_metres_and_local_time(
     poll()
     poll()
     assert list(GaugeReading.objects.values_list("measured_at", "height_mm")) == [(earlier, 1234)]
-    assert list(Source.objects.values_list("name", "trouble")) == [(name, "")]
+    assert list(Source.objects.values_list("name", "error_type")) == [(name, "")]
     assert [each.query["request"] for each in server.asked].count("getTimeseriesValueLayer") == 1
     assert f"({code[:3].upper()})" in client.get(f"{gauges_url}{Source.objects.get().pk}/").text
 
@@ -181,7 +181,7 @@ def test_a_closed_or_silent_belgian_gauge_fails(
     Kiwis(server)
     client.post(gauges_url, {"station": code})
     poll()
-    assert Source.objects.get().trouble == trouble
+    assert Source.objects.get().error_type == trouble
 
 
 def test_a_belgian_gauge_proposes_a_scenario_at_its_threshold(scenario: Scenario, server: Web, client: Client) -> None:

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from boucle.together.consultations.engine import delphi, delphi_groups, delphi_interval, delphi_rule, delphi_verdict
+from boucle.together.consultations.engine import delphi, delphi_groups, delphi_rule, delphi_verdict
 from boucle.together.consultations.engine.delphi_summary import Summary, compute_ipras, summarize
 from boucle.together.consultations.engine.delphi_types import Rule, Verdict
 
@@ -74,7 +74,7 @@ def test_one_answer_has_a_place_but_no_spread_of_its_own() -> None:
 def test_the_same_answer_from_all_is_an_agreement_without_spread() -> None:
     found = delphi.scale([7.1] * 7, rule())
     assert (found.summary.mean, found.summary.sd, found.summary.coefficient_of_variation) == (7.1, 0, 0)
-    assert found.interval == delphi_interval.Interval(7.1, 7.1)
+    assert found.interval == delphi.Interval(7.1, 7.1)
     assert found.verdict == "agreed"
 
 
@@ -176,8 +176,8 @@ def test_a_panel_without_groups_has_none() -> None:
 
 def test_the_interval_of_the_median_is_drawn_from_a_seed() -> None:
     answers = [1, 3, 4, 6, 6, 7, 7, 8, 8, 9, 9, 9]
-    first = delphi_interval.median_interval(answers, "linear", seed=1)
-    assert first == delphi_interval.median_interval(answers[::-1], "linear", seed=1)
+    first = delphi.median_interval(answers, "linear", seed=1)
+    assert first == delphi.median_interval(answers[::-1], "linear", seed=1)
     assert first is not None and 4 <= first.low < 7 < first.high <= 9
 
 
@@ -188,8 +188,8 @@ def test_an_interval_that_nobody_asks_for_is_not_drawn() -> None:
 
 
 def test_the_interval_narrows_as_people_come() -> None:
-    few = delphi_interval.median_interval([5, 6, 7, 8, 9], "linear")
-    many = delphi_interval.median_interval([5, 6, 7, 8, 9] * 40, "linear")
+    few = delphi.median_interval([5, 6, 7, 8, 9], "linear")
+    many = delphi.median_interval([5, 6, 7, 8, 9] * 40, "linear")
     assert few is not None and many is not None
     assert many.high - many.low < few.high - few.low
 

@@ -117,7 +117,7 @@ def create_review(request: MemberRequest, slug: str) -> HttpResponseBase:
         form_options={"events": lookups.list_events(place), "initial": {"key": uuid4()}},
         title=_("Write a review"),
         lede=_("The review, its outcomes and its reliability. It will be public."),
-        cancel_url=reverse("lessons:kept", args=[place.slug]),
+        cancel_url=reverse("lessons:dashboard", args=[place.slug]),
         guards_enter=True,
         save=lambda data: _save_review(place, user, dict(data)),
         next_url=lambda review: reverse("lessons:review", args=[nearest.slug, review.pk]),

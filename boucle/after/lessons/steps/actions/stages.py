@@ -112,7 +112,7 @@ def check_can_mark_done(lesson: Lesson) -> None:
     tasks = Task.objects.filter(origin=lesson.contribution_id)
     reopening = lesson.moves.filter(source__in=FINAL_STAGES).order_by("-number").first()
     statuses = list(
-        (tasks.filter(created_at__gte=reopening.at) if reopening else tasks).values_list("standing", flat=True)
+        (tasks.filter(created_at__gte=reopening.at) if reopening else tasks).values_list("status", flat=True)
     )
     if any(status in OPEN_STATUSES for status in statuses):
         raise NotAllowedError(_("Some of its actions are still open: finish them, or drop them with a reason."))

@@ -65,7 +65,7 @@ def create_lesson(request: MemberRequest, slug: str) -> HttpResponseBase:
         template="lessons/work/new_lesson.html",
         title=_("New lesson"),
         lede=_("What was surprising, good or bad. This text is for staff only; your analysis will be public."),
-        cancel_url=reverse("lessons:kept", args=[place.slug]),
+        cancel_url=reverse("lessons:dashboard", args=[place.slug]),
         guards_enter=True,
         testimonies=chosen,
         review=review,
@@ -113,12 +113,12 @@ def enter_testimony(request: MemberRequest, slug: str) -> HttpResponseBase:
         form,
         save=lambda data: _save_entered_testimony(place, user, form),
         success=_("Testimony saved: a referent will publish it if it may be quoted."),
-        next_url=reverse("lessons:kept", args=[place.slug]),
+        next_url=reverse("lessons:dashboard", args=[place.slug]),
         template="work/enter_testimony",
         renderer=base.render_lessons_page,
         title=_("Enter a testimony for someone else"),
         lede=_("By telephone, or from paper. Read it back to them; ask whether they may be quoted."),
-        cancel_url=reverse("lessons:kept", args=[place.slug]),
+        cancel_url=reverse("lessons:dashboard", args=[place.slug]),
         guards_enter=True,
     )
 

@@ -52,7 +52,7 @@ def _build_article_context(request: HttpRequest, article: Article) -> dict[str, 
         "detail": detail.build_article_detail(article),
         "history": versions.list_published_versions(article.contribution),
         "cite_formats": [(file_format.name, file_format.label) for file_format in formats.FORMATS.values()],
-        "may_link": article.variety == ArticleType.SESSION
+        "may_link": article.type == ArticleType.SESSION
         and accounts_rules.can_coordinate(request.user, article.contribution.territory_id),
         "session_formats": documents.FORMATS,
     }

@@ -49,7 +49,7 @@ def create_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
         cancel_url=reverse("dominos:list", args=[place.slug]),
         save=lambda data: actions.create_inventory(territory=place, user=request.user, **data),
         success=_("Inventory created. It stays private until you make it public."),
-        next_url=lambda inventory: reverse("dominos:keep", args=[inventory.slug]),
+        next_url=lambda inventory: reverse("dominos:dashboard", args=[inventory.slug]),
     )
 
 
@@ -65,7 +65,7 @@ def inventory_dashboard(request: MemberRequest, slug: str) -> HttpResponseBase:
             inventory=inventory, user=user, name=data["name"], introduction=data["introduction"]
         ),
         success=_("Your changes are saved."),
-        next_url=reverse("dominos:keep", args=[inventory.slug]),
+        next_url=reverse("dominos:dashboard", args=[inventory.slug]),
         template="dashboard",
         renderer=access.build_manage_renderer(inventory),
         get_context=lambda: _build_dashboard_context(inventory),
@@ -106,7 +106,7 @@ def open_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
         _("The inventory is public: everyone can see its non-confidential services and runs."),
         lambda: actions.open_to_public(inventory=inventory, user=user),
     )
-    return access.redirect_to("keep", inventory)
+    return access.redirect_to("dashboard", inventory)
 
 
 @member_view("POST")
@@ -118,7 +118,7 @@ def close_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
         _("The inventory is private: only the crisis team can access it. Nothing is deleted."),
         lambda: actions.close_to_public(inventory=inventory, user=user),
     )
-    return access.redirect_to("keep", inventory)
+    return access.redirect_to("dashboard", inventory)
 
 
 def _get_service_or_404(inventory: Inventory, code: str) -> Service:

@@ -54,7 +54,7 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
                 # Also email the directory's address: the person may read either mailbox.
                 _assign_and_alert(recipient, email_context, own_tasks[recipient.pk])
             pages = {"private_path": reverse("plans:board", args=[activation.pk])}
-            pages |= {"pack_path": reverse("plans:papers", args=[plan.slug])} if plan else {}
+            pages |= {"pack_path": reverse("plans:documents", args=[plan.slug])} if plan else {}
             recipient.email = _send_alert(
                 recipient, email_context, [task for _measure, task in measure_tasks], pages, user=recipient.user
             )
@@ -62,7 +62,7 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
     call_out.advance_call_out(activation)
     if mail_server.is_unconfigured():  # tell staff at once whom to phone, without waiting for the emails to fail
         emails = OutgoingEmail.objects.filter(dedupe__startswith=f"activated:{activation.pk}:", sent_at=None)
-        emails.update(trouble=ErrorType.CONNECTION)
+        emails.update(error_type=ErrorType.CONNECTION)
 
 
 def _create_recipients(

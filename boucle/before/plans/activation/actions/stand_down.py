@@ -93,7 +93,7 @@ def _count_open_tasks(activation: Activation, recipient: Recipient) -> int:
         own |= Q(owner=recipient.user_id)
     if recipient.contact_id:
         own |= Q(entrusted__contact=recipient.contact_id, is_refused=False)
-    begun_or_urgent = Q(standing=TaskStatus.UNDER_WAY) | Q(is_rescue=True)
+    begun_or_urgent = Q(status=TaskStatus.UNDER_WAY) | Q(is_rescue=True)
     return activation.situation.tasks.open().filter(own, begun_or_urgent).distinct().count()
 
 

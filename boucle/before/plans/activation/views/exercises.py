@@ -18,7 +18,7 @@ from boucle.before.plans.activation.actions import exercises
 from boucle.before.plans.activation.actions.exercises import MAX_LESSONS
 from boucle.before.plans.activation.views import activations
 from boucle.before.plans.law import deadlines
-from boucle.before.plans.models import Exercise, Plan, Scenario
+from boucle.before.plans.models import Plan, Scenario
 from boucle.before.plans.registry import PastLesson
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
@@ -133,19 +133,15 @@ def create_lesson_exercise(request: MemberRequest, slug: str) -> HttpResponseBas
         offered=offered,
         initial=_get_exercise_initial(plan, requested, offered[:MAX_LESSONS]),
     )
-    created: list[Exercise] = []
-    if form_actions.run_form_action(
-        form,
-        lambda: created.append(
-            exercises.create_exercise_from_lessons(plan=plan, user=user, **form.get_exercise_fields())
-        ),
+    if saved := form_actions.run_form_action(
+        form, lambda: exercises.create_exercise_from_lessons(plan=plan, user=user, **form.get_exercise_fields())
     ):
         messages.success(
             request,
             _("The exercise is planned for %(day)s. Read its injects again: each comes from a lesson.")
-            % {"day": date_format(created[0].on, "j F Y")},
+            % {"day": date_format(saved.result.on, "j F Y")},
         )
-        return redirect(queries.get_exercise_url(created[0]) + "#injects")
+        return redirect(queries.get_exercise_url(saved.result) + "#injects")
     context = {
         "plan": plan,
         "form": form,

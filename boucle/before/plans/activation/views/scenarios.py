@@ -20,7 +20,7 @@ from boucle.before.plans.activation.forms import (
     get_scenario_initial,
 )
 from boucle.before.plans.activation.views import activations
-from boucle.before.plans.models import Activation, Inject, Plan, Scenario
+from boucle.before.plans.models import Inject, Plan, Scenario
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import text
@@ -83,10 +83,9 @@ def edit_scenario(request: MemberRequest, slug: str, number: int) -> HttpRespons
 
 def _handle_scenario_form(request: HttpRequest, plan: Plan, scenario: Scenario | None) -> HttpResponseBase:
     form = ScenarioForm(form_actions.get_post_data(request), plan=plan, initial=get_scenario_initial(scenario))
-    saved: list[Scenario] = []
-    if form_actions.run_form_action(form, lambda: saved.append(_save_scenario(request, plan, scenario, form))):
-        messages.success(request, _("“%(name)s” has been saved.") % {"name": saved[0].name})
-        return redirect("plans:scenario", plan.slug, saved[0].pk)
+    if saved := form_actions.run_form_action(form, lambda: _save_scenario(request, plan, scenario, form)):
+        messages.success(request, _("“%(name)s” has been saved.") % {"name": saved.result.name})
+        return redirect("plans:scenario", plan.slug, saved.result.pk)
     context = {"plan": plan, "scenario": scenario, "form": form}
     return activations.render_activation_page(
         request, "scenario_form", context, status=form_actions.get_form_status(form)
@@ -106,16 +105,12 @@ def confirm_activation(request: MemberRequest, slug: str, number: int) -> HttpRe
     plan = activations.get_staff_plan(request, slug, must_manage=True)
     scenario = activations.get_scenario_or_404(plan, number)
     form = ActivateForm(form_actions.get_post_data(request), scenario=scenario)
-    saved: list[Activation] = []
     user = request.user
-    if form_actions.run_form_action(
-        form,
-        lambda: saved.append(
-            activation_activations.activate_scenario(scenario=scenario, user=user, **form.cleaned_data)
-        ),
+    if saved := form_actions.run_form_action(
+        form, lambda: activation_activations.activate_scenario(scenario=scenario, user=user, **form.cleaned_data)
     ):
-        messages.success(request, _("“%(name)s” is open.") % {"name": saved[0].situation.name})
-        return redirect("plans:board", saved[0].pk)
+        messages.success(request, _("“%(name)s” is open.") % {"name": saved.result.situation.name})
+        return redirect("plans:board", saved.result.pk)
     context = {
         "plan": plan,
         "scenario": scenario,

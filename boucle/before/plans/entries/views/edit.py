@@ -31,15 +31,9 @@ def create_entry(request: MemberRequest, reference: str) -> HttpResponseBase:
     form = build_entry_form(section, form_actions.get_post_data(request))
     if _is_message_preview(request, form):
         return _render_message_preview(request, section, form)
-    if form.is_valid():
-        created: list[Entry] = []
-        if _run_entry_action(form, lambda: created.append(_add_entry_from_form(section, user, form))):
-            messages.success(request, _("“%(name)s” is added.") % {"name": created[0]})
-            return (
-                redirect("plans:entry_add", reference)
-                if "more" in request.POST
-                else detail.redirect_to_entries(section)
-            )
+    if saved := form_actions.run_form_action(form, lambda: _add_entry_from_form(section, user, form)):
+        messages.success(request, _("“%(name)s” is added.") % {"name": saved.result})
+        return redirect("plans:entry_add", reference) if "more" in request.POST else detail.redirect_to_entries(section)
     return _render_entry_form(request, section, form)
 
 

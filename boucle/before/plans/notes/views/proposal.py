@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import queries, rules
-from boucle.before.plans.enums import NoteFate
+from boucle.before.plans.enums import NoteResolution
 from boucle.before.plans.models import Note
 from boucle.before.plans.notes import actions, targets
 from boucle.before.plans.notes.forms import ProposalForm
@@ -61,6 +61,6 @@ def proposal_page(
 
 
 def _get_next_url(note: Note, back_url: str, *, accept: bool) -> str:
-    if note.fate == NoteFate.TAKEN:
+    if note.resolution == NoteResolution.TAKEN:
         return queries.build_section_url(note.section.contribution.reference)
-    return reverse("plans:take", args=[note.contribution.reference]) if accept else back_url
+    return reverse("plans:accept_note", args=[note.contribution.reference]) if accept else back_url

@@ -61,7 +61,7 @@ class NotePages(ContributionPages):
             "seen": lifecycle_queries.get_version(contribution),
         }
         initial["proposed"] = plain_text.strip_markup(initial["proposed"])
-        return ReviseNoteForm(form_actions.get_post_data(request), variety=NoteType(own.variety), initial=initial)
+        return ReviseNoteForm(form_actions.get_post_data(request), type_=NoteType(own.type), initial=initial)
 
     def save_form(self, own: Note, form: ReviseNoteForm, by: lifecycle_rules.Principal) -> None:
         data = form.cleaned_data
@@ -88,13 +88,13 @@ def propose_text(request: HttpRequest, reference: str) -> HttpResponseBase:
 
 
 def _handle_note_form(
-    request: HttpRequest, reference: str, variety: NoteType, title: str, passage: str = ""
+    request: HttpRequest, reference: str, type_: NoteType, title: str, passage: str = ""
 ) -> HttpResponseBase:
     section = _get_public_section(request, reference)
     row = section.contribution
     initial = {"passage": passage, "proposed": plain_text.strip_markup(row.text), "revision": row.number}
     form = SubmitNoteForm(
-        form_actions.get_post_data(request), initial=initial, variety=variety, visitor=guard_rules.get_visitor(request)
+        form_actions.get_post_data(request), initial=initial, type_=type_, visitor=guard_rules.get_visitor(request)
     )
 
     def submit() -> ProposalResult:
@@ -102,7 +102,7 @@ def _handle_note_form(
         return actions.submit_note(
             section=section,
             text=form.cleaned_data["text"],
-            variety=variety,
+            type_=type_,
             contact=form.contact(),
             by=lifecycle_rules.Principal(user=current_user.get_member_or_none(request)),
             form_key=form.cleaned_data["key"],
@@ -116,7 +116,7 @@ def _handle_note_form(
         "back_label": _("Back to the section"),
         "section": section,
         "plan": section.plan,
-        "is_change": variety == NoteType.CHANGE,
+        "is_change": type_ == NoteType.CHANGE,
         "node": tree.build_tree(section.plan, is_staff=False).find_node(section),
     }
     return PAGES.handle_proposal(request, form, submit, context)

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import rules, views
-from boucle.before.plans.enums import NoteFate, NoteType
+from boucle.before.plans.enums import NoteResolution, NoteType
 from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import actions, queries
 from boucle.before.plans.notes import rules as notes_rules
@@ -52,7 +52,7 @@ def answer_note(request: MemberRequest, reference: str) -> HttpResponseBase:
     return form_actions.form_page(
         request,
         AnswerForm,
-        form_options={"initial": {"fate": NoteFate.ANSWERED, "answer": note.answer}},
+        form_options={"initial": {"fate": NoteResolution.ANSWERED, "answer": note.answer}},
         template="plans/work/answer.html",
         title=_("Answer a note"),
         lede=_("Your answer is public. The author receives it by email if they left an address.")
@@ -62,7 +62,11 @@ def answer_note(request: MemberRequest, reference: str) -> HttpResponseBase:
         cancel_url=url,
         guards_enter=True,
         save=lambda data: actions.answer_note(
-            note=note, user=user, fate=NoteFate(data["fate"]), words=data["answer"], note_seen=data["note_seen"]
+            note=note,
+            user=user,
+            resolution=NoteResolution(data["fate"]),
+            words=data["answer"],
+            note_seen=data["note_seen"],
         ),
         success=_("Your answer appears next to the note."),
         next_url=url,
@@ -81,13 +85,13 @@ def accept_note(request: MemberRequest, reference: str) -> HttpResponseBase:
     `?into=` selects another section of the plan to revise. The form then starts from that section's own text.
     """
     note, user = _get_answerable_note(request, reference)
-    if note.fate == NoteFate.TAKEN:
+    if note.resolution == NoteResolution.TAKEN:
         return redirect("plans:note", reference)
     targets = _list_writable_sections(note, user)
     into = _get_target_section(request, note, targets)
     initial = _get_revision_initial(note, into)
     merged = merge.Merge(initial["text"], [])
-    if note.variety == NoteType.CHANGE and into == note.section:
+    if note.type == NoteType.CHANGE and into == note.section:
         merged = queries.merge_into_latest(into, note.revision, note.proposed)
     form = AcceptNoteForm(form_actions.get_post_data(request), initial={**initial, "text": merged.text})
     if not into.is_public:

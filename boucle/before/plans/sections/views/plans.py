@@ -49,7 +49,7 @@ def create_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
         title=_("Create a plan"),
         lede=_("Only the crisis staff sees a new plan. You can adopt, print and activate it without making it public."),
         submit_label=_("Create a blank plan"),
-        cancel_url=reverse("plans:kept", args=[place.slug]),
+        cancel_url=reverse("plans:managed_plans", args=[place.slug]),
         guards_enter=True,
         place=place,
         has_model=place.country in model_text.COUNTRIES,

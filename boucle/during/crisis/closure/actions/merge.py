@@ -84,11 +84,11 @@ def _move_everything(old: Room, kept: Room, user: User | None) -> None:
 
 def _drop_twin_tasks(duplicate: Situation, into: Situation, user: User) -> None:
     """Both crises may have started one scenario. Of two tasks from one measure, drop the one that nobody began."""
-    planned = Task.objects.filter(origin__kind="section").exclude(standing=TaskStatus.DROPPED)
+    planned = Task.objects.filter(origin__kind="section").exclude(status=TaskStatus.DROPPED)
     kept = {(each.origin_id, each.title, each.role): each for each in planned.filter(situation=into)}
     for task in planned.filter(situation=duplicate):
         if twin := kept.pop((task.origin_id, task.title, task.role), None):
-            idle = [each for each in (task, twin) if each.standing == TaskStatus.TO_DO and not each.signals.exists()]
+            idle = [each for each in (task, twin) if each.status == TaskStatus.TO_DO and not each.signals.exists()]
             for each in idle[:1]:
                 tasks_actions.drop_task(task=each, by=user, reason=_("The same task is in the merged crisis."))
 

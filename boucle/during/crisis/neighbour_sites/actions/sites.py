@@ -35,7 +35,7 @@ def save_site(*, site: NeighbourSite, user: User) -> None:
         site.source, site.datasets, site.read_at = None, {}, None
     if site.is_on:
         site.source = sources.add_source(
-            territory=site.territory, user=user, variety=SourceType.ALERTS, address=feed, name=site.name
+            territory=site.territory, user=user, type_=SourceType.ALERTS, address=feed, name=site.name
         )
     site.key, site.next_at, site.error = site.key or ids.generate_secret(), clock.now(), ""
     site.save()

@@ -109,8 +109,8 @@ def add_party(request: HttpRequest, number: int) -> HttpResponseBase:
 
     def save(data: dict[str, Any]) -> Party:
         draft = reports.PartyDraft(**{name: data[name] for name in ("kind", "name", "size", "phone", "address")})
-        said = {name: data[name] for name in ("status", "place", "note")}
-        report = reports.Report(source=StatusSource.STAFF, user=ctx.user, **said)
+        reported = {name: data[name] for name in ("status", "place", "note")}
+        report = reports.Report(source=StatusSource.STAFF, user=ctx.user, **reported)
         return reports.add_party(situation=ctx.room.situation, draft=draft, report=report, form_key=data["form_key"])
 
     return form_actions.form_page(

@@ -76,7 +76,7 @@ def send_report(*, report: SituationReport, user: User) -> int:
                     **context,
                     "path": reverse("crisis:read_report", args=[token]),
                     "pdf_path": reverse("crisis:read_report_file", args=[token, "pdf"]),
-                    "leave_path": reverse("crisis:leave_reports", args=[token]),
+                    "leave_path": reverse("crisis:unsubscribe_reports", args=[token]),
                 },
                 language=settings.LANGUAGE_CODE,
             )

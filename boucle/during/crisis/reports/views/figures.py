@@ -40,10 +40,10 @@ def task_list(request: HttpRequest, number: int) -> HttpResponseBase:
     chosen = request.GET.get("show", "")
     chosen = chosen if chosen in TASK_FILTERS else "open"
     conditions = {
-        "open": Q(standing__in=OPEN_STATUSES),
+        "open": Q(status__in=OPEN_STATUSES),
         "late": Q(pk__in=tasks_queries.list_overdue_tasks().values("pk")),
-        "unowned": Q(standing=TaskStatus.TO_DO, owner=None),
-        "done": Q(standing=TaskStatus.DONE, ended_at__gt=_parse_since(request, ctx.room.situation.activated_at)),
+        "unowned": Q(status=TaskStatus.TO_DO, owner=None),
+        "done": Q(status=TaskStatus.DONE, ended_at__gt=_parse_since(request, ctx.room.situation.activated_at)),
     }
     found = tasks_queries.list_situation_tasks(ctx.room.situation).filter(conditions[chosen])[:MAX_ROWS]
     context = {"tasks": found, "filters": TASK_FILTERS, "chosen": chosen, "now": clock.now()}

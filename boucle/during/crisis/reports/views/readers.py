@@ -97,8 +97,11 @@ def reader_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 def _update_reader_list(request: HttpRequest, territory: Territory, user: User, form: ReaderForm) -> bool:
     action = request.POST.get("do", "")
     if action == "add":
-        return form_actions.run_form_action(
-            form, lambda: readers.add_reader(territory=territory, user=user, **form.cleaned_data)
+        return (
+            form_actions.run_form_action(
+                form, lambda: readers.add_reader(territory=territory, user=user, **form.cleaned_data)
+            )
+            is not None
         )
     if action == "keep":
         count = readers.confirm_readers(territory=territory, user=user)

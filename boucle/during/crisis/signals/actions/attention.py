@@ -23,7 +23,16 @@ from boucle.foundation.live import actions as live_actions
 READ_WITHIN, READ_WATCHED_WITHIN = timedelta(minutes=15), timedelta(hours=1)
 READ_BORDERLINE_WITHIN = timedelta(minutes=5)
 ANSWER_WITHIN = timedelta(hours=4)  # for a request that has been read and is not urgent
-FIELDS = ("urgency", "reading", "is_sorted", "ended_at", "rung", "unread_since", "attention_at", "is_borderline")
+FIELDS = (
+    "urgency",
+    "reading",
+    "is_sorted",
+    "ended_at",
+    "verification_level",
+    "unread_since",
+    "attention_at",
+    "is_borderline",
+)
 
 
 def apply_new_information(signal: Signal, suggested: Classification, origin: str) -> None:
@@ -48,16 +57,16 @@ def apply_new_information(signal: Signal, suggested: Classification, origin: str
     ):
         signal.reading, signal.is_sorted = suggested.reading, False
     signal.ended_at = None
-    if signal.rung == VerificationLevel.DENIED:
+    if signal.verification_level == VerificationLevel.DENIED:
         reopen_denied(signal)
 
 
 def reopen_denied(signal: Signal) -> None:
     note = _("New information after the denial.")
     Check.objects.create(
-        signal=signal, source=signal.rung, target=VerificationLevel.REPORTED, note=note, at=clock.now()
+        signal=signal, source=signal.verification_level, target=VerificationLevel.REPORTED, note=note, at=clock.now()
     )
-    signal.rung = VerificationLevel.REPORTED
+    signal.verification_level = VerificationLevel.REPORTED
     text = _("To check again, new information after the denial: “%(title)s”.") % {"title": signal.title}
     # Once the denial is public, the next report and handover must mention the doubt.
     priority = Priority.URGENT if signal.notices.exists() else Priority.NORMAL

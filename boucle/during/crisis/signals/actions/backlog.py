@@ -25,7 +25,7 @@ UNTOUCHED = (
     queue.OPEN
     & queue.UNREAD
     & ~queue.URGENT
-    & Q(is_sorted=False, rung=VerificationLevel.REPORTED, messages_count=1, messages__replies=None)
+    & Q(is_sorted=False, verification_level=VerificationLevel.REPORTED, messages_count=1, messages__replies=None)
     & Q(tasks=None, entries=None, checks=None, notices=None)
 )
 
@@ -133,7 +133,7 @@ def _move_messages(moves: list[tuple[_Report, Signal]]) -> None:
     core_actions.bulk_update(list(targets.values()), ingest.UPDATED_FIELDS)
     # The emptied signals only redirect. They keep no text, since erasing the report would not reach it.
     emptied = [Signal(pk=report.message.signal_id, merged_into=target) for report, target in moves]
-    core_actions.bulk_update(emptied, ["merged_into", "title", "place", "lat", "lon", "messages_count", "voices"])
+    core_actions.bulk_update(emptied, ["merged_into", "title", "place", "lat", "lon", "messages_count", "source_count"])
     moved = {report.message.pk: report.message for report, _target in moves}
     Message.objects.filter(pk__in=moved).delete()
     for report, target in moves:

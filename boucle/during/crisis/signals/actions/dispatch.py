@@ -79,7 +79,7 @@ def ingest_rescue_outcome(*, task: Task, user: User | None, note: str, **kwargs:
 
     Staff must read the note, because "done" may mean that nobody was found.
     """
-    if not (task.is_rescue and task.standing == TaskStatus.DONE and note and user is None):
+    if not (task.is_rescue and task.status == TaskStatus.DONE and note and user is None):
         return
     for signal in task.signals.filter(ended_at=None, merged_into=None).select_related("room__situation__territory"):
         draft = ingest.MessageDraft(

@@ -98,7 +98,7 @@ def prepare_message(
             return partial(_join_signal, room, emergency, candidates, match.signal)
         draft, classification = emergency.draft, emergency.classification
     signal = _build_signal(room, draft.text, classification, min(draft.said_at or now, now))
-    signal.messages_count = signal.voices = 1
+    signal.messages_count = signal.source_count = 1
     if emergency:
         fill_signal_location(signal, emergency)
     else:

@@ -35,9 +35,15 @@ def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
     target, absorbed = lock_signal(signal, user), lock_signal(other, user)
     if target.pk == absorbed.pk or target.room_id != absorbed.room_id:
         raise NotAllowedError(_("Choose another signal of this room."))
-    if absorbed.rung in queries.DECIDED_LEVELS and target.rung not in queries.DECIDED_LEVELS:
+    if (
+        absorbed.verification_level in queries.DECIDED_LEVELS
+        and target.verification_level not in queries.DECIDED_LEVELS
+    ):
         target, absorbed = absorbed, target
-    if absorbed.rung in queries.DECIDED_LEVELS and absorbed.rung != target.rung:
+    if (
+        absorbed.verification_level in queries.DECIDED_LEVELS
+        and absorbed.verification_level != target.verification_level
+    ):
         raise NotAllowedError(_("One is confirmed and the other denied: reverse one of these decisions first."))
     rules.check_not_claimed_by_other(absorbed, user)
     _merge_unread_and_urgency(target, absorbed)
@@ -45,7 +51,7 @@ def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
     Notice.objects.filter(signal=absorbed).update(signal=target)
     absorbed.merged.update(merged_into=target)
     absorbed.merged_into, absorbed.holder, absorbed.held_until = target, None, None
-    absorbed.messages_count = absorbed.voices = 0
+    absorbed.messages_count = absorbed.source_count = 0
     absorbed.save()
     SimilarityKey.objects.filter(signal=absorbed).delete()
     target.urgency = max(target.urgency, absorbed.urgency)
@@ -72,7 +78,7 @@ def _merge_unread_and_urgency(target: Signal, absorbed: Signal) -> None:
     if absorbed.unread_since or absorbed.urgency == Urgency.HIGH:
         if target.reading == MessageCategory.NOISE:
             target.reading, target.is_sorted = absorbed.reading, absorbed.is_sorted
-        if target.rung == VerificationLevel.DENIED:
+        if target.verification_level == VerificationLevel.DENIED:
             attention.reopen_denied(target)
 
 

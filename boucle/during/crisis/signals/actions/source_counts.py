@@ -40,8 +40,8 @@ def count_new_messages(signals: dict[int, Signal], messages: list[Message]) -> N
     uncertain |= {message.signal_id for message in messages if message.source_id and not message.author}
     for message in messages:
         signals[message.signal_id].messages_count += 1
-        signals[message.signal_id].voices += message.copies_id is None
-    core_actions.bulk_update(list(signals.values()), ["messages_count", "voices"])
+        signals[message.signal_id].source_count += message.copies_id is None
+    core_actions.bulk_update(list(signals.values()), ["messages_count", "source_count"])
     if uncertain:
         recount_sources({signal_id: signals[signal_id] for signal_id in uncertain})
 
@@ -52,5 +52,5 @@ def recount_sources(signals: dict[int, Signal]) -> None:
         by_signal[signal_id].append(message)
     for signal_id, signal in signals.items():
         signal.messages_count = len(by_signal[signal_id])
-        signal.voices = len(set(independence.group_by_source(by_signal[signal_id]).values()))
-    core_actions.bulk_update(list(signals.values()), ["messages_count", "voices"])
+        signal.source_count = len(set(independence.group_by_source(by_signal[signal_id]).values()))
+    core_actions.bulk_update(list(signals.values()), ["messages_count", "source_count"])

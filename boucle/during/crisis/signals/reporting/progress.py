@@ -21,11 +21,11 @@ def describe_response(signal: Signal) -> str:
         return _("The crisis room has asked for somebody, but nobody has accepted yet. In danger, call 112.")
     if any(task.is_refused for task in tasks):
         return _("The team that was asked cannot do it, and nobody has taken over yet. In danger, call 112.")
-    if tasks[-1].standing == TaskStatus.DONE:
+    if tasks[-1].status == TaskStatus.DONE:
         return _("The team says that it has finished. If you still need help, correct your report or call 112.")
     return _("The intervention was cancelled. If you still need help, correct your report or call 112.")
 
 
 def _is_started(task: Task) -> bool:
     """Return whether the task is under way and was not reassigned since it started."""
-    return task.standing == TaskStatus.UNDER_WAY and list(task.steps.all())[-1].source != TaskStatus.UNDER_WAY
+    return task.status == TaskStatus.UNDER_WAY and list(task.steps.all())[-1].source != TaskStatus.UNDER_WAY

@@ -194,7 +194,7 @@ def _format_call_feedback(signal: Signal) -> str:
         return _("The call is recorded as a new signal.")
     return _("The call is recorded and linked to “%(title)s” (%(rung)s).") % {
         "title": signal.title,
-        "rung": signal.get_rung_display(),
+        "rung": signal.get_verification_level_display(),
     }
 
 

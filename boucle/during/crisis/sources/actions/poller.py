@@ -37,7 +37,7 @@ MAX_CURSOR_AGE = timedelta(days=1)  # after this, restart from the latest page
 
 def _select_polled_sources() -> QuerySet[Source]:
     has_situation = Exists(rooms.list_open_situations().filter(territory=OuterRef("territory")))
-    return Source.objects.filter(Q(variety__in=OFFICIAL_SOURCE_TYPES) | has_situation, is_on=True)
+    return Source.objects.filter(Q(type__in=OFFICIAL_SOURCE_TYPES) | has_situation, is_on=True)
 
 
 def seconds_until_next_poll() -> float:
@@ -50,7 +50,7 @@ def poll_due_sources() -> int:
     while seconds_until_next_poll() <= 0 and (sources := _claim_sources()):  # read-only check: blocks no writer
         _poll_sources(sources)
         count += 1
-        if sources[0].variety in OFFICIAL_SOURCE_TYPES:
+        if sources[0].type in OFFICIAL_SOURCE_TYPES:
             proposals_actions.evaluate_triggers()
     return count
 
@@ -64,7 +64,7 @@ def _claim_sources() -> list[Source]:
         next_at=now + LEASE_DURATION
     ):
         return []
-    same = _select_polled_sources().filter(variety=first.variety, address=first.address, query=first.query)
+    same = _select_polled_sources().filter(type=first.type, address=first.address, query=first.query)
     others = same.filter(api_key=first.api_key).exclude(pk=first.pk)
     others.update(next_at=now + LEASE_DURATION)
     return [first, *others.select_related("territory")]
@@ -72,7 +72,7 @@ def _claim_sources() -> list[Source]:
 
 def _poll_sources(sources: Sequence[Source]) -> None:
     try:
-        POLLERS.get(sources[0].variety, _poll_feeds)(sources)
+        POLLERS.get(sources[0].type, _poll_feeds)(sources)
     except FetchError as failure:
         _record_failure(sources, failure)
     except Exception:
@@ -83,7 +83,7 @@ def _poll_sources(sources: Sequence[Source]) -> None:
 def _poll_feeds(sources: Sequence[Source]) -> None:
     result = _fetch_updates(sources)
     if result.is_alerts:  # the feed was empty when it was added, so it was taken for a news feed
-        changes = {"variety": SourceType.ALERTS, "next_at": clock.now(), "read_at": None, "etag": "", "modified": ""}
+        changes = {"type": SourceType.ALERTS, "next_at": clock.now(), "read_at": None, "etag": "", "modified": ""}
         Source.objects.filter(pk__in=[each.pk for each in sources]).update(**changes)
         return
     for source in sources:
@@ -128,7 +128,7 @@ def _poll_kiwis(sources: Sequence[Source], network: str) -> None:
 
 def _poll_grid(sources: Sequence[Source]) -> None:
     now = clock.now()
-    quota = ServiceQuota.objects.get_or_create(variety=SourceType.ECOWATT, defaults={"next_at": now})[0]
+    quota = ServiceQuota.objects.get_or_create(type=SourceType.ECOWATT, defaults={"next_at": now})[0]
     quotas = ServiceQuota.objects.filter(pk=quota.pk)
     if not quotas.filter(next_at__lte=now).update(next_at=now + backoff.POLL_INTERVALS[SourceType.ECOWATT]):
         Source.objects.filter(pk__in=[each.pk for each in sources]).update(next_at=quotas.get().next_at)
@@ -154,10 +154,10 @@ POLLERS: dict[str, Callable[[Sequence[Source]], None]] = {
 
 def _fetch_updates(sources: Sequence[Source]) -> FetchResult:
     source = sources[0]
-    if source.variety == SourceType.ALERTS:
+    if source.type == SourceType.ALERTS:
         return _fetch_alerts(sources)
     _align_validators(sources)
-    if source.variety == SourceType.FEED:
+    if source.type == SourceType.FEED:
         return fetchers.fetch_feed(source)
     source.cursor = _find_oldest_cursor(sources)
     return fetchers.fetch_posts(source)
@@ -207,18 +207,18 @@ def _record_poll(source: Source, result: FetchResult, error_code: str, *, has_ne
     """
     now = clock.now()
     wait = (
-        backoff.compute_poll_delay(source.variety, result.headers, result.ttl_minutes, now)
+        backoff.compute_poll_delay(source.type, result.headers, result.ttl_minutes, now)
         if result.is_complete
         else CATCH_UP_DELAY
     )
     fields = {
-        "read_at": now, "next_at": now + wait, "failures": 0, "trouble": "", "etag": result.validators.etag,
+        "read_at": now, "next_at": now + wait, "failures": 0, "error_type": "", "etag": result.validators.etag,
         "modified": result.validators.modified, "cursor": result.cursor,
     }  # fmt: skip
     if has_news:
         fields["news_at"] = now
     if error_code:
-        fields |= {"read_at": source.read_at, "trouble": error_code}
+        fields |= {"read_at": source.read_at, "error_type": error_code}
     watched = Source.objects.filter(pk=source.pk)
     watched.update(**fields)
     _invalidate_public_pages(source, is_current=not error_code)
@@ -235,9 +235,9 @@ def _record_failure(sources: Sequence[Source], failure: FetchError) -> None:
         asked = backoff.parse_retry_after(failure.headers, now)
         is_throttled = failure.code == "429" and bool(asked)
         failures = source.failures + (0 if is_throttled else 1)
-        wait = backoff.compute_backoff(source.variety, failures, asked, is_throttled=is_throttled)
+        wait = backoff.compute_backoff(source.type, failures, asked, is_throttled=is_throttled)
         Source.objects.filter(pk=source.pk).update(
-            failures=min(failures, 1000), trouble=failure.code, next_at=now + wait, is_on=failure.code != "410"
+            failures=min(failures, 1000), error_type=failure.code, next_at=now + wait, is_on=failure.code != "410"
         )
         _invalidate_public_pages(source, is_current=False)
 
@@ -247,7 +247,7 @@ def _invalidate_public_pages(source: Source, *, is_current: bool) -> None:
 
     `source` holds the values from before the poll. `is_current` is the state after the poll.
     """
-    if source.variety in WARNING_SOURCE_TYPES and coverage.is_current(source) != is_current:
+    if source.type in WARNING_SOURCE_TYPES and coverage.is_current(source) != is_current:
         external_alerts.invalidate_pages([source.territory_id])
 
 

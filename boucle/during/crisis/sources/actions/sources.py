@@ -27,7 +27,7 @@ def check_manage_sources(territory: Territory, user: User) -> None:
 
 @transaction.atomic
 def add_source(
-    *, territory: Territory, user: User, variety: SourceType, address: str, query: str = "", name: str = ""
+    *, territory: Territory, user: User, type_: SourceType, address: str, query: str = "", name: str = ""
 ) -> Source:
     """Create a source that is polled within seconds. If it already exists, enable and return it."""
     check_manage_sources(territory, user)
@@ -40,7 +40,7 @@ def add_source(
     external_alerts.invalidate_pages([territory.pk])
     return Source.objects.create(
         territory=territory,
-        variety=variety,
+        type=type_,
         name=text.clean_line(name)[:120] or address[:120],
         address=address,
         query=query,
@@ -53,8 +53,8 @@ def add_source(
 def set_source_enabled(*, source: Source, user: User, is_on: bool) -> None:
     """Enable a source, which is then polled at once, or disable it, which also hides its alerts."""
     check_manage_sources(source.territory, user)
-    source.is_on, source.next_at, source.failures, source.trouble = is_on, clock.now(), 0, ""
-    source.save(update_fields=["is_on", "next_at", "failures", "trouble"])
+    source.is_on, source.next_at, source.failures, source.error_type = is_on, clock.now(), 0, ""
+    source.save(update_fields=["is_on", "next_at", "failures", "error_type"])
     external_alerts.invalidate_pages([source.territory_id])
 
 
@@ -75,9 +75,7 @@ def add_preset(*, territory: Territory, user: User, preset: presets.SourcePreset
     api_key = "".join(api_key.split()) if preset.needs_key else ""  # a long key is often pasted with line breaks
     if preset.needs_key and not API_KEY.fullmatch(api_key):
         raise NotAllowedError(_("Paste the API key from your account at portail-api.meteofrance.fr."))
-    source = add_source(
-        territory=territory, user=user, variety=preset.variety, address=preset.address, name=preset.name
-    )
+    source = add_source(territory=territory, user=user, type_=preset.type, address=preset.address, name=preset.name)
     source.api_key = api_key
     source.save(update_fields=["api_key"])
     return source
@@ -87,7 +85,7 @@ def add_gauge(*, territory: Territory, user: User, station: str, name: str) -> S
     return add_source(
         territory=territory,
         user=user,
-        variety=SourceType.GAUGE,
+        type_=SourceType.GAUGE,
         address=presets.KIWIS_URLS.get(kiwis.get_network(station), presets.HUBEAU_URL),
         query=station,
         name=name or station,

@@ -46,7 +46,7 @@ def save_heights(*, source: Source, heights: Mapping[datetime, int]) -> str:
 @transaction.atomic
 def name_station(*, station: str, name: str) -> None:
     """Set the name of the station's gauges and triggers, if they were added with only a station code."""
-    Source.objects.filter(variety=SourceType.GAUGE, query=station, name=station).update(name=name)
+    Source.objects.filter(type=SourceType.GAUGE, query=station, name=station).update(name=name)
     triggers_actions.name_station(station=station, name=name)
 
 

@@ -31,7 +31,7 @@ def list_gauges(territory: Territory) -> list[Gauge]:
     """Return the enabled gauges of a territory, its ancestors and its descendants. Each station is listed once."""
     near = Q(territories_queries.match_within([territory.pk])) | territories_queries.match_containing(territory.pk)
     latest = GaugeReading.objects.filter(source=OuterRef("pk")).order_by("-measured_at").values("pk")[:1]
-    sources: QuerySet[Any] = Source.objects.filter(near, variety=SourceType.GAUGE, is_on=True)
+    sources: QuerySet[Any] = Source.objects.filter(near, type=SourceType.GAUGE, is_on=True)
     found = list(sources.annotate(latest_id=Subquery(latest)))
     readings = GaugeReading.objects.in_bulk([each.latest_id for each in found])
     return list({each.query: Gauge(each, readings.get(each.latest_id)) for each in found}.values())

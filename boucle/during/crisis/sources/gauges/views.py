@@ -50,7 +50,7 @@ def choose_gauge(request: HttpRequest, slug: str) -> HttpResponseBase:
 def gauge_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Show a gauge's heights over three days. Thresholds are shown for the plans that the member may read."""
     territory, user = get_territory_and_user(request, slug)
-    own = Source.objects.filter(pk=number, territory=territory, variety=SourceType.GAUGE)
+    own = Source.objects.filter(pk=number, territory=territory, type=SourceType.GAUGE)
     source = own.first() or or_404(
         next((each.source for each in queries.list_gauges(territory) if each.source.pk == number), None)
     )
@@ -62,7 +62,7 @@ def gauge_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBa
         "place": territory,
         "gauge": queries.Gauge(source, readings[-1] if readings else None),
         "network": kiwis.get_network(source.query) or "Hub’Eau",
-        "error": error_messages.format_error(source.trouble),
+        "error": error_messages.format_error(source.error_type),
         "chart": charts.build_height_chart(readings, thresholds) if readings else None,
         "thresholds": thresholds,
         "scenarios": Scenario.objects.filter(plan__territory=territory).select_related("plan"),

@@ -110,7 +110,7 @@ def list_triggers(scenario: Scenario) -> list[tuple[Trigger, bool]]:
     A trigger has data if its gauge has a recent measurement, or if a source of its warnings is up to date.
     """
     places = Territory.objects.filter(pk__in=scenario.plan.place_ids)
-    current_types = {source.variety for place in places for source in coverage.get_coverage(place).current}
+    current_types = {source.type for place in places for source in coverage.get_coverage(place).current}
     return [
         (
             trigger,

@@ -1,49 +1,49 @@
-// The log while it is open: lines of others appear, keys say what a line is, and what is being typed is never lost.
+// The log page: live entries, keyboard shortcuts, and a draft that survives navigation.
 "use strict";
 (() => {
   const page = document.querySelector(".logbook");
   const form = document.querySelector("form#line");
   const list = document.querySelector("#lines");
-  const shape = document.querySelector("#new-line");
+  const template = document.querySelector("#new-line");
   const isNewest = "newest" in page.dataset;
-  const MOST_SHOWN = 300; // a page that stays on a wall for days stays light
-  const SPREAD = 1000; // milliseconds: fifty pages do not ask at one moment
-  const poller = livePage.createPoller(readAgain);
+  const MAX_SHOWN = 300; // a page that stays on a wall for days stays light
+  const MAX_JITTER = 1000; // milliseconds: open pages must not all refresh at once
+  const poller = livePage.createPoller(refresh);
   let changes = 0; // announced by events, and not shown yet
 
-  page.addEventListener("live", ({ detail: told }) => {
-    if (told.what === "line") {
-      if (isNewest) showLine(told.line);
-      if (!isNewest || told.line.settles) readAgainSoon();
-    } else if (["strike", "tick", "file", "redaction"].includes(told.what)) readAgainSoon();
+  page.addEventListener("live", ({ detail: event }) => {
+    if (event.what === "line") {
+      if (isNewest) showLine(event.line);
+      if (!isNewest || event.line.settles) scheduleRefresh();
+    } else if (["strike", "tick", "file", "redaction"].includes(event.what)) scheduleRefresh();
   });
 
-  // A line of somebody else, from its plain text
+  // Render an entry received as an event
 
   const parts = new Intl.DateTimeFormat("en-GB",
-    { timeZone: shape.dataset.zone, day: "2-digit", month: "2-digit", hour: "2-digit", minute: "2-digit" });
+    { timeZone: template.dataset.zone, day: "2-digit", month: "2-digit", hour: "2-digit", minute: "2-digit" });
   const { lang } = document.documentElement;
 
-  function writeHour(moment) {
-    const read = when => Object.fromEntries(parts.formatToParts(when).map(part => [part.type, part.value]));
-    const at = read(new Date(moment)), now = read(new Date());
+  function formatTime(timestamp) {
+    const toParts = when => Object.fromEntries(parts.formatToParts(when).map(part => [part.type, part.value]));
+    const at = toParts(new Date(timestamp)), now = toParts(new Date());
     const minute = at.minute === "00" ? "" : `\u00a0${at.minute}`;
     const hour = lang.startsWith("fr") ? `${Number(at.hour)}\u00a0h${minute}` : `${at.hour}:${at.minute}`;
     if (at.day === now.day && at.month === now.month) return hour;
-    const day = new Date(moment).toLocaleDateString(lang, { timeZone: shape.dataset.zone, day: "numeric", month: "long" });
+    const day = new Date(timestamp).toLocaleDateString(lang, { timeZone: template.dataset.zone, day: "numeric", month: "long" });
     return `${day}, ${hour}`;
   }
 
   function describe(line) {
     const isLate = new Date(line.written_at) - new Date(line.happened_at) > 120000;
-    const mine = page.dataset.role.toLowerCase();
+    const ownRole = page.dataset.role.toLowerCase();
     return {
       ...line,
-      hour: writeHour(line.happened_at),
-      written: isLate && writeHour(line.written_at),
-      due: line.due_at && writeHour(line.due_at),
+      hour: formatTime(line.happened_at),
+      written: isLate && formatTime(line.written_at),
+      due: line.due_at && formatTime(line.due_at),
       asked: line.asked_roles.join(", "),
-      tick: mine && line.asked_roles.some(role => role.toLowerCase() === mine),
+      tick: ownRole && line.asked_roles.some(role => role.toLowerCase() === ownRole),
       decider: line.kind === "decision" && line.sender,
       sender: line.kind !== "decision" && line.sender,
       open: line.kind !== "note",
@@ -66,18 +66,18 @@
 
   function showLine(line) {
     if (list.querySelector(`[data-number="${line.number}"]`)) return;
-    const item = shape.content.firstElementChild.cloneNode(true);
-    const said = describe(line);
-    for (const one of item.querySelectorAll("[data-is]")) {
-      const [name, value] = one.dataset.is.split(":");
-      if (String(line[name]) !== value) one.remove();
+    const item = template.content.firstElementChild.cloneNode(true);
+    const values = describe(line);
+    for (const element of item.querySelectorAll("[data-is]")) {
+      const [name, value] = element.dataset.is.split(":");
+      if (String(line[name]) !== value) element.remove();
     }
-    for (const one of item.querySelectorAll("[data-part]")) {
-      const value = said[one.dataset.part];
-      if (!value) one.remove();
-      else if (one.dataset.part === "tick") one.value = line.number;
-      else if (one.dataset.part === "open") one.dataset.settles = line.number;
-      else (one.querySelector("span") || one).append(...linkNumbers(String(value)));
+    for (const element of item.querySelectorAll("[data-part]")) {
+      const value = values[element.dataset.part];
+      if (!value) element.remove();
+      else if (element.dataset.part === "tick") element.value = line.number;
+      else if (element.dataset.part === "open") element.dataset.settles = line.number;
+      else (element.querySelector("span") || element).append(...linkNumbers(String(value)));
     }
     for (const link of item.querySelectorAll("[data-to-entry]")) link.href = `${list.dataset.log}${line.number}/`;
     for (const link of item.querySelectorAll("[data-settles]")) link.href = `${list.dataset.log}?settles=${line.number}`;
@@ -86,46 +86,46 @@
     item.className = line.priority ? "new pressing" : "new";
     Object.assign(item.dataset, { uid: line.uid, number: line.number });
     window.setTimeout(() => item.classList.remove("new"), 3000);
-    list.insertBefore(item, [...list.children].find(one => Number(one.dataset.number) < line.number) || null);
+    list.insertBefore(item, [...list.children].find(element => Number(element.dataset.number) < line.number) || null);
     document.querySelector("#none")?.remove();
-    shorten();
+    trimList();
   }
 
-  function shorten() {
+  function trimList() {
     const older = document.querySelector("#older");
-    if (!older || list.children.length <= MOST_SHOWN) return;
+    if (!older || list.children.length <= MAX_SHOWN) return;
     list.lastElementChild.remove();
-    const address = new URL(older.href);
-    address.searchParams.set("before", list.lastElementChild.dataset.number);
-    older.href = address;
+    const url = new URL(older.href);
+    url.searchParams.set("before", list.lastElementChild.dataset.number);
+    older.href = url;
   }
 
-  // What happened to a line that is there, and lines of a filter: the page says it, it is read again
+  // Changed entries and filtered lists are fetched from the server
 
-  function readAgainSoon() {
+  function scheduleRefresh() {
     changes += 1;
-    poller.runIn(Math.random() * SPREAD);
+    poller.runIn(Math.random() * MAX_JITTER);
   }
 
-  async function readAgain() {
+  async function refresh() {
     const expected = changes;
     if (!expected) return;
     const fresh = await livePage.fetchPage();
     changes -= expected;
     const now = [...fresh.querySelectorAll("#lines > li")];
     for (const old of isNewest ? [] : list.querySelectorAll("[data-number]")) {
-      if (!now.some(one => one.id === old.id)) old.remove();
+      if (!now.some(element => element.id === old.id)) old.remove();
     }
-    for (const one of now) {
-      const old = document.getElementById(one.id);
-      if (!old) list.insertBefore(one, [...list.children].find(each => Number(each.dataset.number) < Number(one.dataset.number)) || null);
-      else if (old.outerHTML !== one.outerHTML && !old.contains(document.activeElement)) old.replaceWith(one);
+    for (const element of now) {
+      const old = document.getElementById(element.id);
+      if (!old) list.insertBefore(element, [...list.children].find(each => Number(each.dataset.number) < Number(element.dataset.number)) || null);
+      else if (old.outerHTML !== element.outerHTML && !old.contains(document.activeElement)) old.replaceWith(element);
     }
     const tabs = page.querySelector(".tabs");
     if (!tabs.contains(document.activeElement)) tabs.replaceWith(fresh.querySelector(".logbook .tabs"));
   }
 
-  // Writing
+  // The entry form
 
   if (!form) return;
   const { text, sender, reason, due_at: due, settles, signal } = form.elements;
@@ -136,35 +136,35 @@
     form.querySelector("button").click();
   });
 
-  // Alt and a letter: the cursor stays where it is.
+  // Handle access keys here, so that the text keeps the focus.
   form.addEventListener("keydown", event => {
     const choice = event.altKey && !event.ctrlKey && form.querySelector(`[accesskey="${CSS.escape(event.key.toLowerCase())}"]`);
     if (!choice) return;
     event.preventDefault();
     choice.checked = choice.type === "radio" || !choice.checked;
-    askMore();
+    updateRequiredFields();
   });
 
-  function askMore() {
+  function updateRequiredFields() {
     const kind = form.querySelector("[name=kind]:checked").value;
     sender.required = reason.required = kind === "decision";
     const isAwaited = kind === "promise" || kind === "question";
-    if (isAwaited && !due.value) due.value = writeLocal(Date.now() + 3600000); // in an hour, unless they say otherwise
+    if (isAwaited && !due.value) due.value = formatLocalDatetime(Date.now() + 3600000); // one hour by default
     if (!isAwaited && kind !== "decision") due.value = "";
   }
 
-  const writeLocal = moment => new Date(moment - new Date(moment).getTimezoneOffset() * 60000).toISOString().slice(0, 16);
+  const formatLocalDatetime = timestamp => new Date(timestamp - new Date(timestamp).getTimezoneOffset() * 60000).toISOString().slice(0, 16);
 
-  form.addEventListener("change", askMore);
+  form.addEventListener("change", updateRequiredFields);
   form.addEventListener("reset", () => {
     signal.value = "";
     text.focus();
-    window.setTimeout(askMore);
+    window.setTimeout(updateRequiredFields);
   });
-  const first = settles.value; // of the address: the line after that one settles nothing
+  const first = settles.value; // from the URL; it applies to the first entry only
   settles.defaultValue = "";
   settles.value = first;
-  askMore();
+  updateRequiredFields();
 
   document.addEventListener("click", event => {
     const link = event.target.closest("[data-settles]");
@@ -174,25 +174,25 @@
     text.focus();
   });
 
-  // What is being typed stays through another page, and through a page that is read again by itself
+  // Keep the draft across navigation and automatic reloads
 
-  const draft = `boucle:line:${list.dataset.log}:${page.dataset.reader}`;
-  const kept = JSON.parse(window.sessionStorage.getItem(draft) || "[]");
-  window.sessionStorage.removeItem(draft);
-  if (!text.value && kept.length) {
+  const draftKey = `boucle:line:${list.dataset.log}:${page.dataset.reader}`;
+  const saved = JSON.parse(window.sessionStorage.getItem(draftKey) || "[]");
+  window.sessionStorage.removeItem(draftKey);
+  if (!text.value && saved.length) {
     for (const field of form.querySelectorAll("input:not([type=hidden], [type=file]), select, textarea")) {
-      const values = kept.filter(([name]) => name === field.name).map(([, value]) => value);
+      const values = saved.filter(([name]) => name === field.name).map(([, value]) => value);
       if (["radio", "checkbox"].includes(field.type)) field.checked = values.includes(field.value);
       else field.value = values.find(Boolean) || "";
     }
-    askMore();
+    updateRequiredFields();
   }
   let isSent = false;
   form.addEventListener("submit", () => { isSent = true; });
   text.addEventListener("input", () => { isSent = false; });
   window.addEventListener("pagehide", () => {
     if (isSent || !text.value.trim()) return;
-    const typed = [...new FormData(form)].filter(([name, value]) => typeof value === "string" && !["uid", "csrfmiddlewaretoken"].includes(name));
-    window.sessionStorage.setItem(draft, JSON.stringify(typed));
+    const fields = [...new FormData(form)].filter(([name, value]) => typeof value === "string" && !["uid", "csrfmiddlewaretoken"].includes(name));
+    window.sessionStorage.setItem(draftKey, JSON.stringify(fields));
   });
 })();

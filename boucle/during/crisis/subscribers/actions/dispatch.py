@@ -59,7 +59,9 @@ def _cancel_unsent(alert_id: int) -> None:
 
 def cancel_messages(alert_id: int) -> None:
     enqueue.cancel_batch(batch=queries.get_batch(alert_id))
-    queries.select_emails(alert_id).filter(next_at__isnull=False, taken_by="").update(next_at=None, once={}, trouble="")
+    queries.select_emails(alert_id).filter(next_at__isnull=False, taken_by="").update(
+        next_at=None, once={}, error_type=""
+    )
     AlertPush.objects.filter(alert=alert_id, next_at__isnull=False).update(next_at=None, status=Status.FAILED)
 
 

@@ -43,10 +43,13 @@ def publish_notice(*, signal: Signal, user: User, content: dict[str, Any], role:
     """
     locked = locks.lock_signal(signal, user)
     rules.check_publish(locked.room, user)
-    if locked.rung not in signals_queries.DECIDED_LEVELS:
+    if locked.verification_level not in signals_queries.DECIDED_LEVELS:
         raise NotAllowedError(verification_rules.get_unverified_error())
     cleaned = _clean_content(locked, content)
-    if locked.rung == VerificationLevel.CONFIRMED and locked.notices.published().filter(is_denial=True).exists():
+    if (
+        locked.verification_level == VerificationLevel.CONFIRMED
+        and locked.notices.published().filter(is_denial=True).exists()
+    ):
         retract_notices(signal=locked, user=user, role=role)
     current = find_correctable_notice(locked)
     if current is not None:
@@ -63,7 +66,7 @@ def publish_notice(*, signal: Signal, user: User, content: dict[str, Any], role:
 
 def _clean_content(signal: Signal, content: dict[str, Any]) -> dict[str, Any]:
     """Validate the content and blur its location to a street: no house number, rounded coordinates."""
-    is_denial = signal.rung == VerificationLevel.DENIED
+    is_denial = signal.verification_level == VerificationLevel.DENIED
     cleaned = {**content, "is_denial": is_denial, "signal": signal.pk}
     cleaned["title"] = core_text.clean_line(content.get("title", ""))
     cleaned["said"] = core_text.clean_line(content.get("said", "")) if is_denial else ""
@@ -88,7 +91,7 @@ def find_correctable_notice(signal: Signal) -> Notice | None:
     A retracted notice cannot be corrected, nor can the denial of a signal that has since been confirmed.
     """
     notice = signal.notices.select_related("contribution__territory").order_by("-pk").first()
-    if notice is not None and notice.is_denial and signal.rung == VerificationLevel.CONFIRMED:
+    if notice is not None and notice.is_denial and signal.verification_level == VerificationLevel.CONFIRMED:
         return None
     if notice is None or notice.contribution.state == State.PUBLISHED:
         return notice
@@ -207,7 +210,7 @@ def archive_denials(*, situation: Situation) -> None:
     A denial that is already in doubt stays published, since its page warns that the rumour may be true.
     """
     denials = Contribution.objects.filter(situation=situation, state=State.PUBLISHED, notice__is_denial=True)
-    for row in denials.filter(Q(notice__signal=None) | Q(notice__signal__rung=VerificationLevel.DENIED)):
+    for row in denials.filter(Q(notice__signal=None) | Q(notice__signal__verification_level=VerificationLevel.DENIED)):
         lifecycle_actions.archive(contribution=row, by=SYSTEM, note=site_gettext("The situation is closed."))
 
 

@@ -76,7 +76,7 @@ def check_verb(contribution: Contribution, verb: str) -> None:
         return
     notice = Notice.objects.select_related("signal").filter(pk=contribution.pk).first()
     expected = VerificationLevel.DENIED if notice is not None and notice.is_denial else VerificationLevel.CONFIRMED
-    if notice is None or notice.signal is None or notice.signal.rung != expected:
+    if notice is None or notice.signal is None or notice.signal.verification_level != expected:
         raise NotAllowedError(rules.get_unverified_error())
 
 

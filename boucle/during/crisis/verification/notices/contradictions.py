@@ -31,7 +31,7 @@ def list_opposite_notices(signal: Signal, user: User | None = None) -> dict[Noti
     - Otherwise keep every denial, because comparing words can miss a contradiction.
     - With `user`, keep only the notices that this user may withdraw.
     """
-    is_denied = signal.rung == VerificationLevel.DENIED
+    is_denied = signal.verification_level == VerificationLevel.DENIED
     notices = _select_overlapping(signal.room.situation).filter(is_denial=not is_denied).exclude(signal=signal)
     similar = suggestions.list_similar_signals(signal) if notices else []
     found = {
@@ -69,7 +69,9 @@ def list_alert_denials(alert: PublicAlert) -> dict[Notice, bool]:
     """
     if alert.type == CapMessageType.CANCEL:
         return {}
-    denials = _select_overlapping(alert.room.situation).filter(is_denial=True, signal__rung=VerificationLevel.DENIED)
+    denials = _select_overlapping(alert.room.situation).filter(
+        is_denial=True, signal__verification_level=VerificationLevel.DENIED
+    )
     # A denial that resembled the previous version was already reopened, so a renewal does not reopen it.
     return {
         each: _resembles(each, alert) and not (alert.follows and _resembles(each, alert.follows)) for each in denials
@@ -78,7 +80,9 @@ def list_alert_denials(alert: PublicAlert) -> dict[Notice, bool]:
 
 def list_zone_denials(zone: Zone) -> dict[Notice, bool]:
     """Map each public denial in the zone's territory to whether it resembles the zone or names one of its streets."""
-    denials = _select_overlapping(zone.room.situation).filter(is_denial=True, signal__rung=VerificationLevel.DENIED)
+    denials = _select_overlapping(zone.room.situation).filter(
+        is_denial=True, signal__verification_level=VerificationLevel.DENIED
+    )
     texts = {each: f"{each.said} {each.contribution.title}" for each in denials}
     return {
         each: _count_shared(zone.title, words) >= MIN_SHARED_TOKENS
@@ -91,7 +95,9 @@ def list_message_denials(room: Room, messages: Collection[Message]) -> dict[Noti
     """Map each public denial in the room's territory to whether one of the messages resembles it."""
     if not _find_any_denial():  # this runs under the write lock, and the query below is slow to build
         return {}
-    denials = _select_overlapping(room.situation).filter(is_denial=True, signal__rung=VerificationLevel.DENIED)
+    denials = _select_overlapping(room.situation).filter(
+        is_denial=True, signal__verification_level=VerificationLevel.DENIED
+    )
     texts = [f"{message.text} {message.place}" for message in messages]
     return {each: any(_count_shared(text, each.said) >= MIN_SHARED_TOKENS for text in texts) for each in denials}
 

@@ -91,7 +91,7 @@ class NoticeForm(AddressChoiceForm, PlaceForm):
         options["initial"] = _build_initial(signal, notice)
         super().__init__(*args, **options)
         self.home = self.place = signal.room.situation.territory
-        self.is_denial = signal.rung == VerificationLevel.DENIED
+        self.is_denial = signal.verification_level == VerificationLevel.DENIED
         self.personal: list[str] = []  # possible personal data in the input
         self.fields["address"].label = _("Street or place")
         self.fields["address"].help_text = _("Without its number.")
@@ -158,7 +158,7 @@ def _build_initial(signal: Signal, notice: Notice | None) -> dict[str, Any]:
         initial = {"topic": signal.topic, **where}
         if not named and (street := privacy.get_shareable_street(signal)):
             initial["address"] = street
-        if signal.rung == VerificationLevel.CONFIRMED:
+        if signal.verification_level == VerificationLevel.CONFIRMED:
             # If it was once denied, it may not have been true since `first_at`.
             was_false = signal.checks.filter(target=VerificationLevel.DENIED).exists()
             return {**initial, "title": _suggest_fact(signal), "since": None if was_false else signal.first_at}

@@ -68,7 +68,7 @@ def send_note(
 
 
 def _find_relay_error(match: Match, text: str, *, is_helper: bool) -> NotAllowedError | None:
-    if match.standing != MatchStatus.AGREED or match.is_paused:
+    if match.status != MatchStatus.AGREED or match.is_paused:
         return NotAllowedError(_("Your message was not passed on: this match is not active."))
     if len(text) > MAX_NOTE_LENGTH:
         return NotAllowedError(_("Write up to %(most)d characters.") % {"most": MAX_NOTE_LENGTH})

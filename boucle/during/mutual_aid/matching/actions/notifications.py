@@ -159,7 +159,7 @@ def reword_undelivered(notifications: QuerySet[Notification]) -> None:
         if text == each.text:
             continue
         Notification.objects.filter(pk=each.pk).update(text=text)
-        queued = OutgoingEmail.objects.filter(pk=each.letter_id or 0, sent_at=None, next_at__isnull=False)
+        queued = OutgoingEmail.objects.filter(pk=each.email_id or 0, sent_at=None, next_at__isnull=False)
         for email in queued:
             queued.update(once={**email.once, "words": text})
         for message in OutgoingSms.objects.filter(pk=each.sms_id or 0, next_at__isnull=False):
@@ -181,7 +181,7 @@ def _supersede(notifications: QuerySet[Notification]) -> None:
 
     Those could otherwise arrive after a later warning and contradict it.
     """
-    messages_actions.cancel_emails(OutgoingEmail.objects.filter(pk__in=notifications.values("letter")))
+    messages_actions.cancel_emails(OutgoingEmail.objects.filter(pk__in=notifications.values("email")))
     sms_enqueue.fail_queued(OutgoingSms.objects.filter(pk__in=notifications.values("sms")), ErrorType.EXPIRED)
     notifications.update(is_obsolete=True)
 
@@ -250,7 +250,7 @@ def _create_and_send_notification(
         is_for_helper=is_for_helper,
         event=event,
         text=text,
-        letter=next(iter(sent.emails), None),
+        email=next(iter(sent.emails), None),
         sms=next(iter(sent.sms), None),
         created_at=clock.now(),
         due_at=clock.now(),

@@ -42,9 +42,7 @@ def match_new_needs() -> int:
 
 
 def process_matches() -> int:
-    is_due = Q(standing=MatchStatus.ASKED) | Q(
-        standing=MatchStatus.AGREED, need__due_at__lte=clock.now() + REMINDER_BEFORE
-    )
+    is_due = Q(status=MatchStatus.ASKED) | Q(status=MatchStatus.AGREED, need__due_at__lte=clock.now() + REMINDER_BEFORE)
     matches = Match.objects.filter(is_due, is_reported=False, offer__suspended_at=None).select_related("need")
     moved = sum(_advance_match(match) for match in matches)
     asked = sum(workflow.auto_match(need) is not None for need in policy_queries.list_auto_matchable())
@@ -69,9 +67,9 @@ def _advance_match(match: Match) -> bool:
     if not Match.objects.filter(pk=match.pk).exists():  # erased meanwhile
         return False
     locked = workflow.lock_match(match)
-    if locked.is_paused or locked.standing not in ACTIVE_STATUSES:
+    if locked.is_paused or locked.status not in ACTIVE_STATUSES:
         return False
-    return _remind_or_expire(locked) if locked.standing == MatchStatus.ASKED else _follow_up(locked)
+    return _remind_or_expire(locked) if locked.status == MatchStatus.ASKED else _follow_up(locked)
 
 
 def _remind_or_expire(match: Match) -> bool:
@@ -102,12 +100,12 @@ def _follow_up(match: Match) -> bool:
     if match.checked_at is None and now >= match.check_at:
         match.checked_at = now
         match.save(update_fields=["checked_at"])
-        for side in (False,) if match.helper_says else workflow.BOTH_SIDES:
+        for side in (False,) if match.volunteer_outcome else workflow.BOTH_SIDES:
             notifications.dismiss_callbacks(match.need, for_helper=side, events=(Event.AGREED, Event.UPCOMING))
             notifications.ask_outcome(match, to_helper=side)
         return True
     # The volunteer alone cannot close a need: it stays overdue until the requester or staff confirm.
-    if match.helper_says:
+    if match.volunteer_outcome:
         if match.need.is_weekly and due_at <= now and match.need.next_weekly_visit <= now + REMINDER_BEFORE:
             notifications.remind_weekly_visit(match)
         return False
@@ -131,7 +129,7 @@ def _update_contact_retention() -> int:
 
     Return the number of contacts whose purge was suspended.
     """
-    active = Match.objects.filter(Q(standing__in=ACTIVE_STATUSES) | Q(is_reported=True))
+    active = Match.objects.filter(Q(status__in=ACTIVE_STATUSES) | Q(is_reported=True))
     is_needed = (
         Q(contribution__in=select_open_needs().values("pk"))
         | Q(contribution__in=active.values("need"))

@@ -38,7 +38,7 @@ def report_suspicious_note(*, match: Match, text: str) -> None:
     """
     locked = _save_report(match, False, text, author=_("Volunteer’s message, not passed on"))
     is_warning = Q(event=Event.PAUSED, is_for_helper=False, is_obsolete=False)
-    if locked.standing in ACTIVE_STATUSES and not locked.notifications.filter(is_warning).exists():
+    if locked.status in ACTIVE_STATUSES and not locked.notifications.filter(is_warning).exists():
         notifications.notify_match(locked, Event.PAUSED, to_helper=False, mark=clock.now().isoformat())
 
 
@@ -54,7 +54,7 @@ def _save_report(match: Match, is_helper: bool, description: str, *, author: str
     was_paused = locked.is_paused
     locked.is_reported, locked.reported_at = True, clock.now()
     locked.save()
-    if locked.standing in ACTIVE_STATUSES and not was_paused:
+    if locked.status in ACTIVE_STATUSES and not was_paused:
         notifications.dismiss_callbacks(locked.need, for_helper=is_helper)
         notifications.notify_match(locked, Event.PAUSED, to_helper=not is_helper, mark=clock.now().isoformat())
     if not is_helper:
@@ -74,7 +74,7 @@ def decide_report(*, match: Match, keeps_apart: bool, user: User | None = None) 
     locked.is_reported, locked.keeps_apart = False, locked.keeps_apart or keeps_apart
     locked.save()
     if keeps_apart:
-        if locked.standing in ACTIVE_STATUSES:
+        if locked.status in ACTIVE_STATUSES:
             workflow.end_match(locked, _("report upheld"))
         if not locked.reported_by_helper:
             volunteers_actions.suspend(offer=locked.offer, user=user, reason=_("Report upheld"))

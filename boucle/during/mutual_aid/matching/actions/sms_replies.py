@@ -58,7 +58,7 @@ def _answer_proposal(message: IncomingSms, contacts: list[Contact]) -> bool:
         is_unanswered,
         contact__in=contacts,
         event__in=(Event.ASKED, Event.UNANSWERED),
-        match__standing=MatchStatus.ASKED,
+        match__status=MatchStatus.ASKED,
     )
     asked = next((each for each in questions if each.sms_id == last.pk), None)
     if asked is None or asked.match is None or len({each.match_id for each in questions}) > 1:

@@ -1,6 +1,6 @@
 """Propose, answer, confirm and end matches; close and reopen needs.
 
-A *match* pairs a need (a request for help) with a volunteer's offer. Its status is in `Match.standing`. In arguments
+A *match* pairs a need (a request for help) with a volunteer's offer. In arguments
 and fields, `helper` is the volunteer and `needy` is the requester.
 """
 
@@ -111,7 +111,7 @@ def auto_match(need: Need) -> Match | None:
 def answer_match(*, match: Match, is_helper: bool, agrees: bool) -> Match:
     """Record one side's answer, given online or by phone. Once both agree, they can exchange messages."""
     locked = lock_match(match)
-    if locked.standing != MatchStatus.ASKED or (agrees and (locked.is_paused or not locked.need.is_open)):
+    if locked.status != MatchStatus.ASKED or (agrees and (locked.is_paused or not locked.need.is_open)):
         raise NotAllowedError(_("This match is no longer awaiting a response."))
     notifications.dismiss_callbacks(locked.need, for_helper=is_helper, events=(Event.ASKED, Event.UNANSWERED))
     if is_helper:
@@ -124,7 +124,7 @@ def answer_match(*, match: Match, is_helper: bool, agrees: bool) -> Match:
     locked.save()
     if locked.helper_agrees and locked.needy_agrees and not end_if_untrusted(locked):
         mark = str(locked.need.notifications.count()) if locked.agreed_at else ""
-        locked.standing, locked.agreed_at = MatchStatus.AGREED, locked.agreed_at or clock.now()
+        locked.status, locked.agreed_at = MatchStatus.AGREED, locked.agreed_at or clock.now()
         locked.save()
         save_need_fields(locked.need, stage=Stage.GOING)
         if locked.need.is_weekly and locked.need.is_past_due:  # the follow-up must wait for the visit just agreed
@@ -144,13 +144,13 @@ def record_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
     """
     locked = lock_match(match)
     need = locked.need
-    if locked.standing != MatchStatus.AGREED:
+    if locked.status != MatchStatus.AGREED:
         raise NotAllowedError(_("This match is no longer awaiting a response."))
     notifications.dismiss_callbacks(need, for_helper=is_helper, events=(Event.AGREED, Event.UPCOMING, Event.CHECK))
     if is_helper:
-        locked.helper_says = happened
+        locked.volunteer_outcome = happened
     else:
-        locked.needy_says = happened
+        locked.requester_outcome = happened
         reset_unanswered(need)
     if not happened:
         return end_match(locked, _("help not given"))
@@ -161,11 +161,11 @@ def record_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
     notifications.dismiss_callbacks(need, for_helper=True)
     if need.is_weekly:  # the match continues and is checked again later
         locked.confirmed_at = clock.now()
-        locked.checked_at = locked.needy_says = locked.helper_says = None
+        locked.checked_at = locked.requester_outcome = locked.volunteer_outcome = None
         locked.save()
         _schedule_next_visit(need)
         return locked
-    locked.standing, locked.ended_at = MatchStatus.DONE, clock.now()
+    locked.status, locked.ended_at = MatchStatus.DONE, clock.now()
     locked.save()
     if need.is_urgent:
         save_need_fields(need, stage=Stage.WAITING, attention_at=clock.now())
@@ -187,7 +187,7 @@ def end_match(match: Match, reason: str) -> Match:
 
     Flag the need for staff, and notify each side that had agreed. Call `lock_match` first.
     """
-    match.standing, match.ended_at, match.reason = MatchStatus.ENDED, clock.now(), reason
+    match.status, match.ended_at, match.reason = MatchStatus.ENDED, clock.now(), reason
     match.save()
     need = match.need
     if need.stage in OPEN_STAGES:
@@ -198,9 +198,9 @@ def end_match(match: Match, reason: str) -> Match:
     for side in BOTH_SIDES:
         notifications.dismiss_callbacks(need, for_helper=side)
     is_committed = match.helper_agrees or (match.agreed_at is not None and match.helper_agrees is None)
-    if is_committed and match.helper_says is not False:
+    if is_committed and match.volunteer_outcome is not False:
         notifications.notify_match(match, Event.ENDED, to_helper=True)
-    if match.needy_agrees and match.needy_says is not False and need.is_open:
+    if match.needy_agrees and match.requester_outcome is not False and need.is_open:
         notifications.notify_match(match, Event.ENDED, to_helper=False)
     notifications.reword_undelivered(need.notifications.all())
     return match
@@ -246,8 +246,8 @@ def reset_consent(match: Match) -> None:
 
     `agreed_at` is kept, because the two sides already know each other's details and may still report each other.
     """
-    match.standing, match.proposed_at = MatchStatus.ASKED, clock.now()
-    match.helper_agrees = match.helper_says = match.checked_at = None
+    match.status, match.proposed_at = MatchStatus.ASKED, clock.now()
+    match.helper_agrees = match.volunteer_outcome = match.checked_at = None
     match.save()
     save_need_fields(match.need, stage=Stage.PROPOSED)
     outdated = (Event.AGREED, Event.UPCOMING, Event.CHECK, Event.CHANGED)
@@ -280,8 +280,8 @@ def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = ""
     save_need_fields(locked, stage=stage, ended_at=clock.now(), service=service, outcome=outcome, attention_at=None)
     notifications.dismiss_after_closing(locked)
     for match in locked.matches.active():
-        if stage == Stage.MET and match.helper_says:
-            Match.objects.filter(pk=match.pk).update(standing=MatchStatus.DONE, ended_at=clock.now())
+        if stage == Stage.MET and match.volunteer_outcome:
+            Match.objects.filter(pk=match.pk).update(status=MatchStatus.DONE, ended_at=clock.now())
         else:
             end_match(match, _("request closed"))
     if (stage != Stage.MET or outcome) and not is_withdrawn:

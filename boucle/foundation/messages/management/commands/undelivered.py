@@ -65,7 +65,7 @@ def _format_failure(email: OutgoingEmail) -> str:
         "number": email.pk,
         "written": formatting.format_numeric_datetime(email.created_at),
         "what": f"{Template(email.template).label} {reference}".strip(),
-        "why": email.get_trouble_display(),
+        "why": email.get_error_type_display(),
         "error": email.error,
         "next": _("next try: %(date)s") % {"date": formatting.format_numeric_datetime(email.next_at)}
         if email.next_at

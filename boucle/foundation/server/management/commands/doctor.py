@@ -8,8 +8,8 @@ from typing import Any
 from django.core.management.base import BaseCommand
 from django.utils.translation import gettext_lazy as _
 
+from boucle.foundation.server import findings as server_findings
 from boucle.foundation.server.queries import diagnostics
-from boucle.foundation.server.queries import findings as server_findings
 
 LEVEL_LABELS = {"ok": "ok", "advice": _("advice"), "problem": _("PROBLEM")}
 

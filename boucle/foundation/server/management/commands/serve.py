@@ -9,7 +9,8 @@ from typing import Any
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError
 
-from boucle.foundation.server.actions import preload, servers, static_files, supervisor
+from boucle.foundation.server import preload, supervisor
+from boucle.foundation.server.actions import servers, static_files
 from boucle.foundation.server.actions.settings import save_listen_origin, save_time_zone
 from boucle.foundation.server.backups import archive
 from boucle.foundation.server.queries import diagnostics

@@ -19,7 +19,8 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import rules
 from boucle.foundation.core import progress
-from boucle.foundation.server.actions import bootstrap, supervisor
+from boucle.foundation.server import supervisor
+from boucle.foundation.server.actions import bootstrap
 from boucle.foundation.server.actions.settings import WILDCARD_TO_LOOPBACK, save_listen_origin, save_time_zone
 from boucle.foundation.server.queries import diagnostics
 from boucle.foundation.territories import queries as territories_queries

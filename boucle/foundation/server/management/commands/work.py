@@ -12,7 +12,8 @@ from django.core.management.base import BaseCommand
 from django.db import DatabaseError
 
 from boucle.foundation.core import background, write_lock
-from boucle.foundation.server.actions import preload, scheduler, servers, worker
+from boucle.foundation.server import preload, worker
+from boucle.foundation.server.actions import scheduler, servers
 
 
 class Command(BaseCommand):

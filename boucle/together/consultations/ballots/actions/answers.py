@@ -158,11 +158,11 @@ def save_option_answers(*, participant: Participant, values: dict[Item, Any]) ->
 
 def _get_or_create_ballot(participant: Participant, round_: Round) -> Ballot:
     """Return the participant's ballot for the round; concurrent requests get the same row."""
-    ballot = Ballot.objects.filter(voice=participant, round=round_).first()
+    ballot = Ballot.objects.filter(participant=participant, round=round_).first()
     if ballot is not None:
         return ballot
-    Ballot.objects.bulk_create([Ballot(voice=participant, round=round_)], ignore_conflicts=True)
-    return Ballot.objects.get(voice=participant, round=round_)
+    Ballot.objects.bulk_create([Ballot(participant=participant, round=round_)], ignore_conflicts=True)
+    return Ballot.objects.get(participant=participant, round=round_)
 
 
 def _upsert_answer(ballot: Ballot, item: Item, **fields: Any) -> Answer:

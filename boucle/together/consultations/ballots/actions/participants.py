@@ -48,7 +48,7 @@ def get_or_create_for_code(panellist: Panellist, code: str) -> Participant:
     if panellist.key is not None:
         participant = Participant.objects.get(pk=panellist.key)
         ParticipantPass.objects.get_or_create(
-            code_hash=codes.hash_for_participant(code), defaults={"voice": participant}
+            code_hash=codes.hash_for_participant(code), defaults={"participant": participant}
         )
         return participant
     if derived_id := derive_participant_id(panellist):
@@ -79,7 +79,7 @@ def _get_or_create_derived(panellist: Panellist, derived_id: UUID, code_hash: st
     defaults = {"consultation": panellist.consultation, "group": panellist.group, "code_hash": code_hash}
     participant, _created = Participant.objects.get_or_create(pk=derived_id, defaults=defaults)
     if participant.code_hash != code_hash:
-        ParticipantPass.objects.get_or_create(code_hash=code_hash, defaults={"voice": participant})
+        ParticipantPass.objects.get_or_create(code_hash=code_hash, defaults={"participant": participant})
     return participant
 
 
@@ -97,7 +97,7 @@ def merge_codes(*, code: str, former: str) -> Participant:
         return earlier
     if participant is not None:
         _merge_participants(participant, earlier)
-    ParticipantPass.objects.get_or_create(code_hash=codes.hash_for_participant(code), defaults={"voice": earlier})
+    ParticipantPass.objects.get_or_create(code_hash=codes.hash_for_participant(code), defaults={"participant": earlier})
     return earlier
 
 
@@ -116,12 +116,12 @@ def _merge_participants(participant: Participant, earlier: Participant) -> None:
             if not ballot.is_sent:
                 other.answers.exclude(item__in=ballot.answers.values("item")).update(sheet=ballot)
             other.delete()
-        ballot.voice = earlier
-        ballot.save(update_fields=["voice"])
-    participant.remarks.update(voice=earlier)
-    participant.objections.update(voice=earlier)
+        ballot.participant = earlier
+        ballot.save(update_fields=["participant"])
+    participant.remarks.update(participant=earlier)
+    participant.objections.update(participant=earlier)
     code_hashes = [participant.code_hash, *participant.passes.values_list("code_hash", flat=True)]
     participant.delete()
     ParticipantPass.objects.bulk_create(
-        ParticipantPass(voice=earlier, code_hash=code_hash) for code_hash in code_hashes
+        ParticipantPass(participant=earlier, code_hash=code_hash) for code_hash in code_hashes
     )

@@ -118,10 +118,9 @@ def codebook(request: MemberRequest, reference: str) -> HttpResponseBase:
     ):
         messages.success(request, _("The code is added."))
         return layout.redirect_to_route("coding", consultation)
-    new: list[Item] = []
-    if form_actions.run_form_action(item_form, lambda: new.append(_save_new_item(consultation, user, item_form))):
+    if saved := form_actions.run_form_action(item_form, lambda: _save_new_item(consultation, user, item_form)):
         messages.success(request, _("Proposal created: choose the quotes to go with it."))
-        return redirect("consultations:quotes", consultation.contribution.reference, new[0].number)
+        return redirect("consultations:quotes", consultation.contribution.reference, saved.result.number)
     if command["do"] in ("coder", "no-coder"):
         _add_or_remove_coder(request, consultation, user, command)
         return layout.redirect_to_route("coding", consultation)
@@ -240,7 +239,7 @@ def _build_candidate_row(candidate: queries.QuoteCandidate, data: Any) -> dict[s
         "candidate": candidate,
         "text": data.get(f"text-{key}") or (quote.text if quote else candidate.text),
         "side": data.get(f"side-{key}") or (quote.side if quote else Side.NONE),
-        "said": data.get(f"said-{key}") or (quote.said if quote else 1),
+        "count": data.get(f"said-{key}") or (quote.said if quote else 1),
         "is_shown": bool(data.get(f"shown-{key}")) if data else quote is not None,
     }
 

@@ -48,7 +48,9 @@ def submit_statement(request: HttpRequest, participant: Participant, code: str) 
     except NotAllowedError as error:
         return render(request, template, context | {"error_message": str(error)}, status=422)
     context["text"] = submission.contribution.title
-    context["follow_url"] = reverse("consultations:brought", args=[submission.secret]) if submission.secret else ""
+    context["follow_url"] = (
+        reverse("consultations:follow_statement", args=[submission.secret]) if submission.secret else ""
+    )
     return render(request, "consultations/participate/statement_submitted.html", context)
 
 

@@ -258,12 +258,9 @@ def import_items(request: MemberRequest, reference: str) -> HttpResponseBase:
     consultation, user = layout.get_facilitated_or_404(request, reference)
     type_ = _parse_item_type(consultation, ItemCommandForm.parse(request)["type"])
     form = ImportItemsForm(request.POST)
-    results: list[items.ImportResult] = []
-    if not form_actions.run_form_action(
-        form, lambda: results.append(_import_from_form(consultation, user, type_, form))
-    ):
+    if not (saved := form_actions.run_form_action(form, lambda: _import_from_form(consultation, user, type_, form))):
         return _render_items(request, consultation, type_, _build_item_form(consultation, type_), form)
-    created, duplicates = len(results[0].created), len(results[0].duplicates)
+    created, duplicates = len(saved.result.created), len(saved.result.duplicates)
     message = ngettext("%(count)s line added.", "%(count)s lines added.", created) % {"count": created}
     if duplicates:
         message += " " + ngettext("%(count)s was there already.", "%(count)s were there already.", duplicates) % {

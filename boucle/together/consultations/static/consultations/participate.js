@@ -3,54 +3,54 @@
   'use strict';
   var prefix = 'boucle:part:';
 
-  function read(key) {
+  function load(key) {
     try { return JSON.parse(localStorage.getItem(prefix + key)); } catch (error) { return null; }
   }
-  function write(key, value) {
+  function store(key, value) {
     try {
       if (value === null) localStorage.removeItem(prefix + key);
       else localStorage.setItem(prefix + key, JSON.stringify(value));
-    } catch (error) { /* no storage here: the page in hand keeps it */ }
+    } catch (error) { /* storage is unavailable: the values stay in the form */ }
   }
 
   document.addEventListener('outbox:settled', function (event) {
-    if (!event.detail.answer.error) write('typed:' + event.detail.item.url, null);
+    if (!event.detail.answer.error) store('typed:' + event.detail.item.url, null);
   });
 
   // Keep a form's draft until the server accepts it, which shows as a different page without errors.
-  var gone = read('submitted');
-  var here = document.querySelector('form[data-keep]');
-  if (gone && !document.querySelector('main [role=alert]') && !(here && here.dataset.keep === gone)) {
-    write('typed:' + gone, null);
-    write('submitted', null);
+  var submitted = load('submitted');
+  var currentForm = document.querySelector('form[data-keep]');
+  if (submitted && !document.querySelector('main [role=alert]') && !(currentForm && currentForm.dataset.keep === submitted)) {
+    store('typed:' + submitted, null);
+    store('submitted', null);
   }
   Array.prototype.forEach.call(document.querySelectorAll('form[data-keep]'), function (form) {
     var key = 'typed:' + form.dataset.keep;
-    function typed() {
+    function listValues() {
       return Array.from(new FormData(form).entries()).filter(function (pair) {
         return pair[0] !== 'csrfmiddlewaretoken' && pair[0] !== 'key';
       });
     }
-    var before = JSON.stringify(typed());
-    var kept = read(key);
-    var hasRefusal = document.querySelector('main [role=alert]');
-    if (kept && !hasRefusal && kept.before === before && JSON.stringify(kept.typed) !== before) {
+    var before = JSON.stringify(listValues());
+    var draft = load(key);
+    var hasError = document.querySelector('main [role=alert]');
+    if (draft && !hasError && draft.before === before && JSON.stringify(draft.typed) !== before) {
       Array.prototype.forEach.call(form.elements, function (field) {
         if (!field.name || field.type === 'hidden' || field.type === 'submit') return;
-        var values = kept.typed.filter(function (pair) { return pair[0] === field.name; }).map(function (pair) { return pair[1]; });
+        var values = draft.typed.filter(function (pair) { return pair[0] === field.name; }).map(function (pair) { return pair[1]; });
         if (field.type === 'radio' || field.type === 'checkbox') field.checked = values.indexOf(field.value) >= 0;
         else field.value = values[0] || '';
       });
       document.getElementById('restored-draft').hidden = false;
     } else {
-      write(key, null);
-      if (read('submitted') === form.dataset.keep) write('submitted', null);
+      store(key, null);
+      if (load('submitted') === form.dataset.keep) store('submitted', null);
     }
-    form.addEventListener('input', function () { write(key, { before: before, typed: typed() }); });
-    form.addEventListener('change', function () { write(key, { before: before, typed: typed() }); });
+    form.addEventListener('input', function () { store(key, { before: before, typed: listValues() }); });
+    form.addEventListener('change', function () { store(key, { before: before, typed: listValues() }); });
     form.addEventListener('submit', function (event) {
       if (navigator.onLine) {
-        write('submitted', form.dataset.keep);
+        store('submitted', form.dataset.keep);
         return;
       }
       event.preventDefault();
@@ -61,45 +61,45 @@
   // Offline voting: queue the vote, and show the next of the statements embedded in the page.
   function nextOffline(form) {
     var list = document.getElementById('suite');
-    var ahead = list ? JSON.parse(list.textContent).slice(1) : [];
-    if (list) list.textContent = JSON.stringify(ahead);
-    if (!ahead.length) { form.hidden = true; return; }
-    form.elements.item.value = ahead[0].number;
-    form.querySelector('.statement').textContent = '« ' + ahead[0].text + ' »';
+    var remaining = list ? JSON.parse(list.textContent).slice(1) : [];
+    if (list) list.textContent = JSON.stringify(remaining);
+    if (!remaining.length) { form.hidden = true; return; }
+    form.elements.item.value = remaining[0].number;
+    form.querySelector('.statement').textContent = '« ' + remaining[0].text + ' »';
     var left = form.querySelector('[data-left]');
     if (left) {
       left.dataset.left -= 1;
       left.textContent = left.textContent.replace(/\d+/, left.dataset.left);
     }
   }
-  function keepVote(event) {
+  function queueVote(event) {
     var form = event.target.closest ? event.target.closest('form[data-votes]') : null;
     if (!form) return;
-    var pressed = event.detail.requestConfig && event.detail.requestConfig.triggeringEvent;
-    outbox.send(form, form.querySelector('.statement').textContent, pressed && pressed.submitter);
+    var trigger = event.detail.requestConfig && event.detail.requestConfig.triggeringEvent;
+    outbox.send(form, form.querySelector('.statement').textContent, trigger && trigger.submitter);
     nextOffline(form);
   }
-  document.addEventListener('htmx:sendError', keepVote);
-  document.addEventListener('htmx:timeout', keepVote);
+  document.addEventListener('htmx:sendError', queueVote);
+  document.addEventListener('htmx:timeout', queueVote);
   document.addEventListener('htmx:responseError', function (event) {
     if (event.detail.xhr.status < 500) location.reload(); // the reloaded page explains the error
-    else keepVote(event);
+    else queueVote(event);
   });
   document.addEventListener('htmx:beforeRequest', function (event) {
     if (navigator.onLine) return;
     event.preventDefault();
-    keepVote(event);
+    queueVote(event);
   });
 
   // Ballots: show the remaining dots or budget.
   var ballot = document.querySelector('form[data-ballot]');
   if (ballot) {
-    var till = ballot.querySelector('[data-till]');
+    var counter = ballot.querySelector('[data-till]');
     var kind = ballot.dataset.ballot;
-    var most = ballot.dataset.most === '' ? null : Number(ballot.dataset.most);
+    var limit = ballot.dataset.most === '' ? null : Number(ballot.dataset.most);
     var money = new Intl.NumberFormat(document.documentElement.lang, { style: 'currency', currency: 'EUR', maximumFractionDigits: 0 });
     var count = function () {
-      if (!till || most === null || kind === 'ranking' || kind === 'one') return;
+      if (!counter || limit === null || kind === 'ranking' || kind === 'one') return;
       var placed = 0;
       Array.prototype.forEach.call(ballot.querySelectorAll('.options > li'), function (line) {
         var field = line.querySelector('input');
@@ -107,10 +107,10 @@
         if (field.type === 'checkbox') placed += field.checked ? (kind === 'knapsack' ? Number(cost ? cost.dataset.cost : 0) : 1) : 0;
         else placed += Number(field.value) || 0;
       });
-      var left = most - placed;
+      var left = limit - placed;
       var shown = kind === 'knapsack' ? money.format(Math.abs(left)) : Math.abs(left);
-      till.textContent = left === 0 ? till.dataset.none : (left > 0 ? till.dataset.left : till.dataset.over).replace('{number}', shown);
-      till.classList.toggle('over', left < 0);
+      counter.textContent = left === 0 ? counter.dataset.none : (left > 0 ? counter.dataset.left : counter.dataset.over).replace('{number}', shown);
+      counter.classList.toggle('over', left < 0);
     };
     Array.prototype.forEach.call(ballot.querySelectorAll('.stepper input'), function (field) {
       var what = ballot.querySelector('label[for="' + field.id + '"]').textContent;

@@ -56,10 +56,10 @@ def insert_card(step: Step, text: str, place: Place, author: Participant | None,
         return existing
     card = Card(step=step, text=clean_card_text(text), author=author, form_key=form_key, written_at=clock.now())
     card.lane = _get_valid_lane(step, place.lane)
-    card.subject = place.about if step.way == StepType.GRID else None
+    card.subject = place.about if step.type == StepType.GRID else None
     if author is not None:
         card.role = author.scenario_role.partition(":")[0].strip()
-        card.worksheet = (place.worksheet or step.get_worksheet(author.pk)) if step.way == StepType.ROTATION else None
+        card.worksheet = (place.worksheet or step.get_worksheet(author.pk)) if step.type == StepType.ROTATION else None
     try:
         with transaction.atomic():
             card.number = base.take_card_number(step)
@@ -156,7 +156,7 @@ def move_card(*, card: Card, user: rules.Leader, place: Place, seen_lane: int) -
         raise NotAllowedError(
             _("Somebody just moved this card to “%(lane)s”. Look, then move it again.") % {"lane": name}
         )
-    subject_id = place.about.pk if place.about and locked.step.way == StepType.GRID else locked.subject_id
+    subject_id = place.about.pk if place.about and locked.step.type == StepType.GRID else locked.subject_id
     _save_and_broadcast(locked, lane=_get_valid_lane(locked.step, place.lane), subject_id=subject_id)
 
 
@@ -248,7 +248,7 @@ def _save_and_broadcast(card: Card, **fields: object) -> None:
 
 def broadcast_card(card: Card) -> None:
     step = card.step
-    if step.began_at is None or step.way not in WRITING_TYPES:
+    if step.began_at is None or step.type not in WRITING_TYPES:
         # Send no card text: every participant receives the event, and the step may not have begun.
         live_actions.broadcast(step.workshop.channel, reload=f"step-{step.number}", on=step.number)
         return

@@ -17,9 +17,9 @@ def merge_votes(duplicate: Participant, into: Participant) -> list[Mark]:
     Each step remembers the cards concerned, to tell the participant. Call this inside a transaction.
     """
     dropped: list[Mark] = []
-    for step in map(base.lock_step, into.workshop.steps.filter(way__in=VOTING_TYPES, began_at__isnull=False)):
+    for step in map(base.lock_step, into.workshop.steps.filter(type__in=VOTING_TYPES, began_at__isnull=False)):
         marks = list(step.marks.filter(participant__in=[duplicate, into]).select_related("card"))
-        extra = _merge_answers(marks) if step.way == StepType.CONSENT else _list_extra_votes(step, marks, into)
+        extra = _merge_answers(marks) if step.type == StepType.CONSENT else _list_extra_votes(step, marks, into)
         step.marks.filter(pk__in=[mark.pk for mark in extra]).delete()
         step.marks.filter(participant=duplicate).update(participant=into)
         if "electorate" in step.progress:
@@ -57,6 +57,6 @@ def _list_extra_votes(step: Step, marks: list[Mark], into: Participant) -> list[
     taken = {(mark.card_id, mark.version) for mark in marks if mark.participant_id == into.pk}
     extra = [mark for mark in marks if mark.participant_id != into.pk and (mark.card_id, mark.version) in taken]
     counted = [mark for mark in marks if mark not in extra and mark.version == step.get_version(mark.card)]
-    if step.way == StepType.DOTS and sum(mark.value for mark in counted) > step.dots:
+    if step.type == StepType.DOTS and sum(mark.value for mark in counted) > step.dots:
         extra += [mark for mark in counted if mark.participant_id != into.pk]
     return extra

@@ -43,7 +43,7 @@ def record_paper_ballot(*, step: Step, user: rules.Leader, nickname: str, answer
         raise NotAllowedError(_("Enter at least one answer."))
     voter, board = _get_or_create_voter(locked.workshop, nickname), load_board(locked.workshop, locked)
     for card_id, entry in answers.items():
-        if locked.way == StepType.PLANE:
+        if locked.type == StepType.PLANE:
             if entry.x is None or entry.y is None:
                 raise NotAllowedError(_("Enter a number from 0 to 100 for both axes."))
             marks.save_placement(board, locked, voter, card_id, entry.x, entry.y)

@@ -20,7 +20,7 @@ def reword(card: Card, text: str, project: dict[str, str] | None = None) -> None
     if (text, projects.list_lines(card.project)) != (before.text, projects.list_lines(before.project)):
         workshop = card.step.workshop
         board = load_board(workshop)
-        held = workshop.steps.filter(Q(began_at__isnull=False) | Q(marks__card=card), way__in=VOTING_TYPES).distinct()
+        held = workshop.steps.filter(Q(began_at__isnull=False) | Q(marks__card=card), type__in=VOTING_TYPES).distinct()
         votes = [step for step in held if board.find_ballot_card(step, card.pk)]
         if votes or card.marks.exists():
             Wording.objects.create(card=card, version=before.version, text=before.text, project=before.project)

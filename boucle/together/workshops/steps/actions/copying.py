@@ -17,7 +17,7 @@ from boucle.together.workshops.steps.actions import workshop as steps_workshop
 from boucle.together.workshops.steps.board import load_board
 
 Row = TypeVar("Row", bound=models.Model)
-STEP_FIELDS = ("number", "position", "way", "title", "instruction", "help", "minutes", "lanes", "other_sources")
+STEP_FIELDS = ("number", "position", "type", "title", "instruction", "help", "minutes", "lanes", "other_sources")
 CARD_FIELDS = ("text", "lane", "sheet", "consultation_id")
 PHOTO_FIELDS = ("key", "image", "description", "width", "height")
 
@@ -62,10 +62,10 @@ def _copy_steps(workshop: Workshop, copy: Workshop) -> tuple[dict[int, Step], di
 def _copy_cards(workshop: Workshop, steps: dict[int, Step], tables: dict[Table, Table]) -> None:
     prepared = Q(written_at__lt=workshop.opened_at) if workshop.opened_at else Q(author=None)
     rows = Card.objects.filter(
-        prepared | Q(step__way__in=[StepType.MODELS, StepType.BREAKOUT]), step__workshop=workshop
+        prepared | Q(step__type__in=[StepType.MODELS, StepType.BREAKOUT]), step__workshop=workshop
     )
     cards: dict[int | None, Card] = {}
-    for card in rows.filter(is_aside=False).exclude(step__way=StepType.GROUP).prefetch_related("quotes"):
+    for card in rows.filter(is_aside=False).exclude(step__type=StepType.GROUP).prefetch_related("quotes"):
         if steps[card.step_id].settings.get("crosses_axes"):
             continue  # the four futures come from the participants' vote
         cards[card.pk] = _copy_row(

@@ -54,16 +54,18 @@ def add_step(*, workshop: Workshop, user: User, kind: str, table: Table | None =
     If the step works on existing cards, it takes them from the latest suitable step.
     """
     locked = base.lock_workshop(workshop, user)
-    step_type = STEP_KINDS[kind].way
+    step_type = STEP_KINDS[kind].type
     if table is not None and step_type in PLENARY_TYPES:
         raise NotAllowedError(_("This step is only possible in plenary."))
-    steps = locked.steps.filter(table=table).exclude(way__in=[StepType.TALK, StepType.ROLES])
+    steps = locked.steps.filter(table=table).exclude(type__in=[StepType.TALK, StepType.ROLES])
     if step_type in (StepType.PLANE, StepType.GRID):
-        steps = steps.exclude(way=StepType.GRID)  # compare the models, not another grid's comments
-    if kind in ("plane", "models") and locked.steps.filter(way=StepType.MODELS).exists():
-        steps = steps.filter(way=StepType.MODELS)
-    if step_type == StepType.CONSENT and (sheets := steps.filter(way=StepType.PROJECT).last()):
-        steps = steps.exclude(way=StepType.CARDS, position__gt=sheets.position)  # the projects, not the closing debrief
+        steps = steps.exclude(type=StepType.GRID)  # compare the models, not another grid's comments
+    if kind in ("plane", "models") and locked.steps.filter(type=StepType.MODELS).exists():
+        steps = steps.filter(type=StepType.MODELS)
+    if step_type == StepType.CONSENT and (sheets := steps.filter(type=StepType.PROJECT).last()):
+        steps = steps.exclude(
+            type=StepType.CARDS, position__gt=sheets.position
+        )  # the projects, not the closing debrief
     source = steps.last() or (table.breakout if table else None)
     return _create_step(locked, table, FormatStep(kind), [source] if source and STEP_KINDS[kind].has_inputs else [])
 
@@ -75,13 +77,13 @@ def _create_step(workshop: Workshop, table: Table | None, preset: FormatStep, so
     )
     if last["last_position"] >= MAX_STEPS:
         raise NotAllowedError(_("A workshop has at most %(number)d steps.") % {"number": MAX_STEPS})
-    models = workshop.steps.filter(way=StepType.MODELS).last() if preset.kind == "models" else None
+    models = workshop.steps.filter(type=StepType.MODELS).last() if preset.kind == "models" else None
     step = Step.objects.create(
         workshop=workshop,
         table=table,
         number=last["last_number"] + 1,
         position=last["last_position"] + 1,
-        way=kind.way,
+        type=kind.type,
         title=str(preset.title or kind.title),
         instruction=str(preset.instruction or kind.instruction),
         help=str(kind.help),
@@ -147,17 +149,17 @@ def _update_lanes(step: Step, lanes: list[str]) -> None:
     - If the step assigns roles, the columns are roles. Also update each player's role.
     """
     moves = _match_lanes(step.lanes, lanes)
-    if step.way == StepType.ROLES:
+    if step.type == StepType.ROLES:
         players = list(step.workshop.participants.filter(scenario_role__in=step.lanes))
         for player in players:
             index = moves.get(step.lanes.index(player.scenario_role))
             player.scenario_role = "" if index is None else lanes[index]
         Participant.objects.bulk_update(players, ["scenario_role"])
-    grids = step.workshop.steps.filter(way=StepType.GRID) if step.way == StepType.MODELS else Step.objects.none()
+    grids = step.workshop.steps.filter(type=StepType.GRID) if step.type == StepType.MODELS else Step.objects.none()
     steps = [step.pk, *(grid.pk for grid in grids if grid.lanes == step.lanes)]
-    cards = list(Card.objects.filter(step__in=steps)) if step.lanes and step.way in TYPES_WITH_OWN_CARDS else []
+    cards = list(Card.objects.filter(step__in=steps)) if step.lanes and step.type in TYPES_WITH_OWN_CARDS else []
     for card in cards:
-        is_model = step.way == StepType.MODELS and card.step_id == step.pk
+        is_model = step.type == StepType.MODELS and card.step_id == step.pk
         used = {index for index, text in enumerate(card.sheet) if text} if is_model else {card.lane}
         if not card.is_aside and used - moves.keys():
             raise NotAllowedError(_("A column that has content cannot be removed: empty it first."))
@@ -215,7 +217,7 @@ def delete_step(*, step: Step, user: User) -> None:
 
 def check_no_cards_or_votes(steps: Q) -> None:
     # A breakout step's cards are only table topics, so they do not count.
-    cards = Card.objects.filter(steps, is_aside=False).exclude(step__way=StepType.BREAKOUT)
+    cards = Card.objects.filter(steps, is_aside=False).exclude(step__type=StepType.BREAKOUT)
     if cards.exists() or Mark.objects.filter(steps).exists():
         raise NotAllowedError(_("It holds cards or votes and cannot be deleted."))
 

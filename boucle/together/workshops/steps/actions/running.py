@@ -29,7 +29,7 @@ def start_step(step: Step) -> None:
 
 
 def close_votes(steps: QuerySet[Step]) -> None:
-    for step in steps.filter(way__in=VOTING_TYPES, began_at__isnull=False, closed_at=None):
+    for step in steps.filter(type__in=VOTING_TYPES, began_at__isnull=False, closed_at=None):
         _close_vote(base.lock_step(step))
 
 

@@ -42,7 +42,7 @@ def list_warnings(board: Board) -> list[str]:
     for breakout in _list_breakouts_assigning_topics(board):
         message = _("%(table)s is working on a question that is no longer selected. Change it in “Edit the table”.")
         warnings += [message % {"table": table.name} for table in _list_tables_with_outdated_topic(board, breakout)]
-        if any(one.way == StepType.DOTS and board.count(one).has_open_tie for one in board.list_sources(breakout)):
+        if any(one.type == StepType.DOTS and board.count(one).has_open_tie for one in board.list_sources(breakout)):
             continue  # until the tie is settled, the selected questions are not known
         leaders = board.list_inputs(breakout)[: len(board.list_tables(breakout))]
         message = _("This question is selected but has no table: %(question)s")

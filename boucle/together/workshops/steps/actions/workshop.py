@@ -114,7 +114,7 @@ def go_to_step(*, workshop: Workshop, user: User, number: int) -> Workshop:
     running.close_votes(locked.steps.all())
     crossing.prepare_futures(step)
     running.start_step(step)
-    if step.way == StepType.BREAKOUT:
+    if step.type == StepType.BREAKOUT:
         tables_actions.open_tables(step)
     locked.step = number
     locked.save(update_fields=["step"])

@@ -21,7 +21,7 @@ from django.utils.translation import gettext as _
 from granian import Granian
 from granian.constants import Interfaces
 
-from boucle.foundation.server.queries import os_errors
+from boucle.foundation.server import os_errors
 
 logger = logging.getLogger("boucle.serve")
 PORT_WAIT_SECONDS = 5.0  # orphaned web processes exit within two seconds
