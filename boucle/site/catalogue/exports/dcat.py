@@ -1,6 +1,6 @@
 """Build the DCAT-AP catalogue, following the rules of data.gouv.fr's harvester.
 
-See docs/how-to/publish-open-data.md. Import this module only when it is needed, because rdflib is large.
+See docs/reference/open-data.md. Import this module only when it is needed, because rdflib is large.
 """
 
 from collections.abc import Sequence

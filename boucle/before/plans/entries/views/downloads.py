@@ -21,7 +21,7 @@ from boucle.foundation.core import clock, csv_writer, downloads, page_cache
 
 GEOJSON_CONTENT_TYPE = "application/geo+json"
 
-# Export columns are documented in docs/how-to: never rename them.
+# Export columns are documented in docs/reference/plan-files.md: never rename them.
 STAKE_COLUMNS = ("variety", "name", "address", "people", "need", "source")
 MEANS_COLUMNS = ("variety", "name", "quantity", "ownership", "holder", "place", "minutes", "source")
 PERSON_COLUMNS = ("rank", "function", "organisation", "discipline", "public_phone")
