@@ -1,4 +1,4 @@
-"""The base classes of a list's importer. `docs/reference/components.md` has an example."""
+"""The base classes of a list's importer. `docs/how-to/add-a-page.md` has an example."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Container, Hashable, Mapping, Sequence
