@@ -1,6 +1,9 @@
 """Let a test run an old data migration on today's tables, although it looks up models by their former names."""
 
+from functools import cache
+
 from django.apps import apps
+from django.db.migrations.loader import MigrationLoader
 from django.db.models import Model
 
 CURRENT_NAMES = {("library", "Sheet"): "Article", ("outgoing", "Letter"): "OutgoingEmail"}
@@ -11,3 +14,11 @@ class FormerApps:
 
     def get_model(self, app_label: str, model_name: str) -> type[Model]:
         return apps.get_model(app_label, CURRENT_NAMES.get((app_label, model_name), model_name))
+
+
+@cache
+def load_apps_with_former_fields():
+    """Return the models as they were before their fields were renamed. The columns are the same."""
+    graph = MigrationLoader(None).graph
+    later = {each for node in graph.nodes if "standard_field_names" in node[1] for each in graph.backwards_plan(node)}
+    return graph.make_state([node for node in graph.nodes if node not in later]).apps

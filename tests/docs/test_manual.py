@@ -35,8 +35,8 @@ def test_links_and_paths_of_a_page_lead_somewhere(page: Path) -> None:
     assert [path for path in paths if not (ROOT / path).exists()] == []
 
 
-def test_the_searches_suggested_in_the_architecture_page_have_matches() -> None:
-    said = re.findall(r"`git grep \"?(.+?)\"? (boucle[\w/]*)`", (ROOT / "ARCHITECTURE.md").read_text("utf-8"))
+def test_the_searches_suggested_in_the_code_map_have_matches() -> None:
+    said = re.findall(r"`git grep \"?(.+?)\"? (boucle[\w/]*)`", (DOCS / "reference/code-map.md").read_text("utf-8"))
     assert said != []
     for words, folder in said:
         assert any(words in path.read_text("utf-8") for path in (ROOT / folder).rglob("*.py")), words

@@ -260,7 +260,7 @@ def test_a_dead_link_is_flagged(place: Territory) -> None:
 
 @pytest.mark.parametrize(
     "fields",
-    [{"variety": "novel"}, {"phase": "never"}, {"hazard": "boredom"}, {"licence": "mine"}, {"review_months": 0}],
+    [{"type": "novel"}, {"phase": "never"}, {"hazard": "boredom"}, {"licence": "mine"}, {"review_months": 0}],
 )
 def test_the_database_rejects_an_invalid_article(place: Territory, fields: dict[str, Any]) -> None:
     article = library.article(territory=place)

@@ -218,7 +218,7 @@ def manager_client(made: Inventory) -> Client:
     return log_in(Client(), dominos.manager(made))
 
 
-STORED = ("keep", "keep_services", "new_service", "import", "library", "schedules", "measures", "challenges")
+STORED = ("dashboard", "keep_services", "new_service", "import", "library", "schedules", "measures", "challenges")
 
 
 @pytest.mark.parametrize("name", STORED)

@@ -62,7 +62,7 @@ def test_an_answered_note_requires_a_date_and_a_text(constraint: str, fields: di
 def test_a_placement_is_unique_per_person_and_approach_and_within_the_axes() -> None:
     place = {"plan": plans.plan(), "model": "lab", "participant_hash": "a" * 64, "day": clock.today(), "x": 0, "y": 0}
     Placement.objects.create(**place)
-    assert_rejected("(placement_once|participant_hash)", lambda: Placement.objects.create(**place))
+    assert_rejected("(placement_once|voice_hash)", lambda: Placement.objects.create(**place))
     for point in ({"x": 101}, {"x": -101}, {"y": 101}, {"y": -101}):
         assert_rejected(
             "placement_on_axes", lambda point=point: Placement.objects.create(**place | {"model": "", **point})

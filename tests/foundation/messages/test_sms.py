@@ -5,7 +5,6 @@ from importlib import import_module
 from types import SimpleNamespace
 
 import pytest
-from django.apps import apps
 from django.conf import settings
 from django.db import connection
 
@@ -20,6 +19,7 @@ from boucle.foundation.sms.backends.base import Receipt
 from boucle.foundation.sms.models import OutgoingSms
 from tests.factories import mutual_aid
 from tests.foundation.sms.helpers import reply
+from tests.renamed_models import load_apps_with_former_fields
 
 pytestmark = pytest.mark.django_db
 
@@ -92,7 +92,7 @@ def test_a_question_texted_before_the_upgrade_can_still_be_answered(gateway):
     Notification.objects.exclude(sms=None).update(sms=None, email=letter)
     OutgoingSms.objects.update(batch=f"email:{letter.pk}/0a1b")
     import_module("boucle.during.mutual_aid.migrations.0019_notifier").link_sms(
-        apps, SimpleNamespace(connection=connection)
+        load_apps_with_former_fields(), SimpleNamespace(connection=connection)
     )
     reply("OUI", "+33639980899")
     assert Match.objects.get().needy_agrees

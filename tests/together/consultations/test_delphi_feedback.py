@@ -147,7 +147,7 @@ def test_answers_are_quoted_only_with_consent() -> None:
     found = feedback.find_feedback(second, item, participants[0])
 
     assert found is not None
-    assert [(quote.text, quote.count) for quote in found.quotes_for] == [("On voit la bouteille presque vide.", 9)]
+    assert [(quote.text, quote.said) for quote in found.quotes_for] == [("On voit la bouteille presque vide.", 9)]
     assert "Ne me citez pas" not in rendered(found)
 
 

@@ -368,7 +368,7 @@ def test_the_json_of_a_report_is_the_content_of_its_page() -> None:
     assert json.loads(plain(json.dumps(report.serialize_report(made), ensure_ascii=False))) == get_report_json(row)
     tables = [each["table"] for each in get_report_json(row)["sections"] if each["table"]]
     assert {tuple(table) for table in tables} == {("caption", "head", "rows")}
-    assert made.filled == sum(1 for one in made.checklist if one.text) < len(made.checklist)
+    assert made.filled == sum(1 for one in made.checklist if one.said) < len(made.checklist)
 
 
 @pytest.mark.parametrize("make", [lambda: mapped()[0], lambda: dotted([{0: 1}] * 3), lambda: voted([1] * 3)])

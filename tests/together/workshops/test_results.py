@@ -10,7 +10,6 @@ from statistics import median
 from types import SimpleNamespace
 
 import pytest
-from django.apps import apps
 from django.db import connection
 from django.test import Client
 from django.utils.html import strip_tags
@@ -21,6 +20,7 @@ from boucle.together.workshops.models import Card, Mark, Workshop
 from boucle.together.workshops.steps.actions import editing
 from boucle.together.workshops.steps.tallies import Count, Tally
 from tests.factories import workshops
+from tests.renamed_models import load_apps_with_former_fields
 from tests.roles import read_page
 from tests.together.workshops.clients import join, press, read, read_pdf, send
 
@@ -145,7 +145,7 @@ def test_the_upgrade_keeps_the_order_of_steps_and_closes_past_votes() -> None:
         workshops.step_under_way(made, user, number)
     made.steps.update(position=1, closed_at=None)
     migration = import_module("boucle.together.workshops.migrations.0004_tables_and_sheets")
-    migration.order_steps_and_close_votes(apps, SimpleNamespace(connection=connection))
+    migration.order_steps_and_close_votes(load_apps_with_former_fields(), SimpleNamespace(connection=connection))
     assert [(step.position, bool(step.closed_at)) for step in made.steps.all()] == [
         (1, False),
         (2, True),

@@ -34,7 +34,7 @@ class PublicQuote:
     """
 
     text: str
-    count: int
+    said: int  # a key of the released JSON
     group: str
 
 

@@ -50,7 +50,7 @@ class Line:
     """A line of the method checklist. `said` is its answer, empty if the facilitator must fill it in."""
 
     topic: str
-    text: str
+    said: str  # a key of the released JSON
 
 
 @dataclass(frozen=True)
@@ -66,7 +66,7 @@ class Report:
 
     @property
     def filled(self) -> int:
-        return sum(bool(line.text) for line in self.checklist)
+        return sum(bool(line.said) for line in self.checklist)
 
 
 def build_report(
@@ -97,7 +97,7 @@ def serialize_report(report: Report) -> dict[str, Any]:
 
 
 def build_document(report: Report) -> Document:
-    rows = [(line.topic, line.text or get_missing_label()) for line in report.checklist]
+    rows = [(line.topic, line.said or get_missing_label()) for line in report.checklist]
     checklist = Table("", (_("Expected report sections"), _("What the data say")), rows, widths=(2, 3))
     parts = [Part(section.title, blocks=list(_iter_blocks(section))) for section in report.sections]
     parts.append(Part(_("Method checklist"), blocks=[Paragraph(report.checklist_source), checklist]))
