@@ -73,6 +73,26 @@ def test_no_input_acts_as_an_operator_or_causes_an_error(q: str) -> None:
     assert len(clusters.list_clusters(asked)) <= 1
 
 
+@pytest.mark.parametrize(
+    ("q", "titles", "is_partial"),
+    [
+        ("« eau potable »", ["Citerne"], False),
+        ("« eau minérale »", [], False),
+        ("« eau potable » gymnase", ["Citerne", "Eau du gymnase"], True),
+        ("Qui a droit au « chômage technique » ?", ["Salariés"], True),
+        ('Qu’est-ce que le "chômage technique" ?', ["Salariés"], True),
+    ],
+)
+def test_a_phrase_ranks_first_and_excludes_close_matches_only_when_alone(
+    q: str, titles: list[str], is_partial: bool
+) -> None:
+    search.published(title="Citerne", text="De l’eau potable devant le gymnase.")
+    search.published(title="Eau du gymnase", text="Elle est de nouveau potable.")
+    search.published(title="Salariés", text="Ils ont droit au chômage partiel.")
+    page = pagination.get_page(parser.parse_filter({"q": q}, contributions.commune())[0])
+    assert ([row.title for row in page.rows], page.has_partial_matches) == (titles, is_partial)
+
+
 def test_internal_index_tokens_cannot_be_searched() -> None:
     row = search.published(title="Soupe")
     words = row.document.shelf.split()

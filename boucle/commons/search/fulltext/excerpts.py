@@ -17,6 +17,10 @@ def list_phrases(query: str) -> list[str]:
     return [_normalize(each) for each in QUOTED.findall(query) if text.tokenize(each)]
 
 
+def is_wholly_quoted(query: str) -> bool:
+    return not WORD.search(QUOTED.sub(" ", query))
+
+
 def has_phrases(value: str, phrases: list[str]) -> bool:
     normalized = _normalize(value)
     return all(phrase in normalized for phrase in phrases)

@@ -61,15 +61,14 @@ def find_matches(search_filter: BaseFilter, after: Cursor | None = None) -> Matc
     )
 
 
-def _filter_by_phrases(matches: Matches, phrases: list[str]) -> Matches:
+def _filter_by_phrases(rows: list[Match], phrases: list[str]) -> list[Match]:
     """Keep the rows whose title or text contains every phrase.
 
     The index cannot check phrases, because it stores stems without their positions.
     """
-    texts = Contribution.objects.filter(pk__in=[row.id for row in matches.rows]).values_list("pk", "title", "text")
+    texts = Contribution.objects.filter(pk__in=[row.id for row in rows]).values_list("pk", "title", "text")
     ids = {pk for pk, title, text in texts.order_by() if excerpts.has_phrases(f"{title} {text}", phrases)}
-    rows = [row for row in matches.rows if row.id in ids]
-    return matches._replace(rows=rows, total=len(rows), has_partial_matches=False)
+    return [row for row in rows if row.id in ids]
 
 
 def get_query_groups(search_filter: BaseFilter, after: Cursor | None) -> tuple[engine.StemGroup, ...]:
@@ -88,11 +87,15 @@ def match_groups(
         if words and len(words) == len(groups)
         else MatchBatch([], 0)
     )
+    if phrases:
+        full = _filter_by_phrases(full, phrases)
     is_few = len(full) < MIN_FULL_MATCHES and not rest and not below
-    partial = find_partial_matches(search_filter, words, full) if is_few and len(groups) > 1 else []
+    # A question often quotes a term that its answer words otherwise, so only a wholly quoted query is strict.
+    allows_partial = len(groups) > 1 and not (phrases and excerpts.is_wholly_quoted(search_filter.q))
+    partial = find_partial_matches(search_filter, words, full) if is_few and allows_partial else []
     rows = _add_sort_keys(search_filter, groups, full, partial, max_scored=0 if below else MAX_FULL_SCORED)
-    matches = Matches(rows, COUNT_LIMIT + 1 if below else len(rows), len(rows) > len(full), groups, rest)
-    return _filter_by_phrases(matches, phrases) if phrases else matches
+    total = COUNT_LIMIT + 1 if below and not phrases else len(rows)
+    return Matches(rows, total, len(rows) > len(full), groups, rest)
 
 
 def locate_matches(search_filter: Filter) -> tuple[list[Match], bool]:
