@@ -88,12 +88,14 @@ from boucle.foundation.server.actions import scheduler
 def turn():
     before = len(sys.modules)
     reverse("moderation:dashboard", args=["tulle"])
-    print(len(sys.modules) - before)
+    print(len(sys.modules) - before, *{"sklearn", "scipy.stats", "scipy.spatial"} & set(sys.modules))
 scheduler.run_cycle = turn
 call_command("work", once=True)
 """
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
-    assert int(done.stdout) < 10
+    added, *slow_imports = done.stdout.split()
+    assert int(added) < 10
+    assert slow_imports == [], "these would delay every start"
 
 
 def test_a_failing_periodic_task_does_not_stop_the_others(monkeypatch: pytest.MonkeyPatch) -> None:

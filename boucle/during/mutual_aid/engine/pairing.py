@@ -7,7 +7,7 @@ already helps others, and if the volunteer was often asked. The cost of leaving 
 from typing import NamedTuple
 
 import numpy as np
-from scipy.spatial import cKDTree
+import scipy
 
 from boucle.during.mutual_aid.engine import auction
 
@@ -120,7 +120,7 @@ def list_feasible_pairs(needs: Needs, offers: Offers, nearest: int = NEAREST_OFF
             fitting = np.flatnonzero((offers.theme & theme != 0) & (offers.trust >= trust) & (offers.free > 0))
             if not len(fitting):
                 continue
-            _, places = cKDTree(offer_xy[fitting]).query(
+            _, places = scipy.spatial.cKDTree(offer_xy[fitting]).query(
                 need_xy[subset], k=min(nearest, len(fitting)), distance_upper_bound=MAX_REACH_KM
             )
             places = places.reshape(len(subset), -1)

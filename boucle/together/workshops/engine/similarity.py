@@ -8,9 +8,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 import numpy as np
-from scipy.cluster import hierarchy
-from scipy.spatial.distance import squareform
-from sklearn.feature_extraction.text import TfidfVectorizer
+import scipy
 
 MIN_SIMILARITY = 0.32
 MAX_GROUP_SIZE = 12
@@ -26,6 +24,8 @@ class TextGroup:
 
 
 def compute_similarity(texts: Sequence[str], stems: Stemmer) -> np.ndarray:
+    from sklearn.feature_extraction.text import TfidfVectorizer  # it would add a second to every start
+
     trigrams = TfidfVectorizer(analyzer="char_wb", ngram_range=(3, 3), sublinear_tf=True).fit_transform(texts)
     similarity = (trigrams @ trigrams.T).toarray()
     if any(stems(text) for text in texts):
@@ -58,8 +58,8 @@ def assign_clusters(similarity: np.ndarray, threshold: float) -> np.ndarray:
     """Return each text's cluster number, by average-linkage hierarchical clustering cut at `threshold`."""
     distance = np.clip(1 - similarity, 0, 1)
     np.fill_diagonal(distance, 0)
-    linkage = hierarchy.linkage(squareform(distance, checks=False), "average")
-    return np.asarray(hierarchy.fcluster(linkage, 1 - threshold, "distance"))
+    linkage = scipy.cluster.hierarchy.linkage(scipy.spatial.distance.squareform(distance, checks=False), "average")
+    return np.asarray(scipy.cluster.hierarchy.fcluster(linkage, 1 - threshold, "distance"))
 
 
 def _name_group(texts: Sequence[str], similarity: np.ndarray) -> str:
