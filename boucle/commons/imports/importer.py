@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Any, BinaryIO, ClassVar, Generic
 
 from django import forms
+from django.db import models
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -101,7 +102,10 @@ class Importer(FileImporter, Generic[Record]):
 
     @abstractmethod
     def find_known(self, keys: list[Any]) -> Container[Any]:
-        """Return those of the keys that are already stored."""
+        """Return those of the keys that are already stored.
+
+        With a mapping from each key to its stored record, a row that differs from it is pointed out.
+        """
 
     @abstractmethod
     def save(self, rows: list[Row[Record]]) -> Sequence[int]:
@@ -148,6 +152,7 @@ class Importer(FileImporter, Generic[Record]):
         for row in report.select(Outcome.NEW):
             try:
                 row.record = self.parse(row)
+                self._validate(row.record)
                 row.display = self.describe(row.record)
             except NotAllowedError as error:
                 row.leave_out(str(error))
@@ -170,6 +175,17 @@ class Importer(FileImporter, Generic[Record]):
             row.leave_out(problem)
         return row
 
+    def _validate(self, record: Record) -> None:
+        """Check the model fields that are named like a column, so that the preview accepts only what can be saved."""
+        if not isinstance(record, models.Model):
+            return
+        labels = {column.name: column.label for column in self.columns}
+        try:
+            record.clean_fields(exclude=[field.name for field in record._meta.fields if field.name not in labels])
+        except forms.ValidationError as error:
+            problems = (f"{labels[name]} – {' '.join(messages)}" for name, messages in error.message_dict.items())
+            raise NotAllowedError(" ".join(problems)) from None
+
     def _mark_known(self, rows: list[Row[Record]]) -> None:
         keys = [self.get_key(row.record) for row in rows]
         known = self.find_known(keys)
@@ -177,6 +193,8 @@ class Importer(FileImporter, Generic[Record]):
         for row, key in zip(rows, keys, strict=True):
             if key in known:
                 row.outcome = Outcome.KNOWN
+                if isinstance(known, Mapping) and (stored := self.describe(known[key]).detail) != row.display.detail:
+                    row.doubts.append(_("The stored version differs, and is kept: %(stored)s.") % {"stored": stored})
             elif first.setdefault(key, row) is not row:
                 row.outcome = Outcome.KNOWN
                 row.doubts.append(_("This row repeats row %(line)d.") % {"line": first[key].line})

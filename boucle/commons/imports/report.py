@@ -5,7 +5,11 @@ from dataclasses import dataclass, field
 from typing import Generic, TypeVar
 
 from django.db.models import TextChoices
-from django.utils.translation import pgettext_lazy
+from django.utils.translation import gettext, pgettext_lazy
+
+from boucle.foundation.core.errors import NotAllowedError
+from boucle.foundation.files import queries as files_queries
+from boucle.foundation.files.cells import numbers
 
 Record = TypeVar("Record")
 
@@ -46,6 +50,15 @@ class Row(Generic[Record]):
 
     def __getitem__(self, name: str) -> str:
         return self.values.get(name, "")
+
+    def parse_count(self, name: str) -> int | None:
+        """Read a cell such as "1 200" or "environ 30", noting any guess. Raise NotAllowedError if it is no count."""
+        cell = numbers.parse_number(self[name], is_whole=True)
+        if cell.is_unclear or (cell.value is not None and (cell.value < 0 or cell.value % 1)):
+            raise NotAllowedError(gettext("“%(cell)s” is not a whole number.") % {"cell": self[name][:80]})
+        if cell.note:
+            self.doubts.append(files_queries.format_cell_note(cell))
+        return None if cell.value is None else int(cell.value)
 
     @property
     def sentence(self) -> str:

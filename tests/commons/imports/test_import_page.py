@@ -8,6 +8,10 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from boucle.commons.imports import sheets
+from boucle.commons.imports.columns import Column
+from boucle.commons.imports.importer import Importer
+from boucle.commons.imports.report import Display
+from boucle.foundation.territories.models import Territory
 from tests.factories import plan_active, plans
 from tests.roles import read_main
 
@@ -105,3 +109,44 @@ def test_a_file_too_large_to_carry_is_asked_for_again(client, scenario, monkeypa
     assert "choisissez-le de nouveau" in page.text
     submit(page, file=SimpleUploadedFile("crue", EVENTS))
     assert list_titles(scenario) == ["Alerte", "Repli"]
+
+
+class TownImporter(Importer):
+    """Written like the example of docs/how-to/add-a-page.md."""
+
+    columns = (Column("name", "Nom", "nom", required=True), Column("population", "Habitants", "habitants"))
+
+    def parse(self, row):
+        return Territory(name=row["name"], population=row.parse_count("population"))
+
+    def describe(self, record):
+        return Display(record.name, [str(record.population)])
+
+    def get_key(self, record):
+        return record.name
+
+    def find_known(self, keys):
+        return {"Bron": Territory(name="Bron", population=12)}
+
+    def save(self, rows):
+        return []
+
+
+@pytest.mark.parametrize(
+    ("line", "outcome", "shown"),
+    [
+        ("Trooz;1 200", "new", "1200"),
+        ("Trooz;environ 30", "new", "30"),
+        ("Trooz;beaucoup", "left_out", "pas un nombre entier"),
+        ("Trooz;2,5", "left_out", "pas un nombre entier"),
+        ("T" * 500 + ";3", "left_out", "Nom – "),
+        ("Bron;99", "known", "conservée\u00a0: 12"),
+    ],
+    ids=lambda value: value[:20],
+)
+def test_the_preview_checks_counts_model_fields_and_stored_records(line, outcome, shown):
+    importer = TownImporter()
+    sheet = importer.read(io.BytesIO(f"Nom;Habitants\nBron;12\n{line}\n".encode()))
+    same, row = importer.review(sheet, importer.guess_mapping(sheet), {}).rows
+    assert (same.doubts, row.outcome.value) == ([], outcome)
+    assert shown in f"{row.display.detail} {row.sentence}"

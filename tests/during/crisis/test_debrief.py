@@ -6,6 +6,7 @@ from datetime import timedelta
 from django.test import Client
 from django.urls import reverse
 
+from boucle.after.lessons.debrief import shortfalls
 from boucle.during.crisis.board import delays
 from boucle.during.crisis.enums import EntryKind, Origin, VerificationLevel
 from boucle.during.crisis.log.actions import entries
@@ -14,8 +15,9 @@ from boucle.during.crisis.models import Check, Room
 from boucle.during.crisis.signals.actions.ingest import MessageDraft, ingest_messages
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
+from boucle.foundation.tasks import actions as tasks_actions
 from tests import scenes
-from tests.factories import rooms
+from tests.factories import rooms, tasks
 from tests.factories.rooms import Crew
 
 
@@ -69,3 +71,10 @@ def test_bars_show_the_hours_without_a_log_entry() -> None:
     minutes, bars = delays.build_histogram([start, start + timedelta(minutes=25)])
     assert (minutes, [count for _at, count in bars]) == (10, [1, 0, 1])
     assert delays.build_histogram([]) == (10, [])
+
+
+def test_a_task_with_evidence_is_not_reported_as_not_done(crew):
+    situation = crew.room.situation
+    opened, _other = (tasks.task(situation.territory, situation=situation, title=each, due_at=None) for each in "AB")
+    tasks_actions.add_evidence(task=opened, evidence="Centre ouvert.")
+    assert [each.status for each in shortfalls.list_shortfalls(crew.room)] == ["réalisation non confirmée", "non faite"]

@@ -56,7 +56,9 @@ def _iter_tasks(room: Room) -> Iterator[Shortfall]:
     tasks = room.situation.tasks.select_related("origin").order_by("id")
     for task in sorted(tasks, key=count_late_minutes, reverse=True):
         minutes = count_late_minutes(task)
-        if task.status != TaskStatus.DONE:
+        if task.status != TaskStatus.DONE and task.evidence and not task.is_refused:
+            status = _("not confirmed as done")
+        elif task.status != TaskStatus.DONE:
             status = pgettext("task", "not done") if minutes or not task.due_at else _("not done, and not due yet")
         elif minutes:
             status = _("done %(delay)s late") % {"delay": formatting.format_duration(minutes)}

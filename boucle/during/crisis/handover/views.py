@@ -8,7 +8,6 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.handover import actions, briefing, exports, queries
-from boucle.during.crisis.handover import actions as handover_actions
 from boucle.during.crisis.team import queries as team_queries
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core.params import get_post_int
@@ -53,9 +52,7 @@ def choose_role(request: HttpRequest, number: int) -> HttpResponseBase:
         crisis_actions.leave_seat(room=ctx.room, user=ctx.user)
     else:
         role = request.POST.get("role", "")
-        form_actions.run_with_message(
-            request, "", lambda: handover_actions.take_role(room=ctx.room, user=ctx.user, role=role)
-        )
+        form_actions.run_with_message(request, "", lambda: actions.take_role(room=ctx.room, user=ctx.user, role=role))
     back = request.POST.get("back", "")
     board = reverse("crisis:board", args=[number])
     return redirect(back if back.startswith(board) else board)

@@ -84,9 +84,8 @@ def _run_action(name: str, consultation: Consultation, user: User, form: django_
         actions.answer_question(remark=question, user=user, **data)
         return _("Your answer is saved: all participants can read it.")
     if name == "settle":
-        actions.settle_objection(
-            objection=actions.get_objection(consultation, key), user=user, outcome=data.pop("fate"), **data
-        )
+        objection = actions.get_objection(consultation, key)
+        actions.settle_objection(objection=objection, user=user, outcome=data.pop("fate"), **data)
         return _("The outcome of the objection is saved.")
     if isinstance(form, forms.AmendForm):
         version = actions.amend_proposal(
