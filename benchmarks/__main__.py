@@ -1,27 +1,47 @@
-"""Run the main benchmarks in sequence.
+"""Run benchmarks one at a time, and go on after a missed target or a failure.
 
-python -m benchmarks [number of fiches]
+python -m benchmarks                            the headline benchmarks
+python -m benchmarks all
+python -m benchmarks lists "imports 20000"      quotes keep a benchmark with its arguments
 """
 
+import argparse
+import shlex
 import subprocess
 import sys
 
-BENCHMARKS = ("start", "propose", "lists", "datasette", "export", "coordinators", "room", "after_alert", "failover")
-STANDALONE = ("start", "propose", "after_alert", "failover")  # these use their own database
+from benchmarks import figures
+
+HEADLINE = "start lists datasette export propose coordinators room connections".split()
+OTHERS = (
+    "actors addresses after_alert bad_week busy domino_page dominos dominos_cases equal_shares evacuation failover "
+    "grouping imports loop matching moving ogc opinions pages personal_data plan_import printing reading recall "
+    "related report signals slow_network sms standby streets uploads votes workshop zones"
+).split()
+NAMES = [*HEADLINE, *OTHERS]
+OUTCOMES = {0: "Met", figures.MISSED_STATUS: "Missed a target"}
 
 
-def main() -> None:
-    """Run each benchmark in its own process; exit with an error if any misses its target."""
-    number = sys.argv[1] if sys.argv[1:] else "100000"
-    missed = []
-    for name in BENCHMARKS:
-        print(f"== {name}", flush=True)
-        command = [sys.executable, "-m", f"benchmarks.{name}", *([] if name in STANDALONE else [number])]
-        if subprocess.run(command, check=False).returncode:
-            missed.append(name)
-    if missed:
-        raise SystemExit(f"Missed or not measured: {', '.join(missed)}.")
+def main(arguments: list[str]) -> int:
+    parser = argparse.ArgumentParser(
+        "python -m benchmarks", None, __doc__, formatter_class=argparse.RawTextHelpFormatter
+    )
+    parser.add_argument("names", nargs="*", default=HEADLINE, help="\n".join(NAMES))
+    names = parser.parse_args(arguments).names
+    if names == ["all"]:
+        names = NAMES
+    if unknown := [name for name in names if name.partition(" ")[0] not in NAMES]:
+        parser.error(f"unknown benchmark {unknown[0]!r}; choose from {', '.join(NAMES)}")
+    outcomes: dict[str, list[str]] = {}
+    for name in names:
+        print(f"\n## {name}\n", flush=True)
+        # Django can open only one database in a process.
+        status = subprocess.call([sys.executable, "-m", *shlex.split(f"benchmarks.{name}")])
+        outcomes.setdefault(OUTCOMES.get(status, "Failed"), []).append(name)
+    for outcome, found in outcomes.items():
+        print(f"\n{outcome}: {', '.join(found)}.")
+    return int(list(outcomes) != [OUTCOMES[0]])
 
 
 if __name__ == "__main__":
-    main()
+    sys.exit(main(sys.argv[1:]))

@@ -9,15 +9,15 @@ cost is fixed, so the ratio is checked at the larger size.
 """
 
 import random
+import statistics
 import sys
-import time
 from collections.abc import Callable
 from itertools import islice
 from typing import Any
 
-from benchmarks import ground
+from benchmarks import figures, ground
 
-MAX_SECONDS = 0.2  # at the smaller size
+MAX_MS = 200  # at the smaller size
 MAX_RATIO = 1.5
 MAX_GROWTH = 1.5  # relative to the growth in rows
 SAMPLE_SIZE = 12
@@ -36,21 +36,18 @@ SUBJECTS = (
 
 def main() -> None:
     smaller, larger = (int(argument) for argument in sys.argv[1:3]) if len(sys.argv) > 2 else (10_000, 100_000)
-    ground.setup_database("actors")
-    seconds: dict[int, float] = {}
-    for number in (smaller, larger):
-        _seed_actors(number)
-        seconds[number], ratio = measure(number)
-    if ratio > MAX_RATIO or seconds[smaller] > MAX_SECONDS:
-        raise SystemExit("A suggestion is too slow.")
-    growth = seconds[larger] / seconds[smaller] / (larger / smaller)
-    print(f"{larger // smaller} times the actors: ×{growth:.2f} of that in time (≤ ×{MAX_GROWTH})")
-    if growth > MAX_GROWTH:
-        raise SystemExit("Suggestions grow faster than the directory.")
+    ground.setup_database("actors", fresh=True)
+    _seed_actors(smaller)
+    first, baseline = measure(smaller)
+    figures.report(f"suggestions among {smaller:,} profiles", first, "ms", baseline=baseline, at_most=MAX_MS)
+    _seed_actors(larger)
+    last, baseline = measure(larger)
+    figures.report(f"among {larger:,}", last, "ms", baseline=baseline, at_most=MAX_RATIO, relative=True)
+    figures.report("growth between the two", last / first, "×", at_most=MAX_GROWTH * larger / smaller)
 
 
 def measure(number: int) -> tuple[float, float]:
-    """Return the median seconds of a suggestion, and its ratio to the baseline."""
+    """Return the median milliseconds of a suggestion and of the baseline."""
     from boucle.foundation.actors.models import Actor
     from boucle.foundation.actors.queries import suggestions
 
@@ -59,12 +56,9 @@ def measure(number: int) -> tuple[float, float]:
     actors = [Actor.objects.select_related("contribution__territory").get(pk=ids[index]) for index in chosen]
     assert all(suggestions.list_suggestions(item) for item in actors), "somebody has nobody to meet"
     statements = [_capture_statements(lambda item=item: suggestions.list_suggestions(item)) for item in actors]
-    times = [_time_call(lambda item=item: suggestions.list_suggestions(item)) for item in actors]
-    ours = _median(times)
-    baseline = _median([_time_call(lambda item=item: _execute_statements(item)) for item in statements])
-    summary = f"a suggestion {ours:.3f} s (slowest {max(times):.3f} s), its counting alone {baseline:.3f} s"
-    print(f"{number} actors: {summary}, ×{ours / baseline:.2f} (≤ ×{MAX_RATIO})")
-    return ours, ours / baseline
+    ours = [figures.time_call(lambda item=item: suggestions.list_suggestions(item))[0] for item in actors]
+    baseline = [figures.time_call(lambda item=item: _execute_statements(item))[0] for item in statements]
+    return 1000 * statistics.median(ours), 1000 * statistics.median(baseline)
 
 
 def _capture_statements(call: Callable[[], object]) -> list[tuple[str, list[Any]]]:
@@ -90,16 +84,6 @@ def _execute_statements(statements: list[tuple[str, list[Any]]]) -> None:
         for statement in statements:
             cursor.execute(*statement)
             cursor.fetchall()
-
-
-def _time_call(work: Callable[[], object]) -> float:
-    started = time.perf_counter()
-    work()
-    return time.perf_counter() - started
-
-
-def _median(values: list[float]) -> float:
-    return sorted(values)[len(values) // 2]
 
 
 def _seed_actors(number: int) -> None:
@@ -175,4 +159,4 @@ def _build_contributions(rng: random.Random, communes: list[Any], number: int) -
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

@@ -12,11 +12,11 @@ import time
 from collections import defaultdict
 from typing import Any
 
-from benchmarks import ground
+from benchmarks import figures, ground
 
 SEED = 2027  # held out: other seeds were used while developing the search
 MAX_LOAD_SECONDS, MAX_BYTES_PER_ADDRESS = 60, 200  # load time is per million addresses
-MIN_ACCURACY, MAX_SEARCH_SECONDS = 0.95, 0.005
+MIN_PERCENT, MAX_SEARCH_MS = 95, 5
 
 
 def main() -> None:
@@ -31,25 +31,21 @@ def main() -> None:
         actions.load_territories(places=data.list_places())
     national = ground.DATA_DIR / f"adresses-{size}.csv.gz"
     public = addresses_cases.write_address_file(national, size=size)
-    failed = "again" not in sys.argv and _measure_load(
-        [national, addresses_cases.BONDY, addresses_cases.BRUSSELS], size
-    )
-    failed |= _measure_search(public + addresses_cases.generate_queries(SEED, 1000))
-    if failed:
-        raise SystemExit("A limit is exceeded.")
+    if "again" not in sys.argv:
+        _measure_load([national, addresses_cases.BONDY, addresses_cases.BRUSSELS], size)
+    _measure_search(public + addresses_cases.generate_queries(SEED, 1000))
 
 
-def _measure_load(paths: list[Any], size: int) -> bool:
+def _measure_load(paths: list[Any], size: int) -> None:
     from boucle.foundation.territories.addresses import actions as addresses_actions
 
     started = time.perf_counter()
     report = addresses_actions.load_addresses(paths=paths)
     seconds = time.perf_counter() - started
-    bytes_each = _measure_table_bytes() / report.addresses
-    print(
-        f"{report.addresses} addresses, {report.streets} streets loaded in {seconds:.1f} s, {bytes_each:.0f} bytes each"
+    figures.report(
+        f"loading {report.addresses:,} addresses", seconds, "s", at_most=MAX_LOAD_SECONDS * max(1, size / 1e6)
     )
-    return seconds > MAX_LOAD_SECONDS * max(1, size / 1e6) or bytes_each > MAX_BYTES_PER_ADDRESS
+    figures.report("size of each", _measure_table_bytes() / report.addresses, "B", at_most=MAX_BYTES_PER_ADDRESS)
 
 
 def _measure_table_bytes() -> int:
@@ -66,7 +62,7 @@ def _measure_table_bytes() -> int:
         return int(cursor.fetchone()[0])
 
 
-def _measure_search(cases: list[Any]) -> bool:
+def _measure_search(cases: list[Any]) -> None:
     from django.db import connection
 
     from boucle.foundation.territories.addresses import geocoder
@@ -87,14 +83,15 @@ def _measure_search(cases: list[Any]) -> bool:
         by_variant[case.variant].append((right[:1] == [True], any(right), is_misled))
         if "-v" in sys.argv and right[:1] != [True]:
             print(case, "→", [(address.label, round(address.score, 3)) for address in response.addresses[:3]])
-    for variant, results in sorted(by_variant.items()):
-        print(f"{variant:32}{_format_accuracy(results)}  of {len(results)}")
+    if "-v" in sys.argv:
+        for variant, results in sorted(by_variant.items()):
+            print(f"{variant:32}{_format_accuracy(results)}  of {len(results)}")
     every = [result for results in by_variant.values() for result in results]
-    print(f"{'all':32}{_format_accuracy(every)}  of {len(every)}")
-    median, baseline = statistics.median(times), _measure_baseline()
-    p95 = sorted(times)[int(len(times) * 0.95)]
-    print(f"search {median * 1e3:.2f} ms, p95 {p95 * 1e3:.2f} ms; one street by its number: {baseline * 1e3:.3f} ms")
-    return sum(result[0] for result in every) / len(every) < MIN_ACCURACY or statistics.mean(times) > MAX_SEARCH_SECONDS
+    first, _shown, misled = (100 * statistics.mean(column) for column in zip(*every, strict=True))
+    figures.report(f"right first, of {len(every):,} queries", first, "%", at_least=MIN_PERCENT)
+    figures.report("wrong without a prompt", misled, "%")
+    mean, baseline = 1000 * statistics.mean(times), 1000 * _measure_baseline()
+    figures.report("mean query", mean, "ms", baseline=baseline, at_most=MAX_SEARCH_MS)
 
 
 def _format_accuracy(results: list[tuple[bool, bool, bool]]) -> str:
@@ -129,4 +126,4 @@ def _measure_baseline() -> float:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

@@ -14,9 +14,9 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from benchmarks.ground import SHARED
 from boucle.foundation.territories.addresses import tokens
 
-SHARED = Path(__file__).parents[2] / "shared/data"
 BONDY = SHARED / "adresses-bondy-ban/adresses-93010.csv"
 BRUSSELS = SHARED / "adresses-bruxelles/openaddress-bebru-extrait.csv"
 PUBLIC_QUERIES = SHARED / "adresses-questions/rhone-alpes.csv"

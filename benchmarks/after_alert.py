@@ -11,11 +11,11 @@ import gc
 import gzip
 import itertools
 import json
+import math
 import os
 import random
 import re
 import resource
-import shutil
 import time
 import uuid
 from collections import Counter, defaultdict
@@ -25,7 +25,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlencode
 
-from benchmarks import ground, profiles, sms
+from benchmarks import figures, ground, profiles, sms
 from benchmarks.cluster import list_descendants
 
 READERS, ARRIVAL_SECONDS = 5000, 30
@@ -260,34 +260,28 @@ def _count_results(night: Night) -> dict[str, Any]:
 
 def _report(night: Night, options: argparse.Namespace) -> None:
     p99 = {who: sorted(times)[int(len(times) * 0.99)] for who, times in night.seconds.items()}
+    for who, limit in MAX_P99_SECONDS.items():
+        figures.report(f"{who}, p99", p99.get(who, math.inf), "s", at_most=limit)
+    figures.report("forms acknowledged", len(night.acknowledged))
+    figures.report("acknowledged, then lost", _count_results(night)["lost"], at_most=0)
+    figures.report("requests refused or unanswered", night.errors.total(), at_most=0)
+    share = night.sms_count / min(options.subscribers, options.seconds * sms.RATE)
+    figures.report("SMS, of the gateway's rate", 100 * share, "%", at_least=100 * sms.MIN_RATE_SHARE)
+    figures.report("memory", night.memory, "MiB", at_most=MAX_MEMORY_MIB)
+    print("\nerrors:", dict(night.errors))
     for who, times in sorted(night.seconds.items()):
         print(f"{who}: {len(times)} requests, median {sorted(times)[len(times) // 2]:.2f} s, p99 {p99[who]:.2f} s")
     print("CPU:", ", ".join(f"{name} {seconds:.1f} s" for name, seconds in night.cpu.items()))
     print("worker's backlog:", ", ".join(f"{count} {name}" for name, count in night.backlog.items()))
-    lost, memory = _count_results(night)["lost"], night.memory
-    share, floor = night.sms_count / min(options.subscribers, options.seconds * sms.RATE), sms.MIN_RATE_SHARE
-    results = {
-        f"errors: {dict(night.errors) or 0}, target 0": not night.errors,
-        f"{len(night.acknowledged)} forms acknowledged, {lost} lost, target 0": not lost,
-        **{f"{who} p99, target {limit} s": p99.get(who, limit) < limit for who, limit in MAX_P99_SECONDS.items()},
-        f"memory {memory:.0f} MiB, target {MAX_MEMORY_MIB}": memory <= MAX_MEMORY_MIB,
-        f"{night.sms_count} SMS, {share:.0%} of {sms.RATE} a second, target {floor:.0%}": share >= floor,
-    }
-    for label, is_met in results.items():
-        print(f"{label}: {'met' if is_met else 'MISSED'}")
-    if not all(results.values()):
-        for label, requests in sorted(night.samples.items()):
-            if len(requests) == PROFILED and not options.no_profile:
-                profiles.profile_requests(label, map(_renew_keys, requests))
-        raise SystemExit("A target is missed.")
+    for label, requests in sorted(night.samples.items()):
+        if figures.missed and len(requests) == PROFILED:
+            profiles.profile_requests(label, map(_renew_keys, requests))
 
 
 def _simulate(options: argparse.Namespace) -> Night:
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
-    shutil.rmtree(ground.DATA_DIR / "after_alert", ignore_errors=True)
     os.environ["BOUCLE_BEHIND_PROXY"] = "1"
-    os.environ.setdefault("BOUCLE_STATIC", str(ground.DATA_DIR / "static"))  # kept, since compressing is slow
-    ground.setup_database("after_alert")
+    ground.setup_database("after_alert", fresh=True)
     from boucle.foundation.situations.actions import load_themes
     from tests import gateways
     from tests.factories import rooms
@@ -327,7 +321,6 @@ def main() -> None:
     for name, default in (("readers", READERS), ("staff", STAFF), ("subscribers", SUBSCRIBERS)):
         parser.add_argument(f"--{name}", type=int, default=default)
     parser.add_argument("--postgresql", action="store_true", help="use a temporary server, with durable commits")
-    parser.add_argument("--no-profile", action="store_true", help="print no profile when a target is missed")
     parser.add_argument("--counts", action="store_true", help="let the worker finish, and print only counts, as JSON")
     options = parser.parse_args()
     with ExitStack() as stack:
@@ -343,4 +336,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

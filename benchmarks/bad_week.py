@@ -24,6 +24,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
 
+from benchmarks import figures
 from benchmarks.bad_week_mail import MailServer
 from tests import postgresql
 from tests.journeys import servers
@@ -116,7 +117,7 @@ class Site:
     @contextlib.contextmanager
     def mark_fault(self, trouble: str, *, is_database_ill: bool = False) -> Iterator[None]:
         self.clients.fault, self.clients.is_degraded = trouble, is_database_ill
-        print(f"{trouble}…", flush=True)
+        print(f"{trouble}…", file=sys.stderr)
         yield
         time.sleep(1)
         self.clients.fault, self.clients.is_degraded = "nothing", False
@@ -262,20 +263,16 @@ def _report_results(site: Site) -> list[str]:
     more = sum(len(timestamps) > 2 for timestamps in mail.arrived.values())
     unacknowledged = len(clients.threads) - len(clients.acknowledged)
     delays = sorted(mail.arrived[who][0] - when for who, when in clients.acknowledged.items() if who in mail.arrived)
-    print(
-        f"fiches: {len(clients.acknowledged)} acknowledged, {lost} lost, {duplicates} duplicated,"
-        f" {unacknowledged} never answered\n"
-        f"emails: {unsent} lost, {twice} came twice after {site.kills} kills, {more} more often; "
-        f"median delay {delays[len(delays) // 2]:.1f} s, maximum {delays[-1]:.0f} s\n"
-        + "\n".join(f"longest write while {fault}: {most:.1f} s" for fault, most in clients.longest.items())
-    )
-    failures = {
-        "fiches lost": lost, "fiches doubled": duplicates,
-        "fiches never acknowledged": unacknowledged, "emails lost": unsent,
-        "emails twice": max(0, twice - MAX_EMAILS_IN_FLIGHT * site.kills), "emails three times": more,
-        "writes that waited for something else than the database": clients.slow.total(),
-    }  # fmt: skip
-    return [f"{count} {what}" for what, count in failures.items() if count]
+    known = len(figures.missed)
+    figures.report(f"of {len(clients.threads)} fiches, lost", lost, at_most=0)
+    figures.report("doubled or never acknowledged", duplicates + unacknowledged, at_most=0)
+    figures.report("emails lost or sent three times", unsent + more, at_most=0)
+    figures.report("emails sent twice", twice, at_most=MAX_EMAILS_IN_FLIGHT * site.kills)
+    figures.report("longest email delay", delays[-1], "s")
+    figures.report(f"writes over {MAX_WRITE_SECONDS:.0f} s with the site up", clients.slow.total(), at_most=0)
+    fault = max(clients.longest, key=clients.longest.__getitem__)
+    figures.report(f"longest write (fault: {fault})", clients.longest[fault], "s")
+    return figures.missed[known:]
 
 
 def _prepare_site(environment: dict[str, str]) -> str:
@@ -295,10 +292,8 @@ def main() -> None:
             host = url.split("host=")[1]
             subprocess.run([postgresql.binaries() / "createdb", "-h", host, "-U", "boucle", "boucle"], check=True)
             environment["DATABASE_URL"] = url
-        failures = run_faults(environment, _prepare_site(environment), FAULT_SECONDS, FAULTS)
-    if failures:
-        raise SystemExit("; ".join(failures))
+        run_faults(environment, _prepare_site(environment), FAULT_SECONDS, FAULTS)
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

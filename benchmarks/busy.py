@@ -9,7 +9,7 @@ import random
 import sys
 from collections.abc import Iterator
 
-from benchmarks import ground, lists, web
+from benchmarks import figures, ground, lists, web
 
 MAX_RATIO = 3.0
 FORMATS = ("csv", "geojson")
@@ -19,18 +19,14 @@ REPEATS = 3
 def main() -> None:
     ground.setup_with_fiches(int(sys.argv[1]) if sys.argv[1:] else 100_000)
     requests = [web.build_request(url) for url in lists.build_theme_urls(random.Random(1))]
-    passed = True
     with web.run_server("config.wsgi:application", web.PORT) as port:
         web.run_load(port, requests[-50:], 1, 1.0)
         for export_format in FORMATS:
-            idle, busy = _measure_p99(port, requests), 0.0
+            idle = _measure_p99(port, requests)
             with _run_background_exports(port, export_format):
                 busy = _measure_p99(port, requests)
-            passed = passed and busy <= MAX_RATIO * idle
-            summary = f"p99 idle {idle:.2f} ms, during the export {busy:.2f} ms"
-            print(f"list while {export_format:8} {summary}, ×{busy / idle:.2f} (≤ ×{MAX_RATIO:.0f})", flush=True)
-    if not passed:
-        raise SystemExit("An export keeps readers waiting.")
+            label = f"list during a {export_format} export, p99"
+            figures.report(label, busy, "ms", baseline=idle, at_most=MAX_RATIO, relative=True)
 
 
 def _measure_p99(port: int, requests: list[bytes]) -> float:
@@ -61,4 +57,4 @@ def _download_forever(port: int, form: str) -> None:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

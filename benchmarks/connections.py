@@ -11,11 +11,11 @@ import sys
 import tempfile
 import time
 
-from benchmarks import web
+from benchmarks import figures, web
 
 PAGE = web.build_request("/guide/")
 SAMPLE_SIZE = 100
-MIN_RATIO = 1 / 3
+MAX_RATIO = 3
 
 
 def _fetch(connection: web.Connection) -> None:
@@ -39,9 +39,9 @@ def _measure(count: int) -> None:
     for connection in connections:  # proves that all were open together
         _fetch(connection)
     first, last = statistics.median(waits[:SAMPLE_SIZE]), statistics.median(waits[-SAMPLE_SIZE:])
-    print(f"{count} open: first visitors {first:.2f} ms, last {last:.2f} ms, slowest {max(waits):.0f} ms")
-    if first / last < MIN_RATIO:
-        raise SystemExit("Under the floor.")
+    figures.report(
+        f"a page with {count:,} connections open", last, "ms", baseline=first, at_most=MAX_RATIO, relative=True
+    )
 
 
 def main() -> None:
@@ -61,4 +61,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

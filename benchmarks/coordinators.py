@@ -9,12 +9,17 @@ import time
 from functools import partial
 from typing import Any
 
-from benchmarks import ground, profiles
+from benchmarks import figures, ground, profiles
 
 MAX_MILLISECONDS = 200
 REPEATS = 5
 TERRITORY_CODES = ("FR", "FR-R84", "69266")
-PAGES = ("/t/{}/dashboard/", "/moderation/", "/t/{}/library/", "/t/{}/lessons/loop/")
+PAGES = {
+    "dashboard": "/t/{}/dashboard/",
+    "staff home": "/moderation/",
+    "library": "/t/{}/library/",
+    "lessons": "/t/{}/lessons/loop/",
+}
 
 
 def main() -> None:
@@ -24,18 +29,13 @@ def main() -> None:
 
     refresh_statistics()  # as the worker does each hour
     Territory.objects.filter(code__in=TERRITORY_CODES).update(is_open=True)
-    worst = 0.0
     for territory in Territory.objects.filter(code__in=TERRITORY_CODES).order_by("-population"):
         client = _sign_in(territory)
-        for page in PAGES:
-            median = statistics.median(measure(client, page.format(territory.slug)) for _ in range(REPEATS))
-            worst = max(worst, median)
-            verdict = "met" if median <= MAX_MILLISECONDS else "MISSED"
-            print(f"{territory.name:24} {page:24} {median:6.0f} ms (target {MAX_MILLISECONDS}): {verdict}")
-            if median > MAX_MILLISECONDS:
-                profiles.profile_calls(page.format(territory.slug), [partial(client.get, page.format(territory.slug))])
-    if worst > MAX_MILLISECONDS:
-        raise SystemExit(f"A page takes more than {MAX_MILLISECONDS} ms.")
+        for name, page in PAGES.items():
+            url = page.format(territory.slug)
+            median = statistics.median(measure(client, url) for _ in range(REPEATS))
+            if not figures.report(f"{name} of a {territory.level}", median, "ms", at_most=MAX_MILLISECONDS):
+                profiles.profile_calls(url, [partial(client.get, url)])
 
 
 def _sign_in(territory: Any) -> Any:
@@ -60,4 +60,4 @@ def measure(client: Any, url: str) -> float:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

@@ -14,7 +14,7 @@ import time
 import urllib.request
 from collections.abc import Iterator
 
-from benchmarks import ground, lists, profiles, web
+from benchmarks import figures, ground, lists, profiles, web
 
 MIN_LIST_SPEEDUP, MIN_JSON_SPEEDUP, MIN_CSV_SPEEDUP = 3, 7, 4
 CSV_URL = "/t/france/list/?format=csv"
@@ -31,18 +31,16 @@ def main() -> None:
         _serve_datasette(web.PORT + 1) as datasette,
     ):
         pages = [url.replace("format=json&", "") for url in ours]
-        is_list_fast = _compare_lists("a page", (boucle, datasette), pages, theirs, MIN_LIST_SPEEDUP)
+        _compare_lists("HTML", (boucle, datasette), pages, theirs, MIN_LIST_SPEEDUP)
         as_json = [url.replace("?", ".json?", 1) for url in theirs]
-        is_list_fast &= _compare_lists("JSON", (boucle, datasette), ours, as_json, MIN_JSON_SPEEDUP)
-        is_csv_fast = _compare_csv(
+        _compare_lists("JSON", (boucle, datasette), ours, as_json, MIN_JSON_SPEEDUP)
+        _compare_csv(
             f"http://127.0.0.1:{boucle}{CSV_URL}",
             f"http://127.0.0.1:{datasette}/boucle/everything.csv?_stream=on",
         )
-    if not (is_list_fast and is_csv_fast):
-        raise SystemExit("A target is missed.")
 
 
-def _compare_lists(name: str, ports: tuple[int, int], ours: list[str], theirs: list[str], target: int) -> bool:
+def _compare_lists(name: str, ports: tuple[int, int], ours: list[str], theirs: list[str], target: int) -> None:
     all_requests = [[web.build_request(url) for url in urls] for urls in (ours, theirs)]
     is_fast = True
     for connections in (1, 16):
@@ -51,16 +49,9 @@ def _compare_lists(name: str, ports: tuple[int, int], ours: list[str], theirs: l
         boucle, datasette = (
             web.run_load(port, requests, connections) for port, requests in zip(ports, all_requests, strict=True)
         )
-        ratio = boucle.rate / datasette.rate
-        is_fast = is_fast and ratio >= target and not boucle.failures
-        print(
-            f"list as {name}, {connections:2} conn.  {boucle.rate:6.0f}/s  datasette {datasette.rate:6.0f}/s"
-            f"  ratio {ratio:4.2f} (target {target}): {'met' if ratio >= target else 'MISSED'}",
-            flush=True,
-        )
+        is_fast &= web.report_rates(f"{name} list", connections, boucle, datasette, target)
     if not is_fast:
         profiles.profile_requests(f"a list as {name}", all_requests[0][:100])
-    return is_fast
 
 
 def _list_datasette_pages(rng: random.Random) -> list[str]:
@@ -73,20 +64,14 @@ def _list_datasette_pages(rng: random.Random) -> list[str]:
     return lists.sample_urls(rng, found)
 
 
-def _compare_csv(ours: str, theirs: str) -> bool:
+def _compare_csv(ours: str, theirs: str) -> None:
     """Compare the best run of each, since other load on the machine only adds time."""
     times = [(_download(ours), _download(theirs)) for _ in range(REPEATS)]
     boucle, first = min(boucle for boucle, _ in times)
     datasette, _ = min(datasette for _, datasette in times)
-    ratio = datasette / boucle
-    print(
-        f"everything as CSV  {boucle:5.2f} s, first byte {first * 1000:.0f} ms (< {MAX_FIRST_BYTE_MS})"
-        f"  datasette {datasette:5.2f} s  ratio {ratio:4.2f} (target {MIN_CSV_SPEEDUP}):"
-        f" {'met' if ratio >= MIN_CSV_SPEEDUP else 'MISSED'}"
-    )
-    if ratio < MIN_CSV_SPEEDUP:
+    figures.report("first byte of the CSV", first * 1000, "ms", at_most=MAX_FIRST_BYTE_MS)
+    if not figures.report("whole CSV", boucle, "s", baseline=datasette, at_most=1 / MIN_CSV_SPEEDUP, relative=True):
         profiles.profile_calls("the CSV", [lambda: profiles.serve(web.build_request(CSV_URL))])
-    return ratio >= MIN_CSV_SPEEDUP and first * 1000 < MAX_FIRST_BYTE_MS
 
 
 def _download(url: str) -> tuple[float, float]:
@@ -109,6 +94,7 @@ def _serve_datasette(port: int) -> Iterator[int]:
     if not program.exists():
         subprocess.run([sys.executable, "-m", "venv", folder], check=True)
         subprocess.run([folder / "bin/pip", "install", "--quiet", "datasette"], check=True)
+    _drop_view()
     _create_view()
     limits = ["--setting", "max_csv_mb", "0", "--setting", "sql_time_limit_ms", "60000"]
     command = [program, "serve", web.get_database_path(), "--port", str(port), *limits]
@@ -119,6 +105,15 @@ def _serve_datasette(port: int) -> Iterator[int]:
     finally:
         process.terminate()
         process.wait(timeout=30)
+        _drop_view()  # other benchmarks share the database
+
+
+def _drop_view() -> None:
+    from django.db import connection
+
+    with connection.cursor() as cursor:
+        cursor.execute("DROP VIEW IF EXISTS fiches")
+        cursor.execute("DROP TABLE IF EXISTS everything")
 
 
 def _create_view() -> None:
@@ -128,8 +123,6 @@ def _create_view() -> None:
 
     columns = export.COLUMNS.replace("t.name", "t.name AS town").replace("h.slug", "h.slug AS theme, c.theme_id")
     with connection.cursor() as cursor:
-        cursor.execute("DROP VIEW IF EXISTS fiches")
-        cursor.execute("DROP TABLE IF EXISTS everything")
         cursor.execute(
             f"CREATE VIEW fiches AS SELECT {columns} {export.SQL.partition(export.COLUMNS)[2].split(' ORDER')[0]}"
         )
@@ -137,4 +130,4 @@ def _create_view() -> None:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

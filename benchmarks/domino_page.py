@@ -6,28 +6,18 @@ The page is requested through Django, for a different minute each time to bypass
 the engine's run of the same schedule is timed too, to reveal a slow machine.
 """
 
-import os
-import time
-from collections.abc import Callable
 from datetime import date
-from tempfile import TemporaryDirectory
 from typing import Any
+
+from benchmarks import figures, ground
 
 SERVICES, REPEATS, MAX_SECONDS = 500, 15, 0.2
 SERVICES_PER_FEEDER = 20
 
 
 def main() -> None:
-    with TemporaryDirectory() as folder:
-        os.environ |= {"BOUCLE_DATA": folder, "DJANGO_SETTINGS_MODULE": "config.settings", "BOUCLE_SECRET_KEY": "bench"}
-        os.environ.setdefault("BOUCLE_LOG_LEVEL", "ERROR")
-        import django
-        from django.core.management import call_command
-
-        django.setup()
-        call_command("migrate", verbosity=0)
-        call_command("collectstatic", verbosity=0, interactive=False)
-        _measure(_seed_inventory())
+    ground.setup_database("domino_page", fresh=True)
+    _measure(_seed_inventory())
 
 
 def _seed_inventory() -> Any:
@@ -85,13 +75,14 @@ def _measure(schedule: Any) -> None:
 
     client = Client(headers={"host": "localhost"})
     url = f"/dominos/{schedule.inventory.slug}/{schedule.slug}/"
-    page = [_time_call(lambda minute=minute: _request_page(client, f"{url}?t={minute}")) for minute in _list_minutes()]
+    page = [
+        figures.time_call(lambda minute=minute: _request_page(client, f"{url}?t={minute}"))[0]
+        for minute in _list_minutes()
+    ]
     schedule.inventory.refresh_from_db()
-    engine = [_time_call(lambda: simulation.run_schedule(schedule, is_whole=False)) for _ in range(REPEATS)]
+    engine = [figures.time_call(lambda: simulation.run_schedule(schedule, is_whole=False))[0] for _ in range(REPEATS)]
     median, run = sorted(page)[REPEATS // 2], sorted(engine)[REPEATS // 2]
-    print(f"{SERVICES} services: page {1000 * median:.0f} ms (first {1000 * page[0]:.0f}), its run {1000 * run:.0f} ms")
-    if median > MAX_SECONDS:
-        raise SystemExit(f"The page of a run takes more than {1000 * MAX_SECONDS:.0f} ms.")
+    figures.report(f"simulation page, {SERVICES} services", median, "s", baseline=run, at_most=MAX_SECONDS)
 
 
 def _list_minutes() -> list[int]:
@@ -102,11 +93,5 @@ def _request_page(client: Any, url: str) -> None:
     assert client.get(url).status_code == 200
 
 
-def _time_call(call: Callable[[], object]) -> float:
-    started = time.perf_counter()
-    call()
-    return time.perf_counter() - started
-
-
 if __name__ == "__main__":
-    main()
+    figures.run(main)

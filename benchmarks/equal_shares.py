@@ -3,43 +3,35 @@
 python -m benchmarks.equal_shares
 
 The baseline is what any count must do: for each raise of the shares, one numpy sum of every project's supporters'
-budgets. Loading the ballots into arrays is timed separately.
+budgets.
 """
 
-import time
-from collections.abc import Callable
 from functools import partial
-from typing import Any
 
 import numpy as np
 
+from benchmarks import figures
 from boucle.together.consultations.engine import allocation, equal_shares, payments
 
 VOTERS, PROJECTS, BUDGET = 10_000, 200, 1_000_000
 MEAN_APPROVALS = 10  # per voter, roughly
 MAX_SECONDS = 2.0
-MIN_RATIO = 1 / 60
+MAX_RATIO = 60
+REPEATS = 3
 SEED = 20260101
 
 
 def main() -> None:
-    worst = 0.0
-    for town, skew in (("tastes alike", 0.0), ("a few favourites", 1.0)):
-        costs, ballots = _generate_election(skew)
-        load_seconds, problem = _time_best(partial(allocation.problem, costs, ballots, BUDGET))
-        print(f"{town}: {problem.given.nnz} approvals read in {load_seconds:.2f} s")
+    times = []
+    for skew in (0.0, 1.0):
+        problem = allocation.problem(*_generate_election(skew), BUDGET)
         for satisfaction in equal_shares.SATISFACTIONS:
-            seconds, result = _time_best(partial(equal_shares.allocate, problem, satisfaction=satisfaction, step=1))
-            raises = _count_raises(problem, satisfaction)
-            baseline, _ = _time_best(partial(_run_baseline, problem, raises))
-            line = f"  by {satisfaction}: {len(result.winners)} winners, {result.spent} spent, {raises} counts"
-            print(f"{line}, {seconds:.2f} s; limit {baseline:.3f} s, ratio 1/{seconds / baseline:.0f}")
-            worst = max(worst, seconds)
-            if baseline / seconds < MIN_RATIO:
-                raise SystemExit(f"the ratio is under 1/{1 / MIN_RATIO:.0f}")
-    print(f"slowest {worst:.2f} s, bound {MAX_SECONDS:.0f} s")
-    if worst > MAX_SECONDS:
-        raise SystemExit(f"slower than {MAX_SECONDS:.0f} s")
+            ours = partial(equal_shares.allocate, problem, satisfaction=satisfaction, step=1)
+            sums = partial(_run_baseline, problem, _count_raises(problem, satisfaction))
+            times.append([figures.time_call(work, REPEATS)[0] for work in (ours, sums)])
+    figures.report("slowest count", max(times)[0], "s", at_most=MAX_SECONDS)
+    seconds, baseline = max(times, key=lambda pair: pair[0] / pair[1])
+    figures.report("count with the worst ratio", seconds, "s", baseline=baseline, at_most=MAX_RATIO, relative=True)
 
 
 def _generate_election(skew: float) -> tuple[dict[str, int], list[dict[str, int]]]:
@@ -68,15 +60,5 @@ def _run_baseline(problem: allocation.Problem, times: int) -> None:
             left[who].sum()
 
 
-def _time_best(run: Callable[[], Any]) -> tuple[float, Any]:
-    """Return the seconds of the fastest of three runs, and the result."""
-    times = []
-    for _ in range(3):
-        started = time.perf_counter()
-        result = run()
-        times.append(time.perf_counter() - started)
-    return min(times), result
-
-
 if __name__ == "__main__":
-    main()
+    figures.run(main)

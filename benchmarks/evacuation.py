@@ -4,7 +4,6 @@ python -m benchmarks.evacuation
 """
 
 import re
-import shutil
 import statistics
 import time
 import uuid
@@ -13,7 +12,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from benchmarks import ground, room, web, zones
+from benchmarks import figures, ground, room, web, zones
 
 ADDRESSES, TEAMS, REGISTERED, SUBSCRIBERS = 20_000, 30, 400, 4000
 DRAWING = "45.74,4.85 45.74,4.93 45.80,4.93 45.80,4.85"
@@ -47,8 +46,7 @@ class DoorSimulation(room.Simulation):
 
 
 def main() -> None:
-    shutil.rmtree(ground.DATA_DIR / "evacuation", ignore_errors=True)
-    ground.setup_database("evacuation")
+    ground.setup_database("evacuation", fresh=True)
     from django.test import Client
 
     crisis, houses, client = room.create_room(), zones.list_houses()[:ADDRESSES], Client()
@@ -60,17 +58,15 @@ def main() -> None:
     order = _time(
         partial(client.post, f"{base}map/", {"kind": "evacuated", "form_key": uuid.uuid4(), "drawing": DRAWING})
     )
-    print(f"the order lists {crisis.situation.parties.count()} entries in {order:.0f} ms (target {MAX_ORDER_MS})")
+    figures.report(f"order listing {crisis.situation.parties.count():,} entries", order, "ms", at_most=MAX_ORDER_MS)
     doors = _form_teams(crisis)
-    pages = {"the list": f"{base}people/", "the streets": f"{base}doors/", "a team": doors[0].rsplit("/", 2)[0] + "/"}
-    medians = [statistics.median(_time(partial(client.get, url)) for _run in range(9)) for url in pages.values()]
-    print(", ".join(f"{name}: {median:.0f} ms" for name, median in zip(pages, medians, strict=True)))
+    median = statistics.median(_time(partial(client.get, f"{base}people/")) for _run in range(9))
+    figures.report("list of people", median, "ms", at_most=MAX_LIST_MS)
     headers = {"Cookie": f"sessionid={client.session.session_key}", "Accept-Encoding": "gzip"}
     with web.run_both_servers({"statements": {}}) as ports:
         room.warm_up(ports[0], web.build_request(f"{base}?part=1", **headers))
         delay = room.measure_delays(DoorSimulation(ports[0], crisis, headers, doors))[1]
-    if order > MAX_ORDER_MS or medians[0] > MAX_LIST_MS or delay > room.MAX_P99_MS:
-        raise SystemExit("Over a limit.")
+    figures.report(f"a door's mark on {room.BOARDS} boards, p99", delay, "ms", at_most=room.MAX_P99_MS)
 
 
 def _time(request: Callable[[], Any]) -> float:
@@ -95,4 +91,4 @@ def _form_teams(crisis: Any) -> list[str]:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

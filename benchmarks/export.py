@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 import orjson
 from django.conf import settings
 
-from benchmarks import ground
+from benchmarks import figures, ground
 
 MAX_RATIO = 3.0
 MAX_FIRST_BYTE_MS = 100.0
@@ -41,20 +41,11 @@ CHUNK_BYTES = 64 * 1024
 def main() -> None:
     number = sys.argv[1] if len(sys.argv) > 1 else "100000"
     ground.setup_with_fiches(int(number))
-    passed = True
     for name in EXPORTERS:
-        baseline = min(_measure_in_subprocess(number, name, is_bare=True) for _ in range(REPEATS))
-        ours = min(_measure_in_subprocess(number, name, is_bare=False) for _ in range(REPEATS))
-        ratio, first, grown = ours.seconds / baseline.seconds, ours.first * 1000, ours.memory
-        passed = passed and ratio <= MAX_RATIO and first < MAX_FIRST_BYTE_MS and grown < MAX_MEMORY_MIB
-        print(
-            f"{name:8} {ours.seconds:6.2f} s for {ours.size / 1e6:.0f} MB, ×{ratio:.2f} of {baseline.seconds:.2f} s"
-            f" (≤ ×{MAX_RATIO:.0f}); first byte {first:.0f} ms (< {MAX_FIRST_BYTE_MS:.0f});"
-            f" memory +{grown:.0f} MiB (< {MAX_MEMORY_MIB:.0f})",
-            flush=True,
-        )
-    if not passed:
-        raise SystemExit("An export is slower, later or heavier than it may be.")
+        baseline, ours = (_measure_in_subprocess(number, name, is_bare=is_bare) for is_bare in (True, False))
+        figures.report(f"whole {name}", ours.seconds, "s", baseline=baseline.seconds, at_most=MAX_RATIO, relative=True)
+        figures.report("its first byte", ours.first * 1000, "ms", at_most=MAX_FIRST_BYTE_MS)
+        figures.report("its added memory", ours.memory, "MiB", at_most=MAX_MEMORY_MIB)
 
 
 class Measurement(NamedTuple):
@@ -65,7 +56,7 @@ class Measurement(NamedTuple):
 
 
 def _measure_in_subprocess(number: str, name: str, *, is_bare: bool) -> Measurement:
-    """Peak memory never decreases, so each run needs its own process."""
+    """Peak memory never decreases, so each exporter needs its own process."""
     command = [sys.executable, "-m", "benchmarks.export", number, name, "bare" if is_bare else "boucle"]
     process = subprocess.run(command, env=os.environ, check=True, stdout=subprocess.PIPE, text=True)
     return Measurement(*json.loads(process.stdout.splitlines()[-1]))
@@ -78,7 +69,7 @@ def _measure_export(number: str, name: str, implementation: str) -> Measurement:
     importlib.import_module(settings.ROOT_URLCONF)  # a running server has already imported its views
     next(iter(stream()))  # warm up
     before = _get_peak_memory_mib()
-    seconds, first, size = _consume_stream(stream)
+    seconds, first, size = min(_consume_stream(stream) for _ in range(REPEATS))
     return Measurement(seconds, first, size, _get_peak_memory_mib() - before)
 
 
@@ -162,4 +153,4 @@ if __name__ == "__main__":
     if len(sys.argv) == 4:
         print(json.dumps(_measure_export(*sys.argv[1:])))
     else:
-        main()
+        figures.run(main)

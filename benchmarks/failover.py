@@ -18,6 +18,7 @@ from urllib.parse import urlsplit
 import psycopg
 
 from benchmarks import cluster as machines
+from benchmarks import figures
 from benchmarks.bad_week import is_web_process
 from benchmarks.cluster import NODES, Cluster
 from tests.journeys.test_kill import connected, propose
@@ -111,7 +112,7 @@ def run_kills(cluster: Cluster, load: Load, kills: int) -> dict[str, list[float]
         since = time.monotonic()
         kill(cluster, load, NODES[number // 3 % 3])
         outages.setdefault(kill.__name__, []).append(load.measure_outage(since))
-        print(f"{number + 1}/{kills} {kill.__name__}: no write for {outages[kill.__name__][-1]:.1f} s", flush=True)
+        print(f"{number + 1}/{kills} {kill.__name__}: no write for {outages[kill.__name__][-1]:.1f} s", file=sys.stderr)
     return outages
 
 
@@ -133,13 +134,13 @@ def main() -> None:
         stored = Counter(fetch_column(cluster, "SELECT title FROM lifecycle_contribution"))
     lost = sum(title not in stored for _at, title in load.acknowledged)
     doubled, unserved = stored.total() - len(stored), load.reads.total() - load.reads[200]
-    print(f"{len(load.acknowledged)} writes acknowledged: {lost} lost, {doubled} duplicated (target 0)")
-    print(f"{load.reads.total()} home pages requested: {unserved} not served (target 0); statuses {dict(load.reads)}")
     for name, seconds in outages.items():
-        print(f"{name}: {len(seconds)} times, writes back within {max(seconds):.1f} s (target {MAX_OUTAGE_SECONDS} s)")
-    if lost or doubled or unserved or max(map(max, outages.values())) >= MAX_OUTAGE_SECONDS:
-        raise SystemExit("A target is missed.")
+        label = f"longest outage, {name.removeprefix('kill_')} killed {len(seconds)} times"
+        figures.report(label, max(seconds), "s", at_most=MAX_OUTAGE_SECONDS)
+    figures.report(f"of {len(load.acknowledged):,} writes, lost or doubled", lost + doubled, at_most=0)
+    if not figures.report(f"of {load.reads.total():,} home pages, not served", unserved, at_most=0):
+        print("statuses:", dict(load.reads))
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

@@ -2,6 +2,7 @@
 
 import os
 import random
+import shutil
 import tempfile
 from collections.abc import Iterator
 from datetime import timedelta
@@ -13,6 +14,7 @@ SEED = 20260119
 BATCH_SIZE = 2000
 UNLOCATED_SHARE = 0.15  # fiches with a commune but no point
 DATA_DIR = Path(os.environ.get("BOUCLE_BENCH", Path(tempfile.gettempdir()) / "boucle-bench"))
+SHARED = Path(os.environ.get("BENCH_INPUTS", Path(__file__).parents[2] / "shared/data"))  # public data sets
 
 TITLES = (
     "Soupe chaude;Prêt de couvertures;Recharge de téléphones;Garde d’enfants;Courses à domicile;Groupe électrogène;"
@@ -37,10 +39,19 @@ PHRASES = (
 ).split(";")
 
 
-def setup_database(name: str) -> None:
+def find_input(name: str) -> Path:
+    if not (SHARED / name).exists():
+        raise SystemExit(f"This benchmark reads {name}: set BENCH_INPUTS to the folder that holds it.")
+    return SHARED / name
+
+
+def setup_database(name: str, *, fresh: bool = False) -> None:
     """Set up Django on the named database, creating it if needed."""
+    if fresh:
+        shutil.rmtree(DATA_DIR / name, ignore_errors=True)
     os.environ["BOUCLE_DATA"] = str(DATA_DIR / name)
     os.environ.setdefault("BOUCLE_SECRET_KEY", "a key for measures only")
+    os.environ.setdefault("BOUCLE_STATIC", str(DATA_DIR / "static"))  # shared, since compressing is slow
     os.environ.setdefault("BOUCLE_HOSTS", "*")
     os.environ.setdefault("BOUCLE_LOG_LEVEL", "ERROR")
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")

@@ -13,14 +13,13 @@ import itertools
 import json
 import os
 import resource
-import shutil
 import subprocess
 import sys
 import time
 from collections.abc import Iterator, Sequence
 from typing import Any, BinaryIO, NamedTuple
 
-from benchmarks import ground, raw
+from benchmarks import figures, ground, raw
 from config import cli
 
 FORMATS = ("csv", "xlsx")
@@ -29,7 +28,7 @@ MIN_FINAL_RATE = 0.7  # relative to the first part
 MAX_MEMORY_MIB = 64.0  # growth allowed after the first part
 REPEATS = 20
 MIN_RATIO = 1 / 60  # of the raw insert rate: each row is also parsed, validated, routed and notified
-TARGET_RATE = 1000  # rows a second, reading included; shown but not enforced, since it depends on the machine
+TARGET_RATE = 1000  # rows a second, reading included
 MAX_READ_SECONDS = 60.0  # for 100,000 rows
 HEADER = [
     "Nom",
@@ -54,24 +53,18 @@ class Measurement(NamedTuple):
 
 def main() -> None:
     number = int(sys.argv[1]) if len(sys.argv) > 1 else 100_000
-    held = True
     for file_format in FORMATS:
         measured = _measure_in_subprocess(file_format, number)
         first, last = number / PARTS / measured.parts[0], number / PARTS / measured.parts[-1]
-        ratio = measured.baseline / measured.batch * number / sum(measured.parts)
-        allowed = MAX_READ_SECONDS * max(number, 10_000) / 100_000
-        held = held and last >= MIN_FINAL_RATE * first and measured.memory < MAX_MEMORY_MIB and ratio >= MIN_RATIO
-        held = held and measured.read <= allowed
-        print(
-            f"{file_format:5} read in {measured.read:.1f} s (≤ {allowed:.0f});"
-            f" {first:.0f} rows/s at first, {last:.0f} at last"
-            f" (≥ ×{MIN_FINAL_RATE}); memory +{measured.memory:.0f} MiB (< {MAX_MEMORY_MIB:.0f}); ratio {ratio:.3f}"
-            f" (≥ {MIN_RATIO:.3f}); {number / (measured.read + sum(measured.parts)):.0f} rows/s in all"
-            f" (target {TARGET_RATE})",
-            flush=True,
+        stored, raw_rate = number / sum(measured.parts), measured.batch / measured.baseline
+        overall = number / (measured.read + sum(measured.parts))
+        figures.report(f"{number:,} {file_format} rows", overall, "/s", at_least=TARGET_RATE)
+        figures.report("reading", measured.read, "s", at_most=MAX_READ_SECONDS * max(number, 10_000) / 100_000)
+        figures.report("storing", stored, "/s", baseline=raw_rate, at_least=MIN_RATIO, relative=True)
+        figures.report(
+            "last tenth, against the first", last, "/s", baseline=first, at_least=MIN_FINAL_RATE, relative=True
         )
-    if not held:
-        raise SystemExit("An import is too slow, slows down or uses too much memory.")
+        figures.report("memory growth", measured.memory, "MiB", at_most=MAX_MEMORY_MIB)
 
 
 def _measure_in_subprocess(file_format: str, number: int) -> Measurement:
@@ -81,8 +74,7 @@ def _measure_in_subprocess(file_format: str, number: int) -> Measurement:
 
 
 def measure(file_format: str, number: int) -> Measurement:
-    shutil.rmtree(ground.DATA_DIR / f"imports-{file_format}", ignore_errors=True)
-    ground.setup_database(f"imports-{file_format}")
+    ground.setup_database(f"imports-{file_format}", fresh=True)
     from boucle.commons.opendata.actions import batches
 
     gc.freeze()  # as `boucle import` and the worker do
@@ -172,4 +164,4 @@ if __name__ == "__main__":
     if len(sys.argv) > 2:
         print(json.dumps(measure(sys.argv[2], int(sys.argv[1]))))
     else:
-        main()
+        figures.run(main)

@@ -9,27 +9,24 @@ from collections.abc import Callable, Iterable
 from typing import Any
 from urllib.parse import quote
 
-from benchmarks import ground, web
+from benchmarks import figures, ground, web
 
-MIN_DISTINCT_RATIO, MIN_REPEATED_RATIO = 0.25, 1 / 3
+MIN_DISTINCT_RATIO, MIN_REPEATED_RATIO = 1 / 2, 1 / 3
 MAX_URLS = 3000  # enough that a run of distinct requests does not repeat one
 
 
 def main() -> None:
-    ground.setup_with_fiches(int(sys.argv[1]) if sys.argv[1:] else 10_000)
+    ground.setup_with_fiches(int(sys.argv[1]) if sys.argv[1:] else 100_000)
     rng = random.Random(1)
-    passed = [measure(name, make(rng)) for name, make in SCENARIOS.items()]
-    if not all(passed):
-        raise SystemExit("A path is under its floor.")
-
-
-def measure(name: str, urls: list[str]) -> bool:
-    statements = {url: _record_list_statements(url) for url in urls}
-    requests = [web.build_request(url) for url in urls]
-    with web.run_both_servers({"statements": statements}, **web.NO_PAGE_CACHE) as ports:
-        distinct = web.compare_servers(f"{name}, distinct", ports, requests, MIN_DISTINCT_RATIO)
-    with web.run_both_servers({"statements": statements}) as ports:
-        return web.compare_servers(f"{name}, repeated", ports, requests[:20], MIN_REPEATED_RATIO) and distinct
+    urls = {name: make(rng) for name, make in SCENARIOS.items()}
+    baseline = {"statements": {url: _record_list_statements(url) for each in urls.values() for url in each}}
+    requests = {name: [web.build_request(url) for url in each] for name, each in urls.items()}
+    with web.run_both_servers(baseline, **web.NO_PAGE_CACHE) as ports:
+        for name, each in requests.items():
+            web.compare_servers(name, ports, each, MIN_DISTINCT_RATIO)
+    repeated = [request for each in requests.values() for request in each[:20]]
+    with web.run_both_servers(baseline) as ports:
+        web.compare_servers("repeated URLs", ports, repeated, MIN_REPEATED_RATIO)
 
 
 def _record_list_statements(url: str) -> list[tuple[str, list[Any]]]:
@@ -104,7 +101,7 @@ def sample_urls(rng: random.Random, urls: list[str]) -> list[str]:
     return unique[:MAX_URLS]
 
 
-SCENARIOS = {"list, a theme": build_theme_urls, "list, a box": build_bbox_urls, "search by words": build_search_urls}
+SCENARIOS = {"by theme": build_theme_urls, "by map box": build_bbox_urls, "by words": build_search_urls}
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

@@ -9,13 +9,11 @@ recurrences.
 
 import random
 import sys
-import time
-from collections.abc import Callable
 from datetime import date, timedelta
 from itertools import islice
 from typing import Any
 
-from benchmarks import ground
+from benchmarks import figures, ground
 
 MAX_RATIO = 3.0
 REPEATS = 5
@@ -48,18 +46,11 @@ def main() -> None:
     found = loop_queries.get_loop_stats(territory)
     expected = _run_baseline(territory.pk)
     assert (found.lessons, found.delays) == expected, (found.lessons, found.delays, expected)
-    ours = min(_time_call(lambda: loop_queries.get_loop_stats(territory)) for _ in range(REPEATS))
-    baseline = min(_time_call(lambda: _run_baseline(territory.pk)) for _ in range(REPEATS))
-    ratio = ours / baseline
-    print(f"loop of {found.lessons} lessons: {ours:.3f} s, raw SQL {baseline:.3f} s, ×{ratio:.2f} (≤ ×{MAX_RATIO:.0f})")
-    if ratio > MAX_RATIO:
-        raise SystemExit("The loop chart is too slow.")
-
-
-def _time_call(work: Callable[[], object]) -> float:
-    started = time.perf_counter()
-    work()
-    return time.perf_counter() - started
+    ours, _ = figures.time_call(lambda: loop_queries.get_loop_stats(territory), REPEATS)
+    baseline, _ = figures.time_call(lambda: _run_baseline(territory.pk), REPEATS)
+    figures.report(
+        f"chart of {found.lessons:,} lessons", ours, "s", baseline=baseline, at_most=MAX_RATIO, relative=True
+    )
 
 
 def _run_baseline(territory: int) -> tuple[int, tuple[float, ...]]:
@@ -142,4 +133,4 @@ def _build_lesson(rng: random.Random, row: Any) -> Any:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

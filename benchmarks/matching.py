@@ -11,6 +11,7 @@ import numpy as np
 from scipy.sparse import coo_array
 from scipy.sparse.csgraph import min_weight_full_bipartite_matching
 
+from benchmarks import figures
 from boucle.during.mutual_aid.engine import pairing
 
 MAX_SECONDS, MAX_SINGLE_SECONDS = 10.0, 0.050
@@ -23,7 +24,7 @@ def main() -> None:
     number = int(sys.argv[1]) if sys.argv[1:] else 100_000
     needs, offers = _generate_needs_and_offers(number)
     started = time.perf_counter()
-    matched = len(pairing.match_all(needs, offers).need)
+    pairing.match_all(needs, offers)
     seconds = time.perf_counter() - started
     single_need = pairing.Needs(*(column[:1] for column in needs))
     started = time.perf_counter()
@@ -31,13 +32,10 @@ def main() -> None:
     best = time.perf_counter() - started
     memory = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
     ratio = _compute_cost_ratio(*_generate_needs_and_offers(number // 10))
-    print(
-        f"{number:,} needs and offers: {matched:,} matched in {seconds:.1f} s (≤ {MAX_SECONDS:.0f}), {memory:.0f} MiB"
-        f" (≤ {MAX_MEMORY_MIB}); the best for one: {best * 1000:.0f} ms (≤ {MAX_SINGLE_SECONDS * 1000:.0f});"
-        f" a tenth of them costs {ratio:.4f} of the optimum (≤ {MAX_COST_RATIO})"
-    )
-    if seconds > MAX_SECONDS or best > MAX_SINGLE_SECONDS or memory > MAX_MEMORY_MIB or ratio > MAX_COST_RATIO:
-        raise SystemExit("A limit is missed.")
+    figures.report(f"{number:,} needs and offers", seconds, "s", at_most=MAX_SECONDS)
+    figures.report("memory", memory, "MiB", at_most=MAX_MEMORY_MIB)
+    figures.report("cost above the optimum, on a tenth", 100 * (ratio - 1), "%", at_most=100 * (MAX_COST_RATIO - 1))
+    figures.report("best offers for one need", 1000 * best, "ms", at_most=1000 * MAX_SINGLE_SECONDS)
 
 
 def _generate_needs_and_offers(number: int) -> tuple[pairing.Needs, pairing.Offers]:
@@ -92,4 +90,4 @@ def _compute_cost_ratio(needs: pairing.Needs, offers: pairing.Offers) -> float:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

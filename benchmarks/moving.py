@@ -9,7 +9,7 @@ import sys
 import time
 from collections.abc import Iterator
 
-from benchmarks import ground, web
+from benchmarks import figures, ground, web
 
 USERS = 16
 MAX_P95_MS = 200
@@ -22,10 +22,8 @@ def main() -> None:
     with web.run_server("config.wsgi:application", web.PORT) as port:
         web.fetch(port, next(_generate_move_urls(random.Random(0))))
         times = sorted(_measure_moves(port))
-    median, p95 = (times[int(len(times) * share)] * 1000 for share in (0.5, 0.95))
-    print(f"{USERS} people on {number:,} fiches: {len(times)} moves, p50 {median:.0f} ms, p95 {p95:.0f} ms")
-    if p95 > MAX_P95_MS:
-        raise SystemExit("Too slow.")
+    p95 = times[int(len(times) * 0.95)] * 1000
+    figures.report(f"{USERS} people pan a map of {number:,} fiches, p95", p95, "ms", at_most=MAX_P95_MS)
 
 
 def _generate_move_urls(rng: random.Random) -> Iterator[str]:
@@ -63,4 +61,4 @@ def _measure_moves(port: int) -> Iterator[float]:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

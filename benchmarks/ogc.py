@@ -16,9 +16,9 @@ import urllib.request
 from collections.abc import Iterator
 from pathlib import Path
 
-from benchmarks import ground, web
+from benchmarks import figures, ground, web
 
-TARGET_SPEEDUP, MIN_SPEEDUP = 3, 0.6
+MIN_SPEEDUP = 3
 ITEMS = ("/ogc/collections/france.initiatives/items", "/collections/initiatives/items")
 URLS_PER_CASE = 3000
 
@@ -30,7 +30,6 @@ def main() -> None:
         "the whole country": lambda number: f"limit=100&bbox=-{20 + number / 1e4},30,20,60",
         "a town's box": lambda number: f"limit=100&bbox={_draw_box(rng)}",
     }
-    is_fast = True
     with (
         web.run_server("config.wsgi:application", web.PORT, **web.NO_PAGE_CACHE) as boucle,
         _serve_pygeoapi(boucle) as peer,
@@ -41,14 +40,7 @@ def main() -> None:
                 ours, theirs = (
                     _measure(*each, queries, connections) for each in zip((boucle, peer), ITEMS, strict=True)
                 )
-                is_fast = is_fast and ours >= MIN_SPEEDUP * theirs
-                print(
-                    f"{name}, {connections:2} conn.  {ours:6.1f}/s  pygeoapi {theirs:6.1f}/s"
-                    f"  ratio {ours / theirs:4.1f} (target {TARGET_SPEEDUP}, floor {MIN_SPEEDUP})",
-                    flush=True,
-                )
-    if not is_fast:
-        raise SystemExit("Under its floor.")
+                web.report_rates(name, connections, ours, theirs, MIN_SPEEDUP)
 
 
 def _draw_box(rng: random.Random) -> str:
@@ -56,13 +48,10 @@ def _draw_box(rng: random.Random) -> str:
     return f"{lon:.4f},{lat:.4f},{lon + 0.2:.4f},{lat + 0.15:.4f}"
 
 
-def _measure(port: int, path: str, queries: list[str], connections: int) -> float:
+def _measure(port: int, path: str, queries: list[str], connections: int) -> web.LoadResult:
     requests = [web.build_request(f"{path}?f=json&{query}") for query in queries]
     web.run_load(port, requests[-20:], 1, web.SECONDS / 4)  # warm up imports
-    result = web.run_load(port, requests, connections)
-    if result.failures:
-        raise SystemExit(f"{path}: {result.failures} requests failed.")
-    return result.rate
+    return web.run_load(port, requests, connections)
 
 
 @contextlib.contextmanager
@@ -117,4 +106,4 @@ def _build_config(package: Path, port: int) -> dict[str, object]:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

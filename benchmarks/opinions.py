@@ -5,23 +5,20 @@ python -m benchmarks.opinions
 Runs 1,000,000 and 2,000,000 votes of 10,000 people on 300 statements, each in its own process; peak memory includes
 libraries. The baseline is `scipy.sparse.linalg.svds` for two components of the same latest votes, which any map must do
 once. The map up to its groups is compared with it. The total, with the bootstrap that recomputes the components for
-each resample, must stay within a second. Parsing the CSV export is timed too.
+each resample, must stay within a second.
 """
 
 import json
 import resource
 import subprocess
 import sys
-import time
-from collections.abc import Callable
-from pathlib import Path
-from tempfile import TemporaryDirectory
 from typing import Any
 
 import numpy as np
 from scipy import sparse
 from scipy.sparse import linalg
 
+from benchmarks import figures
 from boucle.together.consultations.engine import bridges, opinions, representative, votes
 
 PEOPLE, STATEMENTS = 10_000, 300
@@ -36,26 +33,15 @@ WITH_BOOTSTRAP, WITHOUT_BOOTSTRAP = opinions.Limits(), opinions.Limits(resamples
 
 
 def main() -> None:
-    if len(sys.argv) > 1:
-        print(json.dumps(_measure(int(sys.argv[1]))))
-        return
     small, large = (_measure_in_subprocess(size) for size in SIZES)
-    faults = []
     for size, found in zip(SIZES, (small, large), strict=True):
-        ratio = found["map"] / found["svds"]
-        print(
-            f"{size:9,} votes  map {found['map']:.3f} s, ×{ratio:.1f} of svds {found['svds']:.3f} s"
-            f" (≤ ×{MAX_RATIO:.0f});"
-            f" with stability {found['all']:.2f} s; peak {found['peak']:.0f} MiB, {found['before']:.0f} of it before;"
-            f" {found['groups']} groups; its CSV read in {found['csv']:.2f} s"
+        figures.report(
+            f"map of {size:,} votes", found["map"], "s", baseline=found["svds"], at_most=MAX_RATIO, relative=True
         )
-        faults += ["too far from svds"] * (ratio > MAX_RATIO)
-    slower, heavier = large["all"] / small["all"], large["peak"] / small["peak"]
-    print(f"twice the votes: time ×{slower:.2f}, peak ×{heavier:.2f} (≤ ×{MAX_GROWTH:.0f})")
-    faults += ["too slow"] * (small["all"] > MAX_SECONDS) + ["too heavy"] * (small["peak"] > MAX_MEMORY_MIB)
-    faults += ["grows faster than the votes"] * (max(slower, heavier) > MAX_GROWTH)
-    if faults:
-        raise SystemExit(f"The map of opinions: {', '.join(faults)}.")
+    figures.report("the first, with its stability", small["all"], "s", at_most=MAX_SECONDS)
+    figures.report("its memory", small["peak"], "MiB", at_most=MAX_MEMORY_MIB)
+    growth = max(large[name] / small[name] for name in ("all", "peak"))
+    figures.report("time or memory for twice the votes", growth, "×", at_most=MAX_GROWTH)
 
 
 def _measure_in_subprocess(size: int) -> dict[str, float]:
@@ -66,22 +52,20 @@ def _measure_in_subprocess(size: int) -> dict[str, float]:
 
 
 def _measure(size: int) -> dict[str, float]:
-    """Read peak memory before svds and the CSV, which are not part of the map.
+    """Read peak memory before svds, which is not part of the map.
 
     Runs alternate, so other load affects both.
     """
     raw_votes = _generate_votes(size)
-    before = _get_peak_memory_mib()
-    first, found = _time_call(lambda: _compute_map(raw_votes, WITH_BOOTSTRAP))
+    first, _ = figures.time_call(lambda: _compute_map(raw_votes, WITH_BOOTSTRAP))
     after = _get_peak_memory_mib()
     matrix = _build_vote_matrix(raw_votes)
     whole, groups, baseline = [first], [], []
     for _ in range(REPEATS):
-        baseline.append(_time_call(lambda: linalg.svds(matrix, k=2, random_state=SEED))[0])
-        groups.append(_time_call(lambda: _compute_map(raw_votes, WITHOUT_BOOTSTRAP))[0])
-        whole.append(_time_call(lambda: _compute_map(raw_votes, WITH_BOOTSTRAP))[0])
-    times = {"all": min(whole), "map": min(groups), "svds": min(baseline), "csv": _measure_csv_parsing(raw_votes)}
-    return {**times, "peak": after, "before": before, "groups": found.count}
+        baseline.append(figures.time_call(lambda: linalg.svds(matrix, k=2, random_state=SEED))[0])
+        groups.append(figures.time_call(lambda: _compute_map(raw_votes, WITHOUT_BOOTSTRAP))[0])
+        whole.append(figures.time_call(lambda: _compute_map(raw_votes, WITH_BOOTSTRAP))[0])
+    return {"all": min(whole), "map": min(groups), "svds": min(baseline), "peak": after}
 
 
 def _generate_votes(size: int) -> tuple[np.ndarray[Any, Any], ...]:
@@ -113,26 +97,12 @@ def _build_vote_matrix(raw_votes: tuple[Any, ...]) -> sparse.csr_array:
     return sparse.csr_array((matrix[seen].astype(np.float64), seen), shape=matrix.shape)
 
 
-def _measure_csv_parsing(raw_votes: tuple[Any, ...]) -> float:
-    from boucle.together.consultations.management.recompute import polis
-
-    people, statements, values, timestamps = raw_votes
-    with TemporaryDirectory() as folder:
-        path = Path(folder) / "votes.csv"
-        table = np.column_stack((timestamps, statements, people, values))
-        np.savetxt(path, table, "%d", ",", header="timestamp,comment-id,voter-id,vote", comments="")
-        return _time_call(lambda: polis.read_votes(path))[0]
-
-
-def _time_call(run: Callable[[], Any]) -> tuple[float, Any]:
-    started = time.perf_counter()
-    found = run()
-    return time.perf_counter() - started, found
-
-
 def _get_peak_memory_mib() -> float:
     return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
 
 
 if __name__ == "__main__":
-    main()
+    if sys.argv[1:]:
+        print(json.dumps(_measure(int(sys.argv[1]))))
+    else:
+        figures.run(main)

@@ -8,21 +8,20 @@ import random
 import sys
 import time
 
-from benchmarks import ground, web
+from benchmarks import figures, ground, web
 
 MIN_RATIO, MIN_RATIO_304 = 1 / 3, 1 / 2
 PAGE_COUNT = 40  # distinct pages being read at the same time
 
 
 def main() -> None:
-    ground.setup_with_fiches(int(sys.argv[1]) if sys.argv[1:] else 10_000)
+    ground.setup_with_fiches(int(sys.argv[1]) if sys.argv[1:] else 100_000)
     rng = random.Random(2)
-    passed = [measure("fiche page", _build_fiche_urls(rng)), measure("map, groups", _build_cluster_urls(rng))]
-    if not all(passed):
-        raise SystemExit("A path is under its floor.")
+    measure("cached fiche", _build_fiche_urls(rng))
+    measure("cached map", _build_cluster_urls(rng))
 
 
-def measure(name: str, urls: list[str]) -> bool:
+def measure(name: str, urls: list[str]) -> None:
     with web.run_server("config.wsgi:application", web.PORT + 2) as port:
         responses = {url: web.fetch(port, url) for url in urls}
     uncached = [url for url, (status, headers, _) in responses.items() if status != 200 or "etag" not in headers]
@@ -36,9 +35,9 @@ def measure(name: str, urls: list[str]) -> bool:
         _wait_for_cache_window()
         for url in canned:
             web.fetch(ports[0], url)
-        is_fast = web.compare_servers(name, ports, [web.build_request(url) for url in canned], MIN_RATIO)
+        web.compare_servers(name, ports, [web.build_request(url) for url in canned], MIN_RATIO)
         conditional = [web.build_request(url, **{"If-None-Match": etag}) for url, (etag, _, _) in canned.items()]
-        return web.compare_servers(f"{name}, 304", ports, conditional, MIN_RATIO_304) and is_fast
+        web.compare_servers(f"{name}, 304", ports, conditional, MIN_RATIO_304)
 
 
 def _wait_for_cache_window() -> None:
@@ -66,4 +65,4 @@ def _build_cluster_urls(rng: random.Random) -> list[str]:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

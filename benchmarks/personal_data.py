@@ -4,11 +4,10 @@ python -m benchmarks.personal_data
 """
 
 import random
-import shutil
-import time
+from functools import partial
 from typing import Any
 
-from benchmarks import ground
+from benchmarks import figures, ground
 from benchmarks.room import create_room
 from benchmarks.zones import SYLLABLES
 
@@ -19,8 +18,7 @@ NAME, PHONE, EMAIL = "Marie Roux", "+33639987741", "roux@exemple.fr"
 
 
 def main() -> None:
-    shutil.rmtree(ground.DATA_DIR / "personal_data", ignore_errors=True)
-    ground.setup_database("personal_data")
+    ground.setup_database("personal_data", fresh=True)
     from django.test import Client
 
     room, client, slowest = create_room(), Client(), 0.0
@@ -29,16 +27,12 @@ def main() -> None:
     url = f"/t/{room.situation.territory.slug}/personal-data/"
     client.get(url)
     for who in (PHONE, EMAIL, NAME):
-        durations = []
         for _run in range(3):
-            started, cpu = time.perf_counter(), time.process_time()
-            if client.post(url, {"who": who}).content.count(b'name="keys"') != 5:
+            seconds, response = figures.time_call(partial(client.post, url, {"who": who}))
+            if response.content.count(b'name="keys"') != 5:
                 raise SystemExit("The page must find the person's five records.")
-            durations.append((time.perf_counter() - started, time.process_time() - cpu))
-        print(f"{who}: " + ", ".join(f"{wall:.2f} s (CPU {cpu:.2f} s)" for wall, cpu in durations))
-        slowest = max(slowest, max(durations)[0])
-    if slowest > MAX_SECONDS:
-        raise SystemExit(f"Over its limit of {MAX_SECONDS} s.")
+            slowest = max(slowest, seconds)
+    figures.report(f"a person among {5 * EACH:,} records, slowest", slowest, "s", at_most=MAX_SECONDS)
 
 
 def seed(room: Any) -> None:
@@ -92,4 +86,4 @@ def seed(room: Any) -> None:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

@@ -3,10 +3,9 @@
 python -m benchmarks.plan_import
 """
 
-import shutil
 import time
 
-from benchmarks import ground
+from benchmarks import figures, ground
 from tests.factories.documents import docx, paragraph, table
 
 PAGES, ROWS = 200, 25
@@ -15,8 +14,7 @@ SENTENCE = "Le poste de commandement fait fermer les routes inondées et prévie
 
 
 def main() -> None:
-    shutil.rmtree(ground.DATA_DIR / "plan_import", ignore_errors=True)
-    ground.setup_database("plan_import")
+    ground.setup_database("plan_import", fresh=True)
     from django.core.files.uploadedfile import SimpleUploadedFile
     from django.test import Client
 
@@ -26,17 +24,14 @@ def main() -> None:
     situation, client = create_room().situation, Client()
     client.force_login(situation.activated_by)
     file = SimpleUploadedFile("plan.docx", docx(*map(_build_page, range(PAGES))))
-    started, cpu = time.perf_counter(), time.process_time()
+    started = time.perf_counter()
     url = client.post(f"/t/{situation.territory.slug}/plans/import/", {"file": file})["Location"]
     client.get(url)
-    previewed = time.perf_counter()
     if client.post(url, {"name": "Plan", **{f"table_{n}": "directory" for n in range(PAGES // 4)}}).status_code != 302:
         raise SystemExit("The import failed.")
     seconds = time.perf_counter() - started
-    print(f"{Section.objects.count()} sections, {Person.objects.count()} contacts: {seconds:.1f} s", end=" ")
-    print(f"(preview {previewed - started:.1f} s, CPU {time.process_time() - cpu:.1f} s)")
-    if seconds > MAX_SECONDS:
-        raise SystemExit(f"Over its limit of {MAX_SECONDS} s.")
+    label = f"{PAGES} pages, {Section.objects.count()} sections, {Person.objects.count():,} contacts"
+    figures.report(label, seconds, "s", at_most=MAX_SECONDS)
 
 
 def _build_page(number: int) -> str:
@@ -49,4 +44,4 @@ def _build_page(number: int) -> str:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

@@ -5,19 +5,17 @@ python -m benchmarks.printing
 
 import io
 import random
-import shutil
 import time
 
 import pypdf
 
-from benchmarks import ground
+from benchmarks import figures, ground
 
 SECTIONS, CONTACTS, MIN_PAGES, MAX_SECONDS = 130, 300, 200, 10
 
 
 def main() -> None:
-    shutil.rmtree(ground.DATA_DIR / "printing", ignore_errors=True)
-    ground.setup_database("printing")
+    ground.setup_database("printing", fresh=True)
     from django.test import Client
 
     from boucle.before.plans.models import Measure
@@ -41,10 +39,10 @@ def main() -> None:
         (ground.DATA_DIR / "printing" / f"plan.{extension}").write_bytes(response.content)
         if extension == "pdf":
             pages = len(pypdf.PdfReader(io.BytesIO(response.content)).pages)
-        print(f"{extension}: {seconds:.1f} s for the {pages} pages of the PDF, limit {MAX_SECONDS} s")
-        if seconds > MAX_SECONDS or pages < MIN_PAGES or response.status_code != 200:
-            raise SystemExit("A target is missed.")
+        if pages < MIN_PAGES or response.status_code != 200:
+            raise SystemExit("The plan was not printed whole.")
+        figures.report(f"{pages}-page plan as {extension}", seconds, "s", at_most=MAX_SECONDS)
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

@@ -1,7 +1,8 @@
-"""Print where the time of a request goes, for a benchmark that misses its target."""
+"""Print where the time of a request goes, for a benchmark that misses its target, if BENCH_PROFILE is set."""
 
 import cProfile
 import io
+import os
 import pstats
 import sys
 import time
@@ -11,18 +12,23 @@ from pathlib import Path
 
 SOURCE = f"{Path(__file__).resolve().parents[1]}/boucle/"
 LAYERS = {"django/template": "templates", "django/db": "ORM", "django/forms": "forms", SOURCE: "Boucle"}
+IS_ENABLED = bool(os.environ.get("BENCH_PROFILE"))
 MAX_FUNCTIONS = 12
 MAX_SHARE = 0.9  # a function above this only wraps the whole request
 
 
 def profile_requests(label: str, requests: Iterable[bytes]) -> None:
     """Profile raw HTTP requests, served in this process. The first one warms up imports and caches."""
+    if not IS_ENABLED:
+        return
     first, *others = requests
     serve(first)
     profile_calls(label, [lambda request=request: serve(request) for request in others])
 
 
 def profile_calls(label: str, calls: list[Callable[[], object]]) -> None:
+    if not IS_ENABLED:
+        return
     profiler, started = cProfile.Profile(), time.perf_counter()
     for call in calls:
         profiler.runcall(call)

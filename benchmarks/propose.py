@@ -19,11 +19,11 @@ from typing import Any
 
 import orjson
 
-from benchmarks import ground, profiles, raw, web
+from benchmarks import figures, ground, profiles, raw, web
 from tests import postgresql
 from tests.journeys import servers
 
-TARGET_RATIO, MIN_RATIO = 1 / 4, 1 / 20
+MIN_RATIO = 1 / 4
 FICHES, WRITERS = 100_000, 16
 ROUNDS = 3  # alternating, so that other load affects both
 PROPOSED = int(os.environ.get("BENCH_PROPOSED", "600"))  # per round
@@ -106,16 +106,12 @@ def _count_rows() -> list[int]:
 
 
 def _report_results(ours: float, baseline: float, failures: int, requests: Iterator[bytes]) -> None:
-    ratio = ours / baseline
-    print(
-        f"propose, {WRITERS} writers  {ours:7.1f}/s  raw, durable {baseline:7.0f}/s"
-        f"  ratio {ratio:.3f} (target {TARGET_RATIO}: {'met' if ratio >= TARGET_RATIO else 'MISSED'}; "
-        f"floor {MIN_RATIO})  {failures} failed, none lost of {ROUNDS * PROPOSED}"
+    is_met = figures.report(
+        f"API proposals ({WRITERS})", ours, "/s", baseline=baseline, at_least=MIN_RATIO, relative=True
     )
-    if ratio < TARGET_RATIO:
+    figures.report(f"of {ROUNDS * PROPOSED:,}, failed", failures, at_most=0)
+    if not is_met:
         profiles.profile_requests("a proposal", islice(requests, 50))
-    if ratio < MIN_RATIO or failures:
-        raise SystemExit("Proposals failed." if failures else "Under the floor.")
 
 
 def _generate_requests(key: str) -> Iterator[bytes]:
@@ -177,4 +173,4 @@ def _send_proposals(port: int, requests: Iterator[bytes], count: int) -> tuple[f
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

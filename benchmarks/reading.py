@@ -1,6 +1,6 @@
 """Evaluate the message classifier on held-out messages, against a scikit-learn baseline.
 
-python -m benchmarks.reading FOLDER [--write]
+python -m benchmarks.reading [FOLDER] [--write]
 
 FOLDER holds the public files listed in `boucle/during/crisis/data/ATTRIBUTION.md`. `--write` trains on all of them and
 replaces the weights and scores that Boucle ships.
@@ -19,6 +19,7 @@ from sklearn.metrics import precision_recall_fscore_support
 from sklearn.multiclass import OneVsRestClassifier
 from sklearn.pipeline import Pipeline, make_pipeline
 
+from benchmarks import figures, ground
 from boucle.during.crisis.classification.engine import linear_model, samples, training, vectorizer
 from boucle.during.crisis.classification.engine.samples import Sample
 
@@ -31,9 +32,7 @@ Scores = dict[str, dict[str, float]]
 
 
 def main() -> None:
-    if not sys.argv[1:]:
-        raise SystemExit(__doc__)
-    evaluated, others = load_samples(Path(sys.argv[1]))
+    evaluated, others = load_samples(find_folder())
     ours, baseline = _cross_validate(evaluated, others)
     truth, is_sent = _build_label_matrix(evaluated, list(MIN_F1)), np.array([sample.is_direct for sample in evaluated])
     weights = training.train([*evaluated, *others], samples.CLASSES)
@@ -42,16 +41,20 @@ def main() -> None:
         "all": _score_predictions(list(MIN_F1), truth, ours),
         "french": score_french(weights),
     }
-    _print_scores(f"{is_sent.sum()} messages that people sent", quality["sent"])
-    _print_scores("  plain classifier", _score_predictions(list(MIN_F1), truth[is_sent], baseline[is_sent]))
-    _print_scores(f"all {len(evaluated)}, with news and posts", quality["all"])
-    _print_scores("  plain classifier", _score_predictions(list(MIN_F1), truth, baseline))
-    _print_scores("French, model-labelled", quality["french"])
+    for name, rows, targets in (("sent", is_sent, MIN_F1), ("all", slice(None), {})):
+        for label, plain in _score_predictions(list(MIN_F1), truth[rows], baseline[rows]).items():
+            f1 = quality[name][label]["f1"]
+            figures.report(f"F1 of {label}, {name} messages", f1, baseline=plain["f1"], at_least=targets.get(label))
+    for label, scores in quality["french"].items():
+        figures.report(f"F1 of {label}, model-labelled French", scores["f1"])
     if "--write" in sys.argv:
         linear_model.save_model(weights, DATA_DIR / "reading.npz")
         (DATA_DIR / "reading.json").write_text(json.dumps(quality, indent=1) + "\n", encoding="utf-8")
-    if any(quality["sent"][label]["f1"] < minimum for label, minimum in MIN_F1.items()):
-        raise SystemExit("Under a floor.")
+
+
+def find_folder() -> Path:
+    given = [argument for argument in sys.argv[1:] if argument != "--write"]
+    return Path(given[0]) if given else ground.find_input("messages-crise")
 
 
 def load_samples(folder: Path) -> tuple[list[Sample], list[Sample]]:
@@ -118,9 +121,5 @@ def _score_predictions(classes: Sequence[str], truth: np.ndarray, predictions: n
     }
 
 
-def _print_scores(name: str, scores: Scores) -> None:
-    print(f"{name:34} F1", "  ".join(f"{label} {score['f1']:.3f}" for label, score in scores.items()))
-
-
 if __name__ == "__main__":
-    main()
+    figures.run(main)

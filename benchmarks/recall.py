@@ -1,11 +1,12 @@
-"""Evaluate search recall: the answers of a 2020 FAQ become fiches, and each question is sent to the list search and to
-the similar-text search.
+"""Evaluate search: texts become fiches, and each query should find its own among the first five results.
 
 python -m benchmarks.recall [faq.jsonl]
 
-Prints recall at 1, 5 and 10, for questions as written, without accents and with one typo.
+By default there are two sets: the questions of a 2020 FAQ, and readers' summaries of contributions to a consultation.
+Tune nothing on the second.
 """
 
+import csv
 import json
 import random
 import sys
@@ -13,29 +14,38 @@ import unicodedata
 from pathlib import Path
 from typing import Any
 
-from benchmarks import ground
+from benchmarks import figures, ground
 
-FAQ = Path(__file__).parents[2] / "shared/data/textes-fr/faq-covid-2020.jsonl"
-MIN_RECALL = 0.75  # at 5, as written
+MIN_PERCENT = 75  # for queries as written
 
 
 def main() -> None:
-    lines = Path(sys.argv[1] if sys.argv[1:] else FAQ).read_text(encoding="utf-8").splitlines()
-    pairs = [json.loads(line) for line in lines]
-    ground.setup_database("recall")
-    territory, ids = _seed_answers(pairs)
-    variants = {"as written": str, "without accents": _strip_accents, "with one typo": _add_typo}
-    for finder in (_search_list, _search_similar):
-        print(finder.__doc__)
-        for name, change in variants.items():
-            ranks = [_find_rank(finder(territory, change(pair["question"])), ids[pair["id"]]) for pair in pairs]
-            position = {n: sum(found is not None and found < n for found in ranks) / len(pairs) for n in (1, 5, 10)}
-            print(
-                f"{name:16} recall@1 {position[1]:.2f}  recall@5 {position[5]:.2f}"
-                f"  recall@10 {position[10]:.2f}  of {len(pairs)}"
-            )
-            if name == "as written" and position[5] < MIN_RECALL:
-                raise SystemExit(f"recall@5 is under {MIN_RECALL}")
+    ground.setup_database("recall", fresh=True)
+    path = Path(sys.argv[1]) if sys.argv[1:] else ground.find_input("textes-fr/faq-covid-2020.jsonl")
+    _measure("questions", [json.loads(line) for line in path.read_text(encoding="utf-8").splitlines()])
+    if not sys.argv[1:]:
+        _measure("summaries", load_summaries())
+
+
+def load_summaries() -> list[dict[str, str]]:
+    folder = ground.find_input("idees-a-regrouper")
+    with (folder / "cartes-triees-en-colonnes.csv").open(encoding="utf-8", newline="") as file:
+        texts = {row["contribution"]: row["carte"] for row in csv.DictReader(file)}
+    with (folder / "partage-responsabilites-parentales.csv").open(encoding="utf-8", newline="") as file:
+        rows = [(row["contribution"], row["idee"]) for row in csv.DictReader(file)]
+    return [{"id": key, "source": key, "question": idea, "reponse": texts[key]} for key, idea in rows if key in texts]
+
+
+def _measure(name: str, pairs: list[dict[str, str]]) -> None:
+    territory, ids = _seed_answers(list({pair["id"]: pair for pair in pairs}.values()))
+    for label, find, change, target in (
+        (f"recall at 5, {len(pairs)} {name}", _search_list, str, MIN_PERCENT),
+        ("without accents", _search_list, _strip_accents, None),
+        ("with a typo", _search_list, _add_typo, None),
+        ("through related items", _search_similar, str, MIN_PERCENT),
+    ):
+        found = sum(ids[pair["id"]] in find(territory, change(pair["question"]))[:5] for pair in pairs)
+        figures.report(label, 100 * found / len(pairs), "%", at_least=target)
 
 
 def _seed_answers(pairs: list[dict[str, str]]) -> tuple[object, dict[str, int]]:
@@ -74,13 +84,7 @@ def _seed_answers(pairs: list[dict[str, str]]) -> tuple[object, dict[str, int]]:
     return territory, ids
 
 
-def _find_rank(found: list[int], wanted: int) -> int | None:
-    """Return the zero-based rank of the answer, or None if it is absent."""
-    return found.index(wanted) if wanted in found else None
-
-
 def _search_list(territory: Any, question: str) -> list[int]:
-    """The first page of the list"""
     from boucle.commons.search.lists import pagination, parser
 
     asked, _ = parser.parse_filter({"q": question}, territory)
@@ -88,7 +92,6 @@ def _search_list(territory: Any, question: str) -> list[int]:
 
 
 def _search_similar(territory: Any, question: str) -> list[int]:
-    """What the question is close to"""
     from boucle.commons.search.fulltext import related
 
     return [row.id for row in related.list_related(question, territory, "initiative", limit=10)]
@@ -103,9 +106,11 @@ def _strip_accents(question: str) -> str:
 def _add_typo(question: str) -> str:
     """Transpose two adjacent letters in the longest word."""
     word = max(question.replace("’", " ").split(), key=len)
+    if len(word) < 4:
+        return question
     position = random.Random(word).randrange(1, len(word) - 2)
     return question.replace(word, word[:position] + word[position + 1] + word[position] + word[position + 2 :], 1)
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

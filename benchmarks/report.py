@@ -5,7 +5,6 @@ python -m benchmarks.report [file]
 Without a file, uses the project's reference text if available, else a generated one of the same length.
 """
 
-import shutil
 import sys
 import time
 import uuid
@@ -13,17 +12,16 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from benchmarks import ground, raw
+from benchmarks import figures, ground, raw
 
 REFERENCE_TEXT_PATH = Path(__file__).parents[2] / "shared" / "seeds" / "001_5443ef7ba8d0d898.txt"
 TEXT_CHARACTERS, MAX_PARSE_SECONDS = 70_000, 2.0
-MIN_RATIO = 1 / 80  # of the rate of raw inserts in one transaction: each article is also proposed, routed and decided
+MAX_RATIO = 80  # to raw inserts in one transaction: each article is also proposed, routed and decided
 MAX_RUN_SECONDS = 2.0  # other writers are blocked meanwhile
 
 
 def main() -> None:
-    shutil.rmtree(ground.DATA_DIR / "report", ignore_errors=True)
-    ground.setup_database("report")
+    ground.setup_database("report", fresh=True)
     text = Path(sys.argv[1]).read_text(encoding="utf-8") if sys.argv[1:] else _load_default_text()
     user, territory = _seed_coordinator()
     from boucle.after.library.reports.actions import drafts
@@ -31,13 +29,7 @@ def main() -> None:
     before = time.perf_counter()
     draft = drafts.create_draft(territory=territory, user=user, words=text, form_key=uuid.uuid4())
     elapsed = time.perf_counter() - before
-    pieces = sum(len(session["pieces"]) for session in draft.found["sessions"])
-    print(
-        f"{len(text)} characters: {len(draft.found['sessions'])} sessions,"
-        f" {pieces} passages parsed and saved in {elapsed:.2f} s"
-    )
-    if elapsed > MAX_PARSE_SECONDS:
-        raise SystemExit(f"Over its limit of {MAX_PARSE_SECONDS} s.")
+    figures.report(f"parsing {len(text):,} characters", elapsed, "s", at_most=MAX_PARSE_SECONDS)
     _measure_publication(draft, user)
 
 
@@ -54,12 +46,10 @@ def _measure_publication(draft: Any, user: Any) -> None:
         raise SystemExit(f"Import failed: {queued.problem}")
     elapsed, longest = sum(durations), max(durations)
     baseline = raw.replay_inserts(statements, 1, 1)
-    print(
-        f"{queued.written} articles published in {elapsed:.2f} s, longest batch {longest:.2f} s; raw {baseline:.2f} s"
+    figures.report(
+        f"publishing {queued.written} articles", elapsed, "s", baseline=baseline, at_most=MAX_RATIO, relative=True
     )
-    print(f"ratio {baseline / elapsed:.3f}, floor {MIN_RATIO:.3f}")
-    if baseline / elapsed < MIN_RATIO or longest > MAX_RUN_SECONDS:
-        raise SystemExit("Under its floor, or a batch blocks other writers for too long.")
+    figures.report("longest batch", longest, "s", at_most=MAX_RUN_SECONDS)
 
 
 def _time_worker_runs(queued: Any) -> Iterator[float]:
@@ -105,4 +95,4 @@ def _seed_coordinator() -> tuple[Any, Any]:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

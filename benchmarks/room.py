@@ -18,7 +18,7 @@ from datetime import timedelta
 from functools import partial
 from typing import Any
 
-from benchmarks import ground, lists, profiles, web
+from benchmarks import figures, ground, lists, profiles, web
 
 BOARDS = 50
 SHELTERS, HOUSEHOLDS, HOUSEHOLD_SIZE = 20, 125, 2  # 5,000 people
@@ -26,7 +26,6 @@ WRITE_INTERVALS = (4.0, 0.5)  # seconds: separate changes, then a burst
 POLL_INTERVAL, RELOAD_PAUSE = 0.5, 1.0  # seconds, as in the page's scripts
 DRAIN_SECONDS = 6  # for the last change to arrive
 MAX_P99_MS = 1000  # for a change to reach a board
-MAX_BURST_P99_MS = 5000  # for the whole board, during a burst
 MAX_NEW_PAGE_MS = 20
 MIN_RATIO = 1 / 3
 CSRF_TOKEN = "b" * 32
@@ -53,20 +52,20 @@ def main() -> None:
     client.get(f"{log}?urgent=1")  # keeps one-off queries out of the baseline
     statements = {url: lists.record_statements(partial(client.get, url)) for url in (log, *older)}
     with web.run_both_servers({"statements": statements}) as ports:
-        is_fast = web.compare_servers("the log, read again", ports, [web.build_request(log, **headers)], MIN_RATIO)
+        web.compare_servers("unchanged log page", ports, [web.build_request(log, **headers)], MIN_RATIO)
         _measure_new_pages(ports, [web.build_request(url, **headers) for url in older])
         warm_up(ports[0], web.build_request(f"/room/{room.pk}/?part=1", **headers))
-        calm, burst = (measure_delays(Simulation(ports[0], room, headers, each)) for each in WRITE_INTERVALS)
-    if not is_fast or max(*calm, burst[0]) > MAX_P99_MS or burst[1] > MAX_BURST_P99_MS:
-        raise SystemExit("Too slow, or a line is missing.")
+        for interval in WRITE_INTERVALS:
+            entry, board = measure_delays(Simulation(ports[0], room, headers, interval))
+            figures.report(f"an entry every {interval:g} s on {BOARDS} boards, p99", entry, "ms", at_most=MAX_P99_MS)
+            figures.report("their figures and map, p99", board, "ms", at_most=MAX_P99_MS)
 
 
 def _measure_new_pages(ports: tuple[int, int], requests: list[bytes]) -> None:
-    web.compare_servers("the log, each page new", ports, requests, 0)
-    median = web.run_load(ports[0], requests[::-1][100:], 1, web.SECONDS / 3).median
-    is_met = median <= MAX_NEW_PAGE_MS
-    print(f"a fresh log page: {median:.0f} ms (target {MAX_NEW_PAGE_MS}): {'met' if is_met else 'MISSED'}")
-    if not is_met:
+    ours, baseline = (web.run_load(port, requests, 1) for port in ports)
+    if ours.failures:
+        raise SystemExit("A page of the log failed.")
+    if not figures.report("fresh log page", ours.median, "ms", baseline=baseline.median, at_most=MAX_NEW_PAGE_MS):
         profiles.profile_requests("a fresh log page", requests[:30])
 
 
@@ -240,19 +239,14 @@ class Simulation:
 
 
 def measure_delays(simulation: Simulation) -> list[float]:
-    """Print and return the 99th percentile delays of entries and of whole boards, in ms; infinite if one is missing."""
+    """Return the 99th percentile delays of entries and of whole boards, in ms; infinite if one is missing."""
     simulation.run()
     expected, percentiles = len(simulation.written) * BOARDS, []
-    for label, name in (("the entry", "entry_delays"), ("the whole board", "fragment_delays")):
+    for name in ("entry_delays", "fragment_delays"):
         delays = sorted(delay * 1000 for board in simulation.boards for delay in getattr(board, name))
-        arrived = len(delays)
-        delays += [math.inf] * (expected - arrived)
-        p50, p99 = (delays[int(expected * share)] for share in (0.5, 0.99))
-        pace = f"a change every {simulation.write_interval} s"
-        print(f"{pace}, {label}: p50 {p50:.0f} ms, p99 {p99:.0f} ms, {arrived} of {expected} arrived")
-        percentiles.append(p99 if arrived == expected else math.inf)
+        percentiles.append(delays[int(expected * 0.99)] if len(delays) == expected else math.inf)
     return percentiles
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

@@ -9,7 +9,7 @@ import statistics
 
 from playwright.sync_api import Browser, sync_playwright
 
-from benchmarks import ground, web
+from benchmarks import figures, ground, web
 
 TARGET_SECONDS = 3
 NETWORK = {"offline": False, "latency": 300, "downloadThroughput": 20_000, "uploadThroughput": 20_000}
@@ -29,16 +29,13 @@ def main() -> None:
     call_command("demo", "--only-make")
     with web.run_server("config.wsgi:application", web.PORT) as port, sync_playwright() as playwright:
         program = shutil.which("chromium-headless-shell") or shutil.which("chromium")
-        browser, slowest = playwright.chromium.launch(executable_path=program), 0.0
+        browser = playwright.chromium.launch(executable_path=program)
         for path in PATHS:
             if web.fetch(port, path)[0] != 200:
                 raise SystemExit(f"{path} is not served.")
             runs = [_load(browser, f"http://localhost:{port}{path}") for _ in range(3)]
             seconds = statistics.median(time for time, _ in runs)
-            slowest = max(slowest, seconds)
-            print(f"{path:36} usable in {seconds:.1f} s (< {TARGET_SECONDS}), {runs[0][1] / 1000:.0f} kB in all")
-    if slowest > TARGET_SECONDS:
-        raise SystemExit("A page is over its target.")
+            figures.report(f"{path} ({runs[0][1] / 1000:.0f} kB)", seconds, "s", at_most=TARGET_SECONDS)
 
 
 def _load(browser: Browser, url: str) -> tuple[float, int]:
@@ -53,4 +50,4 @@ def _load(browser: Browser, url: str) -> tuple[float, int]:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

@@ -6,7 +6,6 @@ It then kills a worker in the middle of a smaller alert, and checks that the nex
 """
 
 import os
-import shutil
 import subprocess
 import sys
 import time
@@ -16,7 +15,7 @@ from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
-from benchmarks import ground
+from benchmarks import figures, ground
 
 RATE, LATENCY_SECONDS = 100, 0.1  # of the gateway: messages a second, and the time that it takes to answer
 SAMPLE_SECONDS = 20
@@ -27,8 +26,7 @@ CALL_OUT_NUMBER = "+33639989999"
 
 def main() -> None:
     count = int(sys.argv[1]) if sys.argv[1:] else 100_000
-    shutil.rmtree(ground.DATA_DIR / "sms", ignore_errors=True)
-    ground.setup_database("sms")
+    ground.setup_database("sms", fresh=True)
     from django.urls import reverse
 
     from tests import gateways
@@ -41,11 +39,8 @@ def main() -> None:
         gateway.rate, gateway.latency = RATE, LATENCY_SECONDS
         os.environ.update({f"BOUCLE_{name}": str(value) for name, value in gateway.settings.items()})
         os.environ["BOUCLE_SMS_RATE"] = str(RATE * 60)
-        results = [*_measure_alert(crew, gateway, count), _measure_killed_worker(crew, gateway)]
-    for label, is_met in results:
-        print(f"{label}: {'met' if is_met else 'MISSED'}")
-    if not all(is_met for _label, is_met in results):
-        raise SystemExit("A target is missed.")
+        _measure_alert(crew, gateway, count)
+        _measure_killed_worker(crew, gateway)
 
 
 def seed_subscribers(crew: Any, count: int) -> None:
@@ -96,7 +91,7 @@ def _read_mib(pid: int, name: str) -> float:
     return int(Path(f"/proc/{pid}/status").read_text().partition(f"{name}:")[2].split()[0]) / 1024
 
 
-def _measure_alert(crew: Any, gateway: Any, count: int) -> Iterator[tuple[str, bool]]:
+def _measure_alert(crew: Any, gateway: Any, count: int) -> None:
     from boucle.during.crisis.models import AlertDispatch
     from boucle.foundation.sms.actions import enqueue
     from boucle.foundation.sms.enums import Priority
@@ -107,23 +102,23 @@ def _measure_alert(crew: Any, gateway: Any, count: int) -> Iterator[tuple[str, b
         alert = publish_alert(crew)
         wait_for(AlertDispatch.objects.filter(finished_at__isnull=False).exists)
         queued = time.monotonic() - started
-        yield f"{count} subscribers queued in {queued:.1f} s, limit {MAX_QUEUE_SECONDS}", queued < MAX_QUEUE_SECONDS
+        figures.report(f"queueing {count:,} SMS", queued, "s", at_most=MAX_QUEUE_SECONDS)
         time.sleep(SAMPLE_SECONDS)
         first = gateway.times[0] - started
-        yield f"first SMS accepted after {first:.2f} s, limit {MAX_FIRST_SECONDS}", first < MAX_FIRST_SECONDS
+        figures.report("first SMS", first, "s", at_most=MAX_FIRST_SECONDS)
         share = len(gateway.times) / (gateway.times[-1] - gateway.times[0]) / RATE
-        yield f"{share:.0%} of {RATE} a second, queueing included, floor {MIN_RATE_SHARE:.0%}", share >= MIN_RATE_SHARE
+        figures.report("sending", share * RATE, "/s", baseline=RATE, at_least=MIN_RATE_SHARE, relative=True)
         growth = _read_mib(worker.pid, "VmHWM") - before
-        yield f"worker's memory grew by {growth:.0f} MiB, limit {MAX_GROWTH_MIB}", growth < MAX_GROWTH_MIB
+        figures.report("memory growth", growth, "MiB", at_most=MAX_GROWTH_MIB)
         asked = time.monotonic()
         enqueue.enqueue_sms(batch="c", number=CALL_OUT_NUMBER, text="Venez", territory=None, priority=Priority.CALL_OUT)
         wait_for(lambda: (CALL_OUT_NUMBER, "Venez") in gateway.sent)
         delay = time.monotonic() - asked
-        yield f"a call-out left after {delay:.2f} s, limit {MAX_CALL_OUT_SECONDS}", delay < MAX_CALL_OUT_SECONDS
+        figures.report("a call-out queued behind", delay, "s", at_most=MAX_CALL_OUT_SECONDS)
     enqueue.cancel_batch(batch=f"alert:{alert.pk}")
 
 
-def _measure_killed_worker(crew: Any, gateway: Any) -> tuple[str, bool]:
+def _measure_killed_worker(crew: Any, gateway: Any) -> None:
     from boucle.during.crisis.models import AlertSubscriber
     from boucle.foundation.sms import queries
 
@@ -138,11 +133,9 @@ def _measure_killed_worker(crew: Any, gateway: Any) -> tuple[str, bool]:
         wait_for(lambda: not queries.select_queued().exists())
     numbers = [number for number, _text in gateway.sent]
     skipped = len({number for _pk, number in kept} - set(numbers))
-    return (
-        f"worker killed: {skipped} of {len(kept)} skipped, {len(numbers) - len(set(numbers))} sent twice",
-        not skipped,
-    )
+    figures.report(f"of {len(kept):,}, skipped after a kill", skipped, at_most=0)
+    figures.report("sent twice", len(numbers) - len(set(numbers)))
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

@@ -15,7 +15,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
-from benchmarks import ground
+from benchmarks import figures, ground
 
 SLOW_LINK = 20_000  # bytes a second
 KILL_RATE = 0.05
@@ -40,14 +40,11 @@ def run_town(fiches: int) -> Iterator[Any]:
                 yield town
 
 
-def measure(label: str, run: Callable[[], object], target: float) -> bool:
-    started = time.monotonic()
-    run()
-    print(f"{label}: {(seconds := time.monotonic() - started):.1f} s (target {target} s)", flush=True)
-    return seconds <= target
+def measure(label: str, run: Callable[[], object], target: float) -> None:
+    figures.report(label, figures.time_call(run)[0], "s", at_most=target)
 
 
-def measure_speed(fiches: int = 100_000, lines: int = 10_000) -> bool:
+def measure_speed(fiches: int = 100_000, lines: int = 10_000) -> None:
     with run_town(fiches) as town:
         town.open_crisis()
 
@@ -57,24 +54,23 @@ def measure_speed(fiches: int = 100_000, lines: int = 10_000) -> bool:
                 assert not town.state["error"], town.state["error"]
                 time.sleep(0.1)
 
-        met = [measure(f"first copy of {fiches} fiches", copy_first, 120)]
-        print(f"  {town.link.transferred / 1e6:.1f} MB", flush=True)
+        measure(f"first copy of {fiches:,} fiches", copy_first, 120)
+        figures.report("its size", town.link.transferred / 1e6, "MB")
         town.press("synchronize")
         town.operate(town.site, "write_line")
         town.link.transferred = 0
         measure("refresh after one change", lambda: town.press("synchronize"), 300)
-        print(f"  {town.link.transferred / 1e3:.0f} kB both ways (target 1,000 kB)", flush=True)
-        met += [town.link.transferred < 1e6, measure("takeover", lambda: town.press("take_over"), 10)]
+        figures.report("its size", town.link.transferred / 1e3, "kB", at_most=1000)
+        measure("takeover", lambda: town.press("take_over"), 10)
         town.press("sign_in", member=str(town.mayor))
         weight = weigh_page(town, f"/room/{town.room}/")
-        print(f"first crisis page and its styles: {weight / 1e3:.0f} kB gzipped, {weight / SLOW_LINK:.1f} s at 20 kB/s")
+        figures.report("first page, computed at 20 kB/s", weight / SLOW_LINK, "s", at_most=3)
         town.operate(town.site, "take_call")
-        met.append(measure("exchange of one call", town.exchange, 40))
+        measure("exchange of one call", town.exchange, 40)
         town.facts = town.laptop.call("operate", "write_lines", town.room, f"Ligne {lines}", 0)
         town.link.fault = ""
-        met.append(measure(f"hand-back of {lines} log lines, and refresh", lambda: town.press("hand_back"), 300))
+        measure(f"hand-back of {lines:,} log lines", lambda: town.press("hand_back"), 300)
         assert town.state["mode"] == "standby" and town.list_violations() == []
-        return all(met)
 
 
 def weigh_page(town: Any, path: str) -> int:
@@ -83,7 +79,7 @@ def weigh_page(town: Any, path: str) -> int:
     return sum(len(gzip.compress(each.encode())) for each in (page, *styles))
 
 
-def simulate_outages(seeds: int = 200, first: int = 0) -> bool:
+def simulate_outages(seeds: int = 200, first: int = 0) -> None:
     failed = 0
     with run_town(0) as town:
         town.pair()
@@ -92,11 +88,11 @@ def simulate_outages(seeds: int = 200, first: int = 0) -> bool:
             violations = town.run_outage(seed, kill_rate=KILL_RATE)
             failed += bool(violations)
             outcome = f"{violations or 'ok'} in {time.monotonic() - started:.0f} s"
-            print(f"seed {seed}: {outcome}; so far {failed} failed, {dict(town.totals)}", flush=True)
-    return not failed
+            print(f"seed {seed}: {outcome}; so far {failed} failed, {dict(town.totals)}", file=sys.stderr)
+    figures.report(f"of {seeds} outages, with an item lost or doubled", failed, at_most=0)
 
 
 if __name__ == "__main__":
     os.environ.setdefault("OPENBLAS_NUM_THREADS", "1")
-    run = measure_speed if sys.argv[1] == "speed" else simulate_outages
-    sys.exit(0 if run(*map(int, sys.argv[2:])) else 1)
+    run = simulate_outages if sys.argv[1:2] == ["outages"] else measure_speed
+    figures.run(lambda: run(*map(int, sys.argv[2:])))

@@ -4,11 +4,10 @@ python -m benchmarks.start
 """
 
 import os
-import shutil
 import statistics
 import time
 
-from benchmarks import ground, web
+from benchmarks import figures, ground, web
 from tests.journeys import servers
 
 MAX_SECONDS = 1.0
@@ -16,13 +15,10 @@ REPEATS = 3
 
 
 def main() -> None:
-    shutil.rmtree(ground.DATA_DIR / "start", ignore_errors=True)
-    ground.setup_database("start")
+    ground.setup_database("start", fresh=True)
     servers.start(dict(os.environ), "--without-worker").stop()  # the first start collects static files
     median = statistics.median(_measure_start() for _ in range(REPEATS))
-    print(f"first page after the command: {median:.1f} s (goal {MAX_SECONDS:.0f} s)")
-    if median > MAX_SECONDS:
-        raise SystemExit("Too slow.")
+    figures.report("first page after the command", median, "s", at_most=MAX_SECONDS)
 
 
 def _measure_start() -> float:
@@ -36,4 +32,4 @@ def _measure_start() -> float:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

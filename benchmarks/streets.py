@@ -12,7 +12,7 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
-from benchmarks import ground, web
+from benchmarks import figures, ground, web
 
 MAX_SECONDS, MAX_MEMORY_MIB = 600, 1024
 MIN_RATIO = 1 / 3
@@ -29,19 +29,16 @@ def main() -> None:
     if not extract.exists():
         _write_extract(extract, houses)
     started = time.perf_counter()
-    subprocess.run([sys.executable, "-m", "config.cli", "basemap", "load", str(extract)], check=True)
+    subprocess.run([sys.executable, "-m", "config.cli", "basemap", "load", str(extract)], check=True, stdout=sys.stderr)
     seconds = time.perf_counter() - started
     used = resource.getrusage(resource.RUSAGE_CHILDREN)
     mebibytes = used.ru_maxrss / 1024
-    print(
-        f"{houses:,} houses, an extract of {extract.stat().st_size / 1e6:.0f} MB: {seconds:.0f} s"
-        f" ({used.ru_utime + used.ru_stime:.0f} s of processor), {mebibytes:.0f} MiB"
-    )
-    if seconds > MAX_SECONDS or mebibytes > MAX_MEMORY_MIB or not _measure_tiles():
-        raise SystemExit("Too slow, too large, or under the floor.")
+    figures.report(f"basemap of {houses:,} houses", seconds, "s", at_most=MAX_SECONDS)
+    figures.report("memory", mebibytes, "MiB", at_most=MAX_MEMORY_MIB)
+    _measure_tiles()
 
 
-def _measure_tiles() -> bool:
+def _measure_tiles() -> None:
     import sqlite3
 
     from boucle.foundation.territories.basemap import tilefile
@@ -51,7 +48,6 @@ def _measure_tiles() -> bool:
     with sqlite3.connect(tilefile.get_path()) as file:
         chosen = "SELECT zoom, column, row FROM tile ORDER BY (column * 7919 + row * 104729) % 10007 LIMIT 400"
         urls = [url_template.format(z=z, x=x, y=y) for z, x, y in file.execute(chosen)]
-        print("heaviest tile:", *file.execute("SELECT max(length(packed)) FROM drawing").fetchone(), "bytes")
     gzip = {"Accept-Encoding": "gzip"}
     canned = {}
     with web.run_server("config.wsgi:application", web.PORT + 2) as port:
@@ -65,7 +61,7 @@ def _measure_tiles() -> bool:
             canned[each] = ("", base64.b64encode(body).decode(), pairs)
             connection.socket.close()
     with web.run_both_servers({"answers": canned}) as ports:
-        return web.compare_servers("tile", ports, [web.build_request(each, **gzip) for each in canned], MIN_RATIO)
+        web.compare_servers("tile", ports, [web.build_request(each, **gzip) for each in canned], MIN_RATIO)
 
 
 def _write_extract(path: Path, houses: int) -> None:
@@ -113,4 +109,4 @@ def _generate_town_ways(number: int) -> Iterator[tuple[Points, dict[str, str]]]:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

@@ -8,7 +8,6 @@ import gc
 import io
 import json
 import re
-import shutil
 import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -17,15 +16,14 @@ from typing import Any
 
 from PIL import Image
 
-from benchmarks import ground
+from benchmarks import figures, ground
 from tests.factories import documents, uploads
 
 MAX_GROWTH_MIB = 150
 
 
 def main() -> None:
-    shutil.rmtree(ground.DATA_DIR / "uploads", ignore_errors=True)
-    ground.setup_database("uploads")
+    ground.setup_database("uploads", fresh=True)
     from django.core.files.uploadedfile import SimpleUploadedFile
     from django.test import Client
     from django.test.client import encode_multipart
@@ -33,7 +31,7 @@ def main() -> None:
     from benchmarks.room import create_room
     from boucle.foundation.accounts.models import Scope
 
-    room, client, worst = create_room(), Client(), 0
+    room, client, worst = create_room(), Client(), (0, "")
     Scope.objects.update(can_edit=True)
     client.force_login(room.situation.activated_by)
     for url, field, name, content in _iter_cases(room):
@@ -43,18 +41,15 @@ def main() -> None:
         gc.collect()
         ctypes.CDLL(None).malloc_trim(0)  # freed memory would hide the growth
         Path("/proc/self/clear_refs").write_text("5")  # resets the peak
-        before, started = _read_peak_mib(), time.perf_counter()
+        before = _read_peak_mib()
         response = client.generic("POST", url, body, "multipart/form-data; boundary=limit")
         if response.status_code == 302:
             response = client.get(response["Location"])
-        growth, seconds = _read_peak_mib() - before, time.perf_counter() - started
-        print(f"{name:20} {len(content) // 1000:6} kB  {response.status_code}  +{growth:3} MiB {seconds:5.1f} s  {url}")
         if response.status_code not in (200, 422):
-            raise SystemExit("The file did not reach its parser.")
-        worst = max(worst, growth)
+            raise SystemExit(f"{name} did not reach its parser.")
+        worst = max(worst, (_read_peak_mib() - before, name))
+    figures.report(f"memory added by the costliest file, {worst[1]}", worst[0], "MiB", at_most=MAX_GROWTH_MIB)
     _time_photos()
-    if worst > MAX_GROWTH_MIB:
-        raise SystemExit(f"Over its limit of {MAX_GROWTH_MIB} MiB.")
 
 
 def _iter_cases(room: Any) -> Iterator[tuple[str, str, str, bytes]]:
@@ -101,8 +96,8 @@ def _time_photos() -> None:
         started = time.perf_counter()
         with ThreadPoolExecutor(threads) as pool:
             list(pool.map(images.reencode, [photo] * 8))
-        print(f"{label} photos, {threads} at a time: one every {(time.perf_counter() - started) / 8 * 1000:.0f} ms")
+        figures.report(f"a {label} photo, {threads} at a time", (time.perf_counter() - started) / 8 * 1000, "ms")
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

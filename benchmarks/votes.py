@@ -9,7 +9,6 @@ recomputes the map continuously, as the worker would.
 import contextlib
 import os
 import random
-import shutil
 import subprocess
 import sys
 import threading
@@ -17,7 +16,7 @@ import time
 from collections.abc import Iterator
 from typing import Any
 
-from benchmarks import ground, raw
+from benchmarks import figures, ground, raw
 from tests import postgresql
 
 MIN_RATIO = 1 / 10
@@ -31,8 +30,6 @@ CONSULTATION_VARIABLE = "BENCH_CONSULTATION"
 
 
 def main() -> None:
-    if "--computing" in sys.argv[1:]:
-        return _recompute_forever()
     if "--postgresql" not in sys.argv[1:]:
         return measure()
     with postgresql.server() as url:
@@ -43,8 +40,7 @@ def main() -> None:
 
 
 def measure() -> None:
-    shutil.rmtree(ground.DATA_DIR / "votes", ignore_errors=True)
-    ground.setup_database("votes")
+    ground.setup_database("votes", fresh=True)
     consultation = _seed_consultation()
     with _run_map_process(consultation.pk) as maps:
         _compare(consultation, maps)
@@ -198,17 +194,13 @@ def _cast_votes(
 
 
 def _report_results(ours: float, baseline: float, maps: int) -> None:
-    ratio = ours / baseline
-    print(
-        f"votes, {WRITERS} writers  {ours:7.1f}/s  raw, durable {baseline:7.0f}/s"
-        f"  ratio {ratio:.3f} (floor {MIN_RATIO:.3f})"
-        f"  none lost of {ROUNDS * VOTES_PER_ROUND}, {maps} maps computed meanwhile"
-    )
-    if ratio < MIN_RATIO:
-        raise SystemExit("Under the floor.")
+    figures.report(f"votes ({WRITERS})", ours, "/s", baseline=baseline, at_least=MIN_RATIO, relative=True)
     if maps < 2:
         raise SystemExit("No map was computed meanwhile: nothing was measured.")
 
 
 if __name__ == "__main__":
-    main()
+    if "--computing" in sys.argv[1:]:
+        _recompute_forever()
+    else:
+        figures.run(main)

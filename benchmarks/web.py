@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from benchmarks import ground
+from benchmarks import figures, ground
 
 SECONDS = float(os.environ.get("BENCH_SECONDS", "3"))
 THREADS = "4"  # request threads in each server's single process
@@ -147,22 +147,18 @@ def fetch(port: int, url: str) -> tuple[int, dict[str, str], bytes]:
     return connection.status, {name.lower(): value.strip() for name, value in pairs}, body
 
 
-def compare_servers(name: str, ports: tuple[int, int], requests: Sequence[bytes], min_ratio: float) -> bool:
-    """Load both servers in turn with 1 and 16 connections, print the ratios and return whether they reach
-    `min_ratio`."""
-    passed = True
+def compare_servers(name: str, ports: tuple[int, int], requests: Sequence[bytes], min_ratio: float) -> None:
+    """Load both servers in turn with 1 and 16 connections, and report their rates."""
     for connections in (1, 16):
         for port in ports:
             fetch(port, requests[-1].split()[1].decode())  # warm up imports
             run_load(port, requests[-50:], connections, SECONDS / 4)  # warm up
         ours, baseline = (run_load(port, requests, connections) for port in ports)
-        ratio = ours.rate / baseline.rate
-        passed = passed and ratio >= min_ratio and not ours.failures
-        mark = "" if ratio >= min_ratio else "  UNDER THE FLOOR"
-        failed = f"  {ours.failures} FAILED" if ours.failures else ""
-        print(
-            f"{name:34} {connections:2} conn.  {ours.rate:7.0f}/s  p50 {ours.median:6.2f} ms  p99 {ours.p99:6.2f} ms"
-            f"  limit {baseline.rate:7.0f}/s  ratio {ratio:4.2f} (floor {min_ratio:.2f}){mark}{failed}",
-            flush=True,
-        )
-    return passed
+        report_rates(name, connections, ours, baseline, min_ratio)
+
+
+def report_rates(name: str, connections: int, ours: LoadResult, baseline: LoadResult, min_ratio: float) -> bool:
+    if failures := ours.failures + baseline.failures:
+        figures.report(f"{name}, failed requests", failures, at_most=0)
+    label = f"{name} ({connections})"
+    return figures.report(label, ours.rate, "/s", baseline=baseline.rate, at_least=min_ratio, relative=True)

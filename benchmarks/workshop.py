@@ -11,7 +11,7 @@ from collections import deque
 from typing import Any
 from urllib.parse import urlencode
 
-from benchmarks import ground, web
+from benchmarks import figures, ground, web
 
 PEOPLE = 300
 PEOPLE_PER_TABLE = 10
@@ -39,13 +39,10 @@ def main() -> None:
         for number, timestamp in page.items()
         for card in room.list_event_cards(number)
     )
-    p50, p99 = (delays[int(len(delays) * share)] * 1000 for share in (0.5, 0.99))
-    print(
-        f"{people} people, {len(written)} cards, {saved} saved, {len(delays):,} times on a page:"
-        f" p50 {p50:.0f} ms, p99 {p99:.0f} ms; a card is saved in {write_p99:.0f} ms (p99)"
-    )
-    if saved != len(written) or len(delays) != len(written) * people or p99 > MAX_P99_MS:
-        raise SystemExit("Too slow, or a card is missing.")
+    figures.report(f"a card on {people} pages, p99", delays[int(len(delays) * 0.99)] * 1000, "ms", at_most=MAX_P99_MS)
+    figures.report("saving it, p99", write_p99, "ms")
+    wrong = abs(len(written) - saved) + abs(len(written) * people - len(delays))
+    figures.report(f"of {len(written):,} cards, unsaved or missing on a page", wrong, at_most=0)
 
 
 class Room:
@@ -152,4 +149,4 @@ def _write_and_watch(port: int, room: Room, people: int) -> tuple[dict[int, floa
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

@@ -5,12 +5,11 @@ python -m benchmarks.zones
 
 import itertools
 import random
-import shutil
-import time
 import uuid
+from functools import partial
 from typing import Any
 
-from benchmarks import ground
+from benchmarks import figures, ground
 from benchmarks.room import create_room
 
 STREETS, HOUSES = 2000, 50
@@ -25,8 +24,7 @@ House = tuple[int, str, float, float]
 
 
 def main() -> None:
-    shutil.rmtree(ground.DATA_DIR / "zones", ignore_errors=True)
-    ground.setup_database("zones")
+    ground.setup_database("zones", fresh=True)
     from django.test import Client
 
     room, houses = create_room(), list_houses()
@@ -34,21 +32,15 @@ def main() -> None:
     seed_people(houses, REGISTERED, SUBSCRIBERS)
     client = Client()
     client.force_login(room.situation.activated_by)
-    url, slowest = f"/room/{room.pk}/map/", 0.0
+    url = f"/room/{room.pk}/map/"
     client.get(url)  # staff come from this page
     named = "\n".join(house[1] for house in houses[: 5 * HOUSES : HOUSES])
     for label, fields in (("a drawing", {"drawing": DRAWING}), ("five streets", {"streets": named})):
         location = client.post(url, {"kind": "flood", "form_key": uuid.uuid4(), **fields})["Location"]
-        durations = []
-        for _run in range(3):
-            started, cpu = time.perf_counter(), time.process_time()
-            if client.get(location).status_code != 200:
-                raise SystemExit("The page failed.")
-            durations.append((time.perf_counter() - started, time.process_time() - cpu))
-        print(f"{label}: " + ", ".join(f"{wall:.2f} s (CPU {cpu:.2f} s)" for wall, cpu in durations))
-        slowest = max(slowest, max(durations)[0])
-    if slowest > MAX_SECONDS:
-        raise SystemExit(f"Over its limit of {MAX_SECONDS} s.")
+        runs = [figures.time_call(partial(client.get, location)) for _run in range(3)]
+        if any(response.status_code != 200 for _, response in runs):
+            raise SystemExit("The page failed.")
+        figures.report(f"impact of {label}, slowest", max(seconds for seconds, _ in runs), "s", at_most=MAX_SECONDS)
 
 
 def list_houses() -> list[House]:
@@ -96,4 +88,4 @@ def seed_people(houses: list[House], registered: int, subscribers: int) -> None:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)

@@ -1,6 +1,6 @@
 """Benchmark similar-text search against its full-text statements run by the driver.
 
-python -m benchmarks.close [number of fiches]
+python -m benchmarks.related [number of fiches]
 """
 
 import random
@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from benchmarks import ground
+from benchmarks import figures, ground
 
 MIN_RATIO = 1 / 3
 SAMPLE_SIZE = 200
@@ -29,11 +29,8 @@ def main() -> None:
     statements = [_capture_statements(lambda item=item: _search_similar(country, item)) for item in texts]
     baseline = _measure_rate(lambda place: _execute_statements(statements[place]))
     ours = _measure_rate(lambda place: _search_similar(country, texts[place]))
-    found = sum(bool(_search_similar(country, item)) for item in texts)
-    print(f"{number} texts: {ours:.0f} queries/s, raw full text {baseline:.0f}, ratio {ours / baseline:.2f}")
-    print(f"{found} of {SAMPLE_SIZE} texts have a related text")
-    if ours < MIN_RATIO * baseline:
-        raise SystemExit(f"Under its floor of {MIN_RATIO:.2f}.")
+    assert any(_search_similar(country, item) for item in texts), "no text has a related text"
+    figures.report("related items", ours, "/s", baseline=baseline, at_least=MIN_RATIO, relative=True)
 
 
 def _search_similar(country: Any, item: tuple[int, str, str]) -> Any:
@@ -79,4 +76,4 @@ def _measure_rate(item: Callable[[int], object]) -> float:
 
 
 if __name__ == "__main__":
-    main()
+    figures.run(main)
