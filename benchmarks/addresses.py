@@ -5,7 +5,6 @@ python -m benchmarks.addresses [n]
 The search baseline is a primary-key lookup of one street, run by the driver on the same database.
 """
 
-import os
 import statistics
 import sys
 import time
@@ -21,18 +20,12 @@ MIN_PERCENT, MAX_SEARCH_MS = 95, 5
 
 def main() -> None:
     size = int(sys.argv[1]) if sys.argv[1:] else 1_000_000
-    engine = "pg" if os.environ.get("DATABASE_URL", "").startswith("postgres") else "sqlite"
-    ground.setup_database(f"addresses-{engine}")
+    ground.setup_with_territories("addresses")
     from benchmarks import addresses_cases
-    from boucle.foundation.territories import actions, data
-    from boucle.foundation.territories.models import Territory
 
-    if not Territory.objects.exists():
-        actions.load_territories(places=data.list_places())
     national = ground.DATA_DIR / f"adresses-{size}.csv.gz"
     public = addresses_cases.write_address_file(national, size=size)
-    if "again" not in sys.argv:
-        _measure_load([national, addresses_cases.BONDY, addresses_cases.BRUSSELS], size)
+    _measure_load([national, addresses_cases.BONDY, addresses_cases.BRUSSELS], size)
     _measure_search(public + addresses_cases.generate_queries(SEED, 1000))
 
 

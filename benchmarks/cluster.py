@@ -31,6 +31,7 @@ class Cluster:
         self.processes: dict[tuple[str, str], subprocess.Popen[bytes]] = {}
         self.shared = {
             "PATH": os.environ["PATH"],
+            "PYTHONPATH": str(DEPLOY.parent),  # this checkout, even if another is installed
             **{f"NODE{number}": node for number, node in enumerate(NODES, 1)},
             **{name: secrets.token_hex(32) for name in SECRETS},
             "BOUCLE_ORIGIN": f"http://{NODES[0]}:8080",

@@ -46,7 +46,7 @@ class DoorSimulation(room.Simulation):
 
 
 def main() -> None:
-    ground.setup_database("evacuation", fresh=True)
+    ground.setup_with_territories("evacuation")
     from django.test import Client
 
     crisis, houses, client = room.create_room(), zones.list_houses()[:ADDRESSES], Client()

@@ -3,6 +3,8 @@
 import os
 import random
 import shutil
+import subprocess
+import sys
 import tempfile
 from collections.abc import Iterator
 from datetime import timedelta
@@ -63,6 +65,19 @@ def setup_database(name: str, *, fresh: bool = False) -> None:
 
     schema.migrate()
     static_files.collect_if_changed()  # a kept database may predate new files
+
+
+def setup_with_territories(name: str) -> None:
+    """Set up a new database with every territory. They are slow to load, so SQLite starts from a kept copy."""
+    shutil.rmtree(DATA_DIR / name, ignore_errors=True)
+    if not os.environ.get("DATABASE_URL"):
+        if not (DATA_DIR / "territories").exists():
+            seed = "from benchmarks import ground; ground.setup_database('unfinished'); ground.seed_territories()"
+            subprocess.run([sys.executable, "-c", seed], check=True)
+            (DATA_DIR / "unfinished").rename(DATA_DIR / "territories")
+        shutil.copytree(DATA_DIR / "territories", DATA_DIR / name)
+    setup_database(name)
+    seed_territories()
 
 
 def setup_with_fiches(number: int) -> None:

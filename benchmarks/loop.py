@@ -16,7 +16,7 @@ from typing import Any
 from benchmarks import figures, ground
 
 MAX_RATIO = 3.0
-REPEATS = 5
+REPEATS = 3
 SEED, FIRST_DAY = 20260119, date(2024, 1, 1)
 BATCH_SIZE = 2000
 TERRITORY_CODE = "FR"
@@ -40,8 +40,10 @@ def main() -> None:
     ground.setup_database(f"loop-{number}")
     _seed_lessons(number)
     from boucle.after.lessons.loop import queries as loop_queries
+    from boucle.foundation.server.actions.statistics import refresh_statistics
     from boucle.foundation.territories.models import Territory
 
+    refresh_statistics()  # as the worker does each hour
     territory = Territory.objects.get(code=TERRITORY_CODE)
     found = loop_queries.get_loop_stats(territory)
     expected = _run_baseline(territory.pk)

@@ -18,7 +18,7 @@ NAME, PHONE, EMAIL = "Marie Roux", "+33639987741", "roux@exemple.fr"
 
 
 def main() -> None:
-    ground.setup_database("personal_data", fresh=True)
+    ground.setup_with_territories("personal_data")
     from django.test import Client
 
     room, client, slowest = create_room(), Client(), 0.0

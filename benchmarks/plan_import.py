@@ -14,7 +14,7 @@ SENTENCE = "Le poste de commandement fait fermer les routes inondées et prévie
 
 
 def main() -> None:
-    ground.setup_database("plan_import", fresh=True)
+    ground.setup_with_territories("plan_import")
     from django.core.files.uploadedfile import SimpleUploadedFile
     from django.test import Client
 

@@ -62,7 +62,9 @@ def main() -> None:
 
 
 def _measure_new_pages(ports: tuple[int, int], requests: list[bytes]) -> None:
-    ours, baseline = (web.run_load(port, requests, 1) for port in ports)
+    for port in ports:
+        web.run_load(port, requests[-50:], 4, web.SECONDS / 2)  # warm up
+    ours, baseline = (web.run_load(port, requests[:-50], 1) for port in ports)
     if ours.failures:
         raise SystemExit("A page of the log failed.")
     if not figures.report("fresh log page", ours.median, "ms", baseline=baseline.median, at_most=MAX_NEW_PAGE_MS):

@@ -16,7 +16,7 @@ MAX_SECONDS = 360  # a tenth of the hour over which they arrive
 
 
 def main() -> None:
-    ground.setup_database("signals", fresh=True)
+    ground.setup_with_territories("signals")
     from boucle.during.crisis.enums import Origin
     from boucle.during.crisis.signals import queue
     from boucle.during.crisis.signals.actions import ingest

@@ -23,7 +23,7 @@ MAX_GROWTH_MIB = 150
 
 
 def main() -> None:
-    ground.setup_database("uploads", fresh=True)
+    ground.setup_with_territories("uploads")
     from django.core.files.uploadedfile import SimpleUploadedFile
     from django.test import Client
     from django.test.client import encode_multipart

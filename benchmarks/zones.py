@@ -24,7 +24,7 @@ House = tuple[int, str, float, float]
 
 
 def main() -> None:
-    ground.setup_database("zones", fresh=True)
+    ground.setup_with_territories("zones")
     from django.test import Client
 
     room, houses = create_room(), list_houses()
