@@ -12,6 +12,7 @@ from boucle.before.plans import actions
 from boucle.before.plans.attachments import actions as attachments_actions
 from boucle.before.plans.entries import importer, types
 from boucle.before.plans.entries.actions import editing as entries_editing
+from boucle.before.plans.entries.actions.contacts import defer_phone_copies
 from boucle.before.plans.enums import Content
 from boucle.before.plans.importing.engine import markdown, outline, personal_data, tables
 from boucle.before.plans.importing.engine.outline import MAX_TITLE_LENGTH, Chapter
@@ -39,6 +40,7 @@ class ImportResult:
 
 
 @transaction.atomic
+@defer_phone_copies()
 def import_plan(
     *,
     territory: Territory,

@@ -1,14 +1,18 @@
 """Save the contacts of entries, index their phone numbers, link deputies, and copy numbers to user accounts."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
 
-from boucle.before.plans.models import Entry, Person, PersonPhoneKey, Section
+from boucle.before.plans.models import Entry, Person, PersonPhoneKey, Plan, Section
 from boucle.before.plans.team import actions as team_actions
 from boucle.foundation.core import phones, text
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
+
+_pending_copies: ContextVar[set[tuple[Plan, str]] | None] = ContextVar("pending_copies", default=None)
 
 
 def link_deputies(section: Section, principals: Mapping[int, str]) -> list[Person]:
@@ -38,10 +42,26 @@ def index_phones(entries: Sequence[Entry]) -> None:
     )
 
 
+@contextmanager
+def defer_phone_copies() -> Iterator[None]:
+    """Copy phone numbers to accounts once, at the end of the block. Each copy reads the whole directory."""
+    pending: set[tuple[Plan, str]] = set()
+    token = _pending_copies.set(pending)
+    try:
+        yield
+    finally:
+        _pending_copies.reset(token)
+    for plan, replaced_phone in pending:
+        team_actions.copy_phones_to_accounts(plan, replaced_phone=replaced_phone)
+
+
 def copy_phones_to_accounts(entries: Sequence[Entry], replaced_phone: str = "") -> None:
     """Copy the directory's phone numbers to staff accounts, if one of these entries has a private number."""
     if any(isinstance(each, Person) and each.contact and each.contact.phone for each in entries):
-        team_actions.copy_phones_to_accounts(entries[0].section.plan, replaced_phone=replaced_phone)
+        if (pending := _pending_copies.get()) is None:
+            team_actions.copy_phones_to_accounts(entries[0].section.plan, replaced_phone=replaced_phone)
+        else:
+            pending.add((entries[0].section.plan, replaced_phone))
 
 
 def update_contact(entry: Entry, details: ContactDetails) -> bool:
