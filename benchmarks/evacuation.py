@@ -63,9 +63,9 @@ def main() -> None:
     median = statistics.median(_time(partial(client.get, f"{base}people/")) for _run in range(9))
     figures.report("list of people", median, "ms", at_most=MAX_LIST_MS)
     headers = {"Cookie": f"sessionid={client.session.session_key}", "Accept-Encoding": "gzip"}
-    with web.run_both_servers({"statements": {}}) as ports:
-        room.warm_up(ports[0], web.build_request(f"{base}?part=1", **headers))
-        delay = room.measure_delays(DoorSimulation(ports[0], crisis, headers, doors))[1]
+    with web.run_site() as port:
+        room.warm_up(port, web.build_request(f"{base}?part=1", **headers))
+        delay = room.measure_delays(DoorSimulation(port, crisis, headers, doors))[1]
     figures.report(f"a door's mark on {room.BOARDS} boards, p99", delay, "ms", at_most=room.MAX_P99_MS)
 
 

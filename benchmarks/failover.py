@@ -135,7 +135,7 @@ def main() -> None:
     lost = sum(title not in stored for _at, title in load.acknowledged)
     doubled, unserved = stored.total() - len(stored), load.reads.total() - load.reads[200]
     for name, seconds in outages.items():
-        label = f"longest outage, {name.removeprefix('kill_')} killed {len(seconds)} times"
+        label = f"longest outage, {name.removeprefix('kill_')} killed"
         figures.report(label, max(seconds), "s", at_most=MAX_OUTAGE_SECONDS)
     figures.report(f"of {len(load.acknowledged):,} writes, lost or doubled", lost + doubled, at_most=0)
     if not figures.report(f"of {load.reads.total():,} home pages, not served", unserved, at_most=0):

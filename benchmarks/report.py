@@ -57,7 +57,7 @@ def _time_worker_runs(queued: Any) -> Iterator[float]:
     from boucle.foundation.lifecycle import registry
     from boucle.foundation.server.actions import scheduler
 
-    while queued.is_waiting:
+    while queued.is_publishing:
         before = time.perf_counter()
         scheduler.run_task(registry.PERIODIC_TASKS["library reports"])
         yield time.perf_counter() - before

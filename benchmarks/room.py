@@ -48,15 +48,16 @@ def main() -> None:
     client.force_login(room.situation.activated_by)
     headers = {"Cookie": f"sessionid={client.session.session_key}; csrftoken={CSRF_TOKEN}", "Accept-Encoding": "gzip"}
     log = f"/room/{room.pk}/log/"
-    older = [f"{log}?before={number}" for number in range(count, 60, -max(1, count // 500))]
+    older = [f"{log}?before={number}" for number in range(count, 60, -max(1, count // 250))]
     client.get(f"{log}?urgent=1")  # keeps one-off queries out of the baseline
     statements = {url: lists.record_statements(partial(client.get, url)) for url in (log, *older)}
     with web.run_both_servers({"statements": statements}) as ports:
         web.compare_servers("unchanged log page", ports, [web.build_request(log, **headers)], MIN_RATIO)
         _measure_new_pages(ports, [web.build_request(url, **headers) for url in older])
-        warm_up(ports[0], web.build_request(f"/room/{room.pk}/?part=1", **headers))
+    with web.run_site() as port:
+        warm_up(port, web.build_request(f"/room/{room.pk}/?part=1", **headers))
         for interval in WRITE_INTERVALS:
-            entry, board = measure_delays(Simulation(ports[0], room, headers, interval))
+            entry, board = measure_delays(Simulation(port, room, headers, interval))
             figures.report(f"an entry every {interval:g} s on {BOARDS} boards, p99", entry, "ms", at_most=MAX_P99_MS)
             figures.report("their figures and map, p99", board, "ms", at_most=MAX_P99_MS)
 

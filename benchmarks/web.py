@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from benchmarks import figures, ground
+from tests.journeys import servers
 
 SECONDS = float(os.environ.get("BENCH_SECONDS", "3"))
 THREADS = "4"  # request threads in each server's single process
@@ -40,6 +41,16 @@ def run_server(target: str, port: int, **environment: str) -> Iterator[int]:
     finally:
         process.terminate()
         process.wait(timeout=30)
+
+
+@contextlib.contextmanager
+def run_site() -> Iterator[int]:
+    """Run one web process of `boucle serve`. Delays under load depend on its queues, which plain Granian lacks."""
+    server = servers.start(dict(os.environ), "--workers", "1", "--without-worker")
+    try:
+        yield int(server.address.rpartition(":")[2])
+    finally:
+        server.stop()
 
 
 def wait_for_port(port: int) -> None:

@@ -27,7 +27,7 @@ def main() -> None:
     people = int(sys.argv[1]) if sys.argv[1:] else PEOPLE
     ground.setup_database("workshop")
     room = _prepare_room(people)
-    with web.run_server("config.wsgi:application", web.PORT) as port:
+    with web.run_site() as port:
         web.fetch(port, f"/w/{room.workshop.code}/")  # warm up imports
         written, seen, write_p99 = _write_and_watch(port, room, people)
     from boucle.together.workshops.models import Card
