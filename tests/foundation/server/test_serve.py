@@ -19,7 +19,7 @@ pytestmark = pytest.mark.slow
 WEB = """
 import resource, sys, threading, time
 resource.setrlimit(resource.RLIMIT_NOFILE, (1024, resource.getrlimit(resource.RLIMIT_NOFILE)[1]))  # the usual default
-from boucle.foundation.server.actions import supervisor
+from boucle.foundation.server import supervisor
 
 stop = threading.Event()
 async def hello(scope, receive, send):

@@ -78,7 +78,7 @@ def test_a_draft_is_stored_and_shown_again_with_what_is_left(
         (DOTS, ("deux", "", ""), "“deux” is not a number.", 'value="deux"'),
         (DOTS, ("-1", "", ""), "Enter a whole number of dots", 'value="-1"'),
         (APPROVAL, ("on", "on", "on"), "You placed 3 but only have 2", "1 too many"),
-        (BASKET, ("on", "", "on"), "Your basket is 1,000\u00a0€ over budget.", "1,000 € too much"),
+        (BASKET, ("on", "", "on"), "Your basket is 1,000 € over budget.", "1,000 € too much"),
         (RANKS, ("1", "1", ""), "Two lines have the same rank", "selected"),
     ],
 )

@@ -35,7 +35,7 @@ MIN_SHARED_WEIGHT_WITH_MODEL = 0.1  # lower, because the model re-ranks the cand
 DEFAULT_LIMIT = 5
 CANDIDATES_PER_STEM, ENOUGH_CANDIDATES = 30, 45  # limits on the documents read, for speed
 MODEL_FILES = ("model.safetensors", "tokenizer.json", "config.json")
-MAX_ENCODED_LENGTH = 4000  # characters folder to the model
+MAX_ENCODED_LENGTH = 4000  # characters given to the model
 
 logger = logging.getLogger("boucle.search")
 
