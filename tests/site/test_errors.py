@@ -18,6 +18,7 @@ from pytest_django import DjangoAssertNumQueries, Settings
 from boucle.foundation.accounts.enums import Access
 from boucle.foundation.accounts.views.current_user import declare
 from boucle.foundation.core import counters
+from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.server.queries import diagnostics
 from boucle.site.views import errors
 from config import translations
@@ -27,6 +28,7 @@ RAISED: dict[str, Exception] = {
     "damaged": SuspiciousOperation(),
     "heavy": RequestDataTooBig(),
     "closed": PermissionDenied("Cette page est pour les coordinateurs."),
+    "stale": NotAllowedError("Ce dépôt est déjà vide."),
     "broken": RuntimeError("a secret detail"),
     "locked": OperationalError("database is locked"),
     "unmade": OperationalError("no such table: soup"),
@@ -160,3 +162,14 @@ def test_a_crash_is_recorded_and_the_administrator_can_find_it(visitor: Client) 
     assert result.level == "advice"
     assert "RuntimeError at tests/site/test_errors.py:" in result.what and "(× 2)" in result.what
     assert "secret" not in result.what
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(
+    ("referer", "is_linked"), [("http://testserver/depots/", True), ("http://example.org/", False)]
+)
+def test_a_refusal_that_no_view_catches_gives_its_reason_and_the_way_back(visitor, referer, is_linked):
+    response = visitor.post("/stale/", headers={"referer": referer})
+    assert response.status_code == 422
+    assert "Ce dépôt est déjà vide." in response.text
+    assert (f'href="{referer}"' in response.text) == is_linked

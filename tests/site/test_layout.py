@@ -65,6 +65,13 @@ def test_a_hidden_field_shows_nothing() -> None:
     assert "<label" not in rendered("{% field form.key %}", form=Soup())
 
 
+def test_the_error_summary_blames_no_field_for_a_refused_action() -> None:
+    form = Soup({"title": "Soupe", "theme": "a", "key": "1", "consent": "on"})
+    form.add_error(None, "Déjà servie.")
+    html = rendered("{% error_summary form %}", form=form)
+    assert "n’a pas abouti" in html and "Déjà servie." in html and "à corriger" not in html
+
+
 def test_the_error_summary_links_to_each_invalid_field() -> None:
     html = rendered("{% error_summary form %}", form=Soup({"title": "Soupe", "theme": "a", "key": "1"}))
     assert "Un champ est à corriger" in html

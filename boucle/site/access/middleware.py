@@ -1,4 +1,4 @@
-"""Enforce each route's declaration before its view runs."""
+"""Enforce each route's declaration before its view runs, and explain an action's refusal."""
 
 import gzip
 from collections.abc import Callable
@@ -15,7 +15,9 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts.enums import Access
 from boucle.foundation.accounts.rules import DENIED_MESSAGES
 from boucle.foundation.accounts.views import administrator, current_user
+from boucle.foundation.core.errors import NotAllowedError
 from boucle.site.access import engine, routes, rules
+from boucle.site.views import errors
 
 # Scripts call these, and expect the view's own 401.
 ANSWER_SIGNED_OUT = {"crisis:sync_entries", "crisis:reader"}
@@ -53,6 +55,11 @@ class AccessMiddleware:
         if user.is_observer and (right := rules.find_missing_right(user, access, is_write=is_write)):
             raise PermissionDenied(DENIED_MESSAGES[right])
         return None
+
+    def process_exception(self, request: HttpRequest, error: Exception) -> HttpResponseBase | None:
+        """A button on an outdated page is no server error, even if its view did not expect the refusal."""
+        is_refusal = isinstance(error, NotAllowedError) and request.method == "POST"
+        return errors.refused(request, error) if is_refusal else None
 
 
 def _find_access(match: ResolverMatch) -> Access | None:

@@ -12,6 +12,7 @@ from django.shortcuts import render
 from django.template import loader
 
 from boucle.foundation.core import clock
+from boucle.foundation.core.shortcuts import clean_next_url
 
 API_PREFIX = "/api/"
 RETRY_SECONDS = 60
@@ -19,11 +20,11 @@ RETRY_SECONDS = 60
 logger = logging.getLogger(__name__)
 
 
-def _render_error(request: HttpRequest, status: int, detail: str = "") -> HttpResponse:
+def _render_error(request: HttpRequest, status: int, detail: str = "", **context: str) -> HttpResponse:
     """Render an error page with an optional user-facing message, or RFC 9457 JSON for the API."""
     if request.path.startswith(API_PREFIX):
         return _build_problem_response(status, detail)
-    return render(request, f"site/errors/{status}.html", {"detail": detail}, status=status)
+    return render(request, f"site/errors/{status}.html", {"detail": detail, **context}, status=status)
 
 
 def _build_problem_response(status: int, detail: str = "") -> HttpResponse:
@@ -44,6 +45,11 @@ def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:
 
 def forbidden(request: HttpRequest, exception: Exception) -> HttpResponse:
     return _render_error(request, 403, str(exception))
+
+
+def refused(request: HttpRequest, exception: Exception) -> HttpResponse:
+    back_url = clean_next_url(request, request.headers.get("Referer", ""), "")
+    return _render_error(request, 422, str(exception), back_url=back_url)
 
 
 def not_found(request: HttpRequest, exception: Exception) -> HttpResponse:
