@@ -22,8 +22,12 @@ class Identity:
     country: str
 
     @cached_property
+    def tokens(self) -> list[str]:
+        return tokenize(self.name)
+
+    @cached_property
     def words(self) -> list[str]:
-        words = tokenize(self.name)
+        words = self.tokens
         return words[1:] if words[1:] and words[0] in honorifics.INDIVIDUAL else words
 
     @cached_property
@@ -92,7 +96,7 @@ def _is_same_name(one: list[str], other: list[str]) -> bool:
 
 def are_names_compatible(one: Identity, other: Identity) -> bool:
     """Return whether two names may belong to one person. Either may be empty or abbreviated, as in “H. Le Goff”."""
-    titles = {word for each in (one, other) for word in tokenize(each.name)[:1]}
+    titles = {word for each in (one, other) for word in each.tokens[:1]}
     if titles & honorifics.MALE and titles & honorifics.FEMALE:
         return False
     return _is_same_name(one.words, other.words) or any(

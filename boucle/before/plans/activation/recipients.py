@@ -103,13 +103,15 @@ def list_crisis_staff(plan: Plan | None, territory: Territory) -> list[User]:
 def list_people(plan: Plan) -> list[ListedPerson]:
     """Return the plan's directory and reserve contacts in alert order, merging the entries of one person."""
     people: list[ListedPerson] = []
+    identities: dict[int, Identity] = {}  # kept, since parsing phone numbers is slow
     by_key: defaultdict[str, set[int]] = defaultdict(set)
     country = plan.territory.country
     for person in [*_iter_directory_people(plan), *_iter_reserve_people(plan)]:
         own = person.identify(country)
         near = sorted({index for key in own.keys for index in by_key[key]})
-        index = next((each for each in near if _is_same_person(own, people[each].identify(country))), len(people))
+        index = next((each for each in near if _is_same_person(own, identities[each])), len(people))
         people[index : index + 1] = [_merge_people(people[index], person, country) if index < len(people) else person]
+        identities[index] = own if people[index] is person else people[index].identify(country)
         for key in own.keys:
             by_key[key].add(index)
     return people
@@ -120,7 +122,7 @@ def _is_same_person(one: Identity, other: Identity) -> bool:
 
     Entries with different email addresses are never merged, so that both addresses are alerted.
     """
-    if identity.score_match(one, other) <= identity.MAILBOX_ONLY or one.has_other_email(other):
+    if one.has_other_email(other) or identity.score_match(one, other) <= identity.MAILBOX_ONLY:
         return False
     return bool(one.email and other.email) or (bool(one.words and other.words) and not one.has_other_mobile(other))
 
