@@ -83,7 +83,7 @@ def test_figures_agree_with_a_recount_over_a_closed_and_two_overlapping_crises(c
         assert f"signalements ({mine['rescue']}, et {other['rescue']} d’" in load_handover(room).summary
     assert figures.ComparedFigure(rows["people.not_reached"], None).value == "non connu, et 1 d’une autre crise"
     board = client_for(crew.mayor).get(f"/room/{quiet.pk}/").text
-    assert f"0 urgence, et {other['rescue']} d’autres crises" in read_main(board).get("region", "À traiter").text
+    assert f"{other['rescue']} urgences d’autres crises" in read_main(board).get("region", "À traiter").text
     facts = {fact.what: fact.figure for fact in debrief.list_facts(busy.situation)}
     assert facts[gettext("Signals received in the crisis room")] == own["rescue"]
     assert facts[gettext("People received in shelters")] == 3 * own["note"]

@@ -21,8 +21,6 @@ from boucle.during.crisis.views import RoomContext, get_room_context, render_roo
 from boucle.foundation.core import clock, ids
 from boucle.foundation.live.summaries import Reader
 
-MAX_ITEMS = 5
-
 
 @require_safe
 @room_view
@@ -37,7 +35,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
         "groups": groups,
         "open_count": sum((group.scoped for group in groups), ScopedCount()),
         "urgent_count": count_emergencies(groups),
-        "rows": rank_items(groups)[:MAX_ITEMS],
+        "rows": rank_items(groups)[: summary.MAX_SHOWN],
         "picture": reader.get("picture", lambda: _render_picture(ctx), can_lag=True),
         "state": reader.get("state", lambda: _render_state(room), version=room.last_line),
         "shown_event": reader.shown_event,

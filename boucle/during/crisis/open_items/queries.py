@@ -6,7 +6,7 @@ from itertools import compress
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import CharField, Count, Exists, OuterRef, Prefetch, Q, QuerySet, Value
+from django.db.models import CharField, Count, Exists, OuterRef, Prefetch, Q, QuerySet, Value, prefetch_related_objects
 from django.db.models.functions import Cast, Concat
 from django.urls import reverse
 
@@ -118,7 +118,9 @@ def list_open_items(
     if territory_ids == []:
         return []
     chosen = _find_sources(kind) if kind else list_sources_with_items()
-    return list_groups(chosen, situation, territory_ids, limit=limit, offset=offset)
+    groups = list_groups(chosen, situation, territory_ids, limit=limit, offset=offset)
+    prefetch_messages({each for group in groups for each in group.escalations.values()})
+    return groups
 
 
 def list_groups(
@@ -240,5 +242,9 @@ def _select_rows(source: ItemSource, situation: Situation | None, territory_ids:
 
 def _load_escalations(items: list[OpenItem]) -> dict[str, Escalation]:
     keys = [item.key for item in items if item.is_urgent or item.unattended_since]
+    return Escalation.objects.in_bulk(keys, field_name="key")
+
+
+def prefetch_messages(escalations: Iterable[Escalation]) -> None:
     emails = Prefetch("emails", OutgoingEmail.objects.select_related("user").defer("context", "once"))
-    return {found.key: found for found in Escalation.objects.filter(key__in=keys).prefetch_related(emails, "sms")}
+    prefetch_related_objects(list(escalations), emails, "sms")
