@@ -256,7 +256,8 @@ class Actor:
         status = self.random.choice(["left", "refuses", "warned"])
         report = people.Report(source=StatusSource.DOOR, status=status, place=mark, seen_at=party.status_at)
         people.record(party=party, report=report)
-        yield "watch.StatusUpdate", {"place": mark, "status": status, "at": self.now}
+        # Each other crisis that lists this person gets its own copy.
+        yield "watch.StatusUpdate", {"place": mark, "status": status, "at": self.now, "party__situation": self.room.pk}
 
     def send_alert(self, mark):
         draft = replace(alert_draft(hours=6, headline=mark), begins_at=self.now - timedelta(hours=3))
