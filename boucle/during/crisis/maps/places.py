@@ -184,13 +184,13 @@ def _list_signal_places(room: Room) -> list[Place]:
     # A confirmed road closure stays on the map while its notice is public, even after its signal has ended.
     waiting = room.signals.filter(Q(ended_at=None) | (closed & is_published), merged_into=None, lat__isnull=False)
     shown = waiting.exclude(queue.DISMISSED).order_by(*queue.build_order())
-    places = []
+    places, levels = [], {value: str(label) for value, label in VerificationLevel.choices}
     for signal in shown.only("room", "title", "lat", "lon", "topic", "verification_level", "urgency", "ended_at"):
         assert signal.lat is not None and signal.lon is not None
         is_road = signal.topic == Topic.ROAD and signal.verification_level == VerificationLevel.CONFIRMED
         is_danger = signal.urgency == Urgency.HIGH and signal.ended_at is None
         shape = "danger" if is_danger else "road" if is_road else "signal"
-        what = f"{SYMBOLS[shape].label} · {signal.get_verification_level_display()}"
+        what = f"{SYMBOLS[shape].label} · {levels[signal.verification_level]}"
         url = reverse("crisis:signal", args=[room.pk, signal.pk])
         places.append(Place(shape, what, signal.title, url, signal.lat, signal.lon))
     return places

@@ -61,6 +61,7 @@ class LogEntry(models.Model):
             models.Index(fields=["room", "written_at"], name="log_written"),
             models.Index(fields=["room", "kind", "number"], name="log_kind"),
             models.Index(fields=["room", "number"], condition=~Q(asked_roles=[]), name="log_asked"),
+            models.Index(fields=["room"], condition=Q(is_danger_asked=True), name="log_danger_asked"),
         ]
 
     def __str__(self) -> str:

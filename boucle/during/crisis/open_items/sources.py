@@ -148,12 +148,14 @@ def _build_task_item(task: Any) -> OpenItem:
 
 def _build_log_entry_source() -> ItemSource:
     settled = LogEntry.objects.filter(settles=OuterRef("pk"), strike=None)
-    entries = LogEntry.objects.filter(~Exists(settled), Q(kind__in=OPEN_ENTRY_KINDS) | IS_ALARMING, strike=None)
+    # A closed log cannot be written to, so its entries can no longer be settled.
+    ids = LogEntry.objects.filter(room__in=Room.objects.filter(situation__closed_at=None)).order_by().values("pk")
+    # Each half has its index, whereas an OR would read the whole log.
+    candidates = ids.filter(kind__in=OPEN_ENTRY_KINDS).union(ids.filter(IS_ALARMING), all=True)
     return ItemSource(
         kind="log_entry",
         label=_("Open decisions, promises and questions"),
-        # A closed log cannot be written to, so its entries can no longer be settled.
-        rows=entries.filter(room__in=Room.objects.filter(situation__closed_at=None))  # so that an index is used
+        rows=LogEntry.objects.filter(~Exists(settled), pk__in=candidates, strike=None)
         .select_related("room__situation")
         .annotate(is_urgent=Q(priority=Priority.URGENT, written_by__isnull=False))
         .order_by(

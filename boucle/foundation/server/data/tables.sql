@@ -924,6 +924,7 @@ CREATE INDEX "standby_conflict_situation_id_2a3cfeb8" ON "standby_conflict" ("si
 CREATE INDEX "standby_conflict_territory_id_ee2cc55d" ON "standby_conflict" ("territory_id");
 CREATE INDEX "standby_conflict_receipt_id_ae77d38b" ON "standby_conflict" ("receipt_id");
 CREATE INDEX "standby_restorepart_point_id_bd0a827f" ON "standby_restorepart" ("point_id");
+CREATE INDEX "log_danger_asked" ON "watch_logentry" ("room_id") WHERE "is_danger_asked";
 CREATE INDEX "workshops_card_author_id_c5959918" ON "workshops_card" ("author_id");
 CREATE INDEX "workshops_card_step_id_3cedd4b9" ON "workshops_card" ("step_id");
 CREATE INDEX "workshops_card_consultation_id_ad966115" ON "workshops_card" ("consultation_id");
@@ -1189,6 +1190,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('standby', '0002_rest
 INSERT INTO django_migrations (app, name, applied) VALUES ('tasks', '0007_standard_field_names', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('watch', '0031_unread_answers', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('watch', '0032_standard_field_names', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('watch', '0033_log_danger_index', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('workshops', '0006_decisions', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('workshops', '0007_number_cards', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('workshops', '0008_standing_panel', CURRENT_TIMESTAMP);
