@@ -4,6 +4,7 @@ from uuid import uuid4
 
 import pytest
 
+from boucle.during.crisis.models import Message, Signal
 from boucle.foundation.core import clock
 from boucle.foundation.tasks.models import Task
 from boucle.standby.copies import tables
@@ -48,3 +49,21 @@ def test_a_journal_of_the_previous_release_names_fields_by_their_former_names(db
     assert receive._receive_journal(journal, "digest") == 1
     task.refresh_from_db()
     assert (task.status, Conflict.objects.count()) == ("under_way", 0)
+
+
+def test_a_signal_does_not_count_a_message_whose_move_is_in_conflict(db):
+    room, now = rooms.crew().room, clock.now()
+    target, other = (room.signals.create(title="Pont", first_at=now, last_at=now, messages_count=1) for _ in range(2))
+    for signal in (target, other):
+        message = signal.messages.create(room=room, origin="resident", text="Pont", said_at=now, received_at=now)
+    counted, moved = changes.load_row(Signal, target.pk), changes.load_row(Message, message.pk)
+    on_laptop = [
+        changes.Change(Signal, counted, counted | {"messages_count": 2}),
+        changes.Change(Message, moved, moved | {"signal_id": target.pk}),
+    ]
+    message.delete()  # as grouping does, to store it under a new id
+    journal = {"takeover": str(uuid4()), "number": 1, "migrations": tables.list_migrations()}
+    receive._receive_journal(journal | {"changes": list(map(changes.format_change, on_laptop))}, "digest")
+    target.refresh_from_db()
+    assert Conflict.objects.count() == 1
+    assert target.messages_count == target.messages.count() == 1

@@ -59,6 +59,8 @@ def repair_derived_data(merge: Merge) -> None:
     for signal in _load_affected(merge, Signal, {Signal: "id", Message: "signal_id"}):
         if (before := merge.contested.get(("watch.Signal", signal.pk))) is not None:
             _repair_signal(signal, before["messages_count"])
+        elif signal.messages_count != signal.messages.count():  # a message's move is held as a conflict
+            source_counts.recount_sources({signal.pk: signal})
     _reopen_corrected_messages(merge)
     for shelter in _load_affected(merge, Shelter, {Shelter: "id", Household: "shelter_id"}):
         _repair_shelter(shelter, is_contested=("watch.Shelter", shelter.pk) in merge.contested)
