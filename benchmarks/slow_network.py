@@ -6,6 +6,8 @@ python -m benchmarks.slow_network
 import os
 import shutil
 import statistics
+import sys
+from pathlib import Path
 
 from playwright.sync_api import Browser, sync_playwright
 
@@ -28,7 +30,8 @@ def main() -> None:
 
     call_command("demo", "--only-make")
     with web.run_server("config.wsgi:application", web.PORT) as port, sync_playwright() as playwright:
-        program = shutil.which("chromium-headless-shell") or shutil.which("chromium")
+        folders = os.pathsep.join([*os.get_exec_path(), str(Path(sys.executable).parent)])  # see tests/browser.sh
+        program = shutil.which("chromium-headless-shell", path=folders) or shutil.which("chromium")
         browser = playwright.chromium.launch(executable_path=program)
         for path in PATHS:
             if web.fetch(port, path)[0] != 200:

@@ -89,7 +89,7 @@ def simulate_outages(seeds: int = 200, first: int = 0) -> None:
             failed += bool(violations)
             outcome = f"{violations or 'ok'} in {time.monotonic() - started:.0f} s"
             print(f"seed {seed}: {outcome}; so far {failed} failed, {dict(town.totals)}", file=sys.stderr)
-    figures.report(f"of {seeds} outages, with an item lost or doubled", failed, at_most=0)
+    figures.report(f"of {seeds} outages, with a violation", failed, at_most=0)
 
 
 if __name__ == "__main__":
