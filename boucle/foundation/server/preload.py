@@ -25,7 +25,8 @@ def load_urlconf() -> None:
 def cache_translations(language: str) -> None:
     """Django searches every package's catalogue in turn, for each of the hundreds of messages on a page."""
     catalogue = trans_real.translation(language)
-    catalogue.gettext = lru_cache(MAX_CACHED_MESSAGES)(catalogue.gettext)  # type: ignore[method-assign]
+    cached = lru_cache(MAX_CACHED_MESSAGES)(catalogue.gettext)
+    catalogue.gettext = cached  # type: ignore[method-assign]  # Django has no setting for its catalogue class
 
 
 def warm_up() -> None:
