@@ -17,6 +17,7 @@ from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.forms import AddressChoiceForm, PlaceForm
 from boucle.foundation.territories.models import Territory
 
@@ -143,6 +144,7 @@ class ReportForm(ObservationForm, HelpRequestForm):
         cleaned = super().clean()
         if (
             self.place == self.home
+            and self.home.level != Level.COMMUNE
             and situations_queries.get_current_situation(self.home) is None
             and "commune" not in self.errors
         ):
