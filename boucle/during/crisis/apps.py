@@ -112,7 +112,7 @@ def _register_people() -> None:
 
 def _register_background_tasks() -> None:
     from boucle.during.crisis.alerts.actions import reminders
-    from boucle.during.crisis.closure.actions import retention
+    from boucle.during.crisis.closure.actions import merge, retention
     from boucle.during.crisis.signals.actions import backlog
     from boucle.during.crisis.signals.reporting import actions
     from boucle.during.crisis.verification import actions as verification_actions
@@ -125,6 +125,7 @@ def _register_background_tasks() -> None:
         Job("reports of residents", actions.sync_after_transition, withdrawal_verbs, frozenset({"observation"}))
     )
     register_periodic(PeriodicTask("ungrouped reports", 1, backlog.group_next_batch, rest_factor=20))
+    register_periodic(PeriodicTask("reports to merged crises", 5, merge.move_late_reports))
     register_periodic(PeriodicTask("withdrawn reports", MINUTE_SECONDS, actions.finish_withdrawals))
     register_periodic(PeriodicTask("contacts of reports", DAY_SECONDS, retention.update_retention_holds))
     register_periodic(PeriodicTask("forgotten checks", MINUTE_SECONDS, verification_actions.release_expired_claims))

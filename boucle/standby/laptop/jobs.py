@@ -17,10 +17,17 @@ CRISIS_TASKS = {
     *("letters", "outgoing SMS", "incoming SMS", "SMS problems", "call-outs", "injects", "neighbours"),
     *("alert recipients", "alert notifications", "alert call lists", "expired alert messages", "ends of alerts"),
     *("new emergencies", "unattended items", "danger model", "forgotten checks", "withdrawn reports", "open spans"),
-    *("ungrouped reports", "new needs"),
+    *("ungrouped reports", "reports to merged crises", "new needs"),
 }
 # While the two sides exchange, only the site runs these, or each would ask a volunteer or play an inject.
-SITE_FIRST_TASKS = {"neighbours", "new needs", "injects", "ungrouped reports", "withdrawn reports"}
+SITE_FIRST_TASKS = {
+    "neighbours",
+    "new needs",
+    "injects",
+    "ungrouped reports",
+    "reports to merged crises",
+    "withdrawn reports",
+}
 SYNC_TASK = "standby copy"
 REFRESH_SECONDS, CALL_SECONDS = 300, 20
 last_attempt = dict.fromkeys(("call", "refresh"), -float(REFRESH_SECONDS))

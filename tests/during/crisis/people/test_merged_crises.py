@@ -181,3 +181,10 @@ def test_a_residents_page_warns_once_the_laptop_is_cut_off(crew, client, setting
     then = clock.now() - timedelta(minutes=5)
     Laptop.objects.create(is_in_use=True, **dict.fromkeys(("created_at", "paired_at", "copied_at", "heard_at"), then))
     assert "panne de réseau" in client.get(path).text
+
+
+def test_a_report_that_crossed_the_merge_follows_it(crew, twin, mayor):
+    merge_into(mayor, crew, twin)
+    signal = rooms.signal(crew.room, "Bloqué dans la cave")
+    assert merge.move_late_reports() and not merge.move_late_reports()
+    assert "Bloqué dans la cave" in mayor.get(reverse("crisis:signal", args=[crew.room.pk, signal.pk])).text

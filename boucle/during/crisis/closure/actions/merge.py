@@ -74,6 +74,14 @@ def move_late_rows() -> None:
         _move_everything(old, kept, duplicate.closed_by)
 
 
+def move_late_reports() -> bool:
+    """Move the reports that were waiting for the room's lock during a merge. Return whether there were any."""
+    merged = Situation.objects.filter(closed_at__isnull=False, report__has_key="merged_into")
+    if found := models.Signal.objects.filter(room__in=merged.values("pk")).exists():
+        move_late_rows()
+    return found
+
+
 def _move_everything(old: Room, kept: Room, user: User | None) -> None:
     _move_rows(old, kept, user)
     _copy_log(old, kept)
