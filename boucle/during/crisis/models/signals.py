@@ -44,7 +44,9 @@ class Signal(models.Model):
     last_at = models.DateTimeField()
     messages_count = models.PositiveIntegerField(default=0)
     source_count = models.PositiveIntegerField(default=0, db_column="voices")  # independent sources
-    merged_into = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="merged")
+    merged_into = models.ForeignKey(
+        "self", models.PROTECT, null=True, blank=True, related_name="merged", db_index=False
+    )
     ended_at = models.DateTimeField(null=True, blank=True)  # nothing left to do
     outcome = models.CharField(max_length=300, blank=True)  # what was done
     tasks = models.ManyToManyField(Task, related_name="signals", blank=True)  # assigned from this signal
@@ -91,6 +93,8 @@ class Signal(models.Model):
             models.Index(
                 fields=["ungrouped_since"], condition=Q(ungrouped_since__isnull=False), name="signal_ungrouped"
             ),
+            # Partial, or SQLite would take it for the best way to find the unmerged signals.
+            models.Index(fields=["merged_into"], condition=Q(merged_into__isnull=False), name="signal_merged"),
         ]
 
     def __str__(self) -> str:
@@ -125,7 +129,7 @@ class Message(models.Model):
     said_at = models.DateTimeField()  # when its author sent it
     received_at = models.DateTimeField()
     # The original message, if this one is a duplicate.
-    copies = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+")
+    copies = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)
     photo = models.BinaryField(null=True)  # re-encoded without metadata
     is_unread = models.BooleanField(default=False)
     # True if the author or a detector says that somebody may be in danger.
@@ -141,6 +145,7 @@ class Message(models.Model):
         indexes = [
             models.Index(fields=["room", "received_at"], name="message_received"),
             models.Index(fields=["signal"], condition=Q(is_unread=True), name="message_unread"),
+            models.Index(fields=["copies"], condition=Q(copies__isnull=False), name="message_copy"),
         ]
 
     def __str__(self) -> str:

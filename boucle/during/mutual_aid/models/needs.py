@@ -102,7 +102,10 @@ class Need(models.Model):
                 violation_error_message=_("Enter the service the request is handed over to."),
             ),
         ]
-        indexes = [models.Index(fields=["stage", "due_on"], name="need_stage_due")]
+        indexes = [
+            models.Index(fields=["stage", "due_on"], name="need_stage_due"),
+            models.Index(fields=["stage", "urgent_since"], condition=Q(urgent_since__isnull=False), name="need_urgent"),
+        ]
 
     def __str__(self) -> str:
         return f"{self.pk} {self.stage}"
