@@ -175,3 +175,24 @@ def test_counts_kept_across_transactions_equal_a_recount(crew: Crew, monkeypatch
     kept = signal.messages_count, signal.source_count
     source_counts.recount_sources({signal.pk: signal})
     assert kept == (signal.messages_count, signal.source_count) == (5, 2 if authors == "abcde" else 1)
+
+
+def test_in_a_rush_emergencies_are_listed_at_once_and_grouped_first_by_household(crew, monkeypatch):
+    for _ in range(ingest.RUSH_BACKLOG):
+        send(crew, text=OTHER)
+    for number in (3, 3, 5):
+        send(crew, address=f"{number} rue du Lac", in_danger="yes")
+    assert [each.urgency for each in queue.list_first_signals(crew.room)[:3]] == [Urgency.HIGH] * 3
+    monkeypatch.setattr(backlog, "BATCH_SIZE", 3)
+    backlog.group_next_batch()
+    urgent = Signal.objects.filter(queue.OPEN, queue.URGENT, queue.UNREAD, ungrouped_since=None)
+    assert dict(urgent.values_list("place", "messages_count")) == {"3 rue du Lac": 2, "5 rue du Lac": 1}
+
+
+def test_in_a_rush_an_emergency_still_overturns_a_denial_without_the_worker(crew):
+    denied = rooms.signal(crew.room, BRIDGE)
+    Signal.objects.update(verification_level="denied")
+    for _ in range(ingest.RUSH_BACKLOG):
+        send(crew, text=OTHER)
+    send(crew, in_danger="yes")
+    assert Signal.objects.get(queue.OPEN, queue.URGENT) == denied

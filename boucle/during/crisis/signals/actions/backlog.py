@@ -24,7 +24,6 @@ TRANSACTION_SIZE = 50  # reports, which bounds how long forms wait for the lock
 UNTOUCHED = (
     queue.OPEN
     & queue.UNREAD
-    & ~queue.URGENT
     & Q(is_sorted=False, verification_level=VerificationLevel.REPORTED, messages_count=1, messages__replies=None)
     & Q(tasks=None, entries=None, checks=None, notices=None)
 )
@@ -38,8 +37,8 @@ class _Report:
 
 
 def group_next_batch() -> int:
-    """Group the oldest ungrouped reports, and return how many."""
-    waiting = Signal.objects.filter(queue.UNGROUPED).order_by("ungrouped_since", "pk")
+    """Group the oldest ungrouped reports, emergencies first, and return how many."""
+    waiting = Signal.objects.filter(queue.UNGROUPED).order_by("-urgency", "ungrouped_since", "pk")
     rows = list(waiting.values_list("room", "pk")[:BATCH_SIZE])
     for room in Room.objects.filter(pk__in={room for room, _pk in rows}).select_related("situation__territory"):
         signal_ids = [pk for room_id, pk in rows if room_id == room.pk]
@@ -93,7 +92,9 @@ def _save_groups(room: Room, signal_ids: list[int], reports: list[_Report]) -> N
     moves, indexed = [], []
     for report in reports:
         signal = own[report.message.signal_id]
-        target = targets.get(report.match.signal) if report.match and signal.pk in untouched else None
+        # A report that has become an emergency since was not compared as strictly as one.
+        can_move = signal.pk in untouched and signal.urgency == report.item.classification.urgency
+        target = targets.get(report.match.signal) if report.match and can_move else None
         if target is None or target == signal:
             target = targets.get(signal.pk, signal)
             _save_location(target, report)

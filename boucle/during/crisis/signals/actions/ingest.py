@@ -5,17 +5,19 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
+from typing import Any
 
 from django.db import connection, transaction
+from django.db.models import QuerySet
 from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions, events
 from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.classification.classifier import GeocodedPlace
-from boucle.during.crisis.enums import Origin, Urgency
+from boucle.during.crisis.enums import Origin, Urgency, VerificationLevel
 from boucle.during.crisis.models import Message, Room, Signal, Source
-from boucle.during.crisis.signals import similarity_index
+from boucle.during.crisis.signals import queue, similarity_index
 from boucle.during.crisis.signals.actions import attention, indexing, source_counts
 from boucle.during.crisis.signals.engine.grouping import SignalIndex
 from boucle.during.crisis.signals.engine.tokenizer import TextFeatures
@@ -28,6 +30,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 
 BATCH_SIZE = 250  # messages per transaction, which bounds how long log writers wait
+RUSH_BACKLOG = 5  # ungrouped reports
 # These messages come directly from a person. They always count as new, and are accepted even after closing.
 DIRECT_ORIGINS = (Origin.RESIDENT, Origin.PHONE, Origin.SMS, Origin.FIELD, Origin.LOG)
 UPDATED_FIELDS = ("first_at", "last_at", "place", "lat", "lon", *attention.FIELDS)  # when a message joins a signal
@@ -88,21 +91,23 @@ def prepare_message(
     """Return a function that saves a new message, to call inside a transaction. The draft must be already cleaned.
 
     The message becomes a signal of its own, which staff see at once and `backlog` later locates and groups. An
-    emergency is compared at once, since it may overturn a public denial.
+    emergency is located at once, and also compared unless `_can_defer_comparison`.
     """
-    now, emergency = clock.now(), None
+    now, emergency, is_compared = clock.now(), None, False
     if draft.is_urgent or classification.urgency == Urgency.HIGH:
         emergency = analyse_draft(room, draft, draft.text, classification)
-        candidates = similarity_index.load_candidates(room, [emergency.features])
-        if match := candidates.find_match(emergency.features):
-            return partial(_join_signal, room, emergency, candidates, match.signal)
+        if is_compared := not _can_defer_comparison(room):
+            candidates = similarity_index.load_candidates(room, [emergency.features])
+            if match := candidates.find_match(emergency.features):
+                return partial(_join_signal, room, emergency, candidates, match.signal)
         draft, classification = emergency.draft, emergency.classification
     signal = _build_signal(room, draft.text, classification, min(draft.said_at or now, now))
     signal.messages_count = signal.source_count = 1
+    signal.ungrouped_since = None if is_compared else now
     if emergency:
         fill_signal_location(signal, emergency)
     else:
-        signal.place, signal.lat, signal.lon, signal.ungrouped_since = draft.place, draft.lat, draft.lon, now
+        signal.place, signal.lat, signal.lon = draft.place, draft.lat, draft.lon
     message = _build_message(room, draft, classification, signal, Placement(-1, None, is_news=True))
     return partial(_save_alone, message, classification, emergency)
 
@@ -133,6 +138,22 @@ def fill_signal_location(signal: Signal, item: AnalysedDraft) -> None:
         signal.lat, signal.lon = item.place.lat, item.place.lon
 
 
+def _can_defer_comparison(room: Room) -> bool:
+    """In a rush, the worker compares emergencies too, unless one could overturn a denial."""
+    return len(_list_ungrouped()) == RUSH_BACKLOG and not _find_denied(room.pk)
+
+
+@fast_select.cache_values_sql
+def _list_ungrouped() -> QuerySet[Any, Any]:
+    return Signal.objects.filter(queue.UNGROUPED).order_by("ungrouped_since").values_list("pk")[:RUSH_BACKLOG]
+
+
+@fast_select.cache_values_sql
+def _find_denied(room_id: int) -> QuerySet[Any, Any]:
+    denied = Signal.objects.filter(room=room_id, verification_level=VerificationLevel.DENIED)
+    return denied.order_by().values_list("pk")[:1]
+
+
 def _save_alone(message: Message, classification: classifier.Classification, emergency: AnalysedDraft | None) -> None:
     room, signal = message.room, message.signal
     _lock(room)
@@ -141,7 +162,8 @@ def _save_alone(message: Message, classification: classifier.Classification, eme
     core_actions.bulk_insert([signal])
     core_actions.bulk_insert([message])
     if emergency:
-        indexing.index_signals(room, [(signal, emergency.features)])
+        if signal.ungrouped_since is None:
+            indexing.index_signals(room, [(signal, emergency.features)])
         events.emergencies_received.send(Message, room=room, messages=[message])
     live_actions.broadcast(room.channel, what="signal", id=signal.pk, count=1)
 
