@@ -8,6 +8,8 @@ from django.db import DEFAULT_DB_ALIAS, connections, models, transaction
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.models.signals import post_save
 
+from boucle.foundation.core import prepared
+
 MAX_PARAMETERS = 30_000  # under the limits of SQLite and PostgreSQL
 ROWS_PER_INSERT = 250
 # Maps a Python type to the field types that accept it without conversion.
@@ -87,7 +89,8 @@ def _insert_batch(rows: Sequence[models.Model], on_conflict: str = "") -> bool:
     connection, meta = connections[DEFAULT_DB_ALIAS], rows[0]._meta
     target, placeholders, columns = _prepare_insert(type(rows[0]))
     values = ", ".join([placeholders] * len(rows))
-    with transaction.mark_for_rollback_on_error(), connection.cursor() as cursor:
+    open_cursor = prepared.open_cursor if len(rows) == 1 else connection.cursor
+    with transaction.mark_for_rollback_on_error(), open_cursor() as cursor:
         cursor.execute(
             f'INSERT INTO {target} VALUES {values} {on_conflict} RETURNING "{meta.pk.column}"',
             [value for row in rows for value in _prepare_values(row, columns, connection)],

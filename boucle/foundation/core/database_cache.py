@@ -3,15 +3,19 @@
 import base64
 import itertools
 import pickle
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from datetime import UTC, datetime
 from typing import Any
 
 from django.core.cache.backends import db
 from django.core.cache.backends.base import DEFAULT_TIMEOUT
-from django.db import DatabaseError, connection
+from django.db import DatabaseError, connection, transaction
 
+from boucle.foundation.core import prepared
 from boucle.foundation.core.file_cache import WRITES_PER_CULL
+
+# For this statement's own transaction: a counter is not worth a wait for the disk.
+WITHOUT_SYNC = "RETURNING set_config('synchronous_commit', 'off', true)"
 
 _writes = itertools.count(1)
 
@@ -26,15 +30,17 @@ class DatabaseCache(db.DatabaseCache):
 
     def set(self, key: Any, value: Any, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> None:
         expiry = self.get_backend_timeout(timeout)
-        # Inside a transaction, Django's savepoint keeps a failed write from aborting it.
-        if expiry is None or connection.in_atomic_block or next(_writes) % WRITES_PER_CULL == 0:
+        if expiry is None or next(_writes) % WRITES_PER_CULL == 0:
             super().set(key, value, timeout, version)
             return
         encoded = base64.b64encode(pickle.dumps(value, self.pickle_protocol)).decode()
         expires = connection.ops.adapt_datetimefield_value(datetime.fromtimestamp(int(expiry), UTC))
-        with suppress(DatabaseError), connection.cursor() as cursor:  # as in Django, a lost value is not an error
+        # As in Django, a lost value is not an error, and a savepoint keeps it from aborting the caller's transaction.
+        savepoint = transaction.atomic() if connection.in_atomic_block else nullcontext()
+        ending = WITHOUT_SYNC if connection.vendor == "postgresql" and not connection.in_atomic_block else ""
+        with suppress(DatabaseError), savepoint, prepared.open_cursor() as cursor:
             cursor.execute(
                 f'INSERT INTO "{self._table}" (cache_key, value, expires) VALUES (%s, %s, %s)'
-                " ON CONFLICT (cache_key) DO UPDATE SET value = excluded.value, expires = excluded.expires",
+                f" ON CONFLICT (cache_key) DO UPDATE SET value = excluded.value, expires = excluded.expires {ending}",
                 [self.make_and_validate_key(key, version), encoded, expires],
             )

@@ -4,7 +4,8 @@ This is for frequent queries, where the ORM takes ten times longer to build the 
 """
 
 import functools
-from collections.abc import Callable, Iterator
+from collections import defaultdict
+from collections.abc import Callable, Hashable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from datetime import UTC, datetime
@@ -15,23 +16,36 @@ from django.db import connection
 from django.db.models import BooleanField, DateField, DateTimeField, Field, Model, QuerySet, UUIDField
 from django.db.models.expressions import Col
 
+from boucle.foundation.core import clock
+
 M = TypeVar("M", bound=Model)
 Args = TypeVarTuple("Args")
 Converter = Callable[[Any], Any]
 Rows = tuple[tuple[Any, ...], ...]
+KnownRows = dict[type[Model], dict[tuple[Any, ...], Rows]]
+MAX_VERSIONS = 16
 MAX_STATEMENTS = 512  # per decorated function
 
-_already_read: ContextVar[dict[type[Model], dict[tuple[Any, ...], Rows]]] = ContextVar("already_read")
+_already_read: ContextVar[KnownRows] = ContextVar("already_read")
 
 
 @contextmanager
-def read_once(*models: type[Model]) -> Iterator[None]:
-    """Run each of this module's queries on `models` at most once in a block or a view, which must not change them."""
-    token = _already_read.set({model: {} for model in models})
+def read_once(*models: type[Model], version: Hashable = None) -> Iterator[None]:
+    """Run each of this module's queries on `models` at most once in a block or a view, which must not change them.
+
+    Blocks with the same `version` also share their rows, for up to a second.
+    """
+    known = defaultdict(dict) if version is None else _get_shared_rows(version, int(clock.now().timestamp()))
+    token = _already_read.set(_already_read.get({}) | {model: known[model] for model in models})
     try:
         yield
     finally:
         _already_read.reset(token)
+
+
+@functools.lru_cache(maxsize=MAX_VERSIONS)
+def _get_shared_rows(version: Hashable, second: int) -> KnownRows:
+    return defaultdict(dict)
 
 
 def get_by_unique_field(model: type[M], name: str, value: str | int | UUID) -> M | None:
@@ -100,7 +114,7 @@ def _cache_compilation(build: Callable[..., QuerySet[M, Any]]) -> Callable[..., 
 
 
 def _execute(model: type[Model], sql: str, parameters: tuple[Any, ...]) -> Rows:
-    known = _already_read.get({}).get(model)
+    known = None if sql.endswith("FOR UPDATE") else _already_read.get({}).get(model)
     if known and (sql, parameters) in known:
         return known[sql, parameters]
     with connection.cursor() as cursor:

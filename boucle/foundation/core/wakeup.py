@@ -5,6 +5,7 @@ On PostgreSQL, it uses `LISTEN` and `NOTIFY`, so it can run on another machine. 
 Behind a pooler, the worker therefore looks for work every second.
 """
 
+import math
 import time
 from contextlib import suppress
 from pathlib import Path
@@ -15,6 +16,8 @@ from django.db.backends.base.base import BaseDatabaseWrapper
 CHANNEL = "boucle_work"
 POLL_INTERVAL_SECONDS = 0.2
 
+_notified_at = -math.inf  # by this process, in monotonic time
+
 
 def wake_workers() -> None:
     """Notify PostgreSQL workers once the transaction commits. SQLite workers notice commits by themselves."""
@@ -23,9 +26,16 @@ def wake_workers() -> None:
 
 
 def _notify() -> None:
-    """Send NOTIFY. Call this outside a transaction, because PostgreSQL serializes the commits that notify."""
+    """Send NOTIFY. Call this outside a transaction, because PostgreSQL serializes the commits that notify.
+
+    It is skipped just after another, since a worker looks twice for each notification.
+    """
+    global _notified_at
+    if (now := time.monotonic()) - _notified_at < POLL_INTERVAL_SECONDS:
+        return
     with connection.cursor() as cursor:
         cursor.execute(f"NOTIFY {CHANNEL}")
+    _notified_at = now
 
 
 def get_data_version() -> tuple[int, int]:
@@ -51,6 +61,7 @@ class CommitListener:
             with self.listener.cursor() as cursor:
                 cursor.execute(f"LISTEN {CHANNEL}")
         self.last_stat = self.stat_wal()
+        self.must_look_again = True  # for commits whose notification was skipped
 
     def stat_wal(self) -> tuple[int, int]:
         with suppress(OSError):
@@ -71,9 +82,12 @@ class CommitListener:
         return True
 
     def listen(self, listener: BaseDatabaseWrapper, seconds: float) -> bool:
+        if is_second_look := self.must_look_again:
+            time.sleep(POLL_INTERVAL_SECONDS)
         with listener.wrap_database_errors:
-            is_notified = any(True for _ in listener.connection.notifies(timeout=seconds, stop_after=1))
-        return is_notified or bool(listener.settings_dict["DISABLE_SERVER_SIDE_CURSORS"])
+            notifications = listener.connection.notifies(timeout=0 if is_second_look else seconds, stop_after=1)
+            self.must_look_again = bool(list(notifications))
+        return is_second_look or self.must_look_again or bool(listener.settings_dict["DISABLE_SERVER_SIDE_CURSORS"])
 
     def close(self) -> None:
         if self.listener is not None:

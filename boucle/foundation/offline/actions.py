@@ -12,6 +12,7 @@ import orjson
 from cryptography.fernet import Fernet
 from django.db import transaction
 
+from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock
 from boucle.foundation.offline.models import Receipt
 
@@ -30,8 +31,9 @@ def apply_once(*, key: UUID, apply: Callable[[], ResponseData]) -> ResponseData:
     digest = hashlib.sha512(key.bytes).digest()
     cipher = Fernet(base64.urlsafe_b64encode(digest[32:]))
     # Inserted first, so that a concurrent repeat waits on the primary key.
-    receipt, is_new = Receipt.objects.get_or_create(key_hash=digest[:32].hex(), defaults={"at": clock.now()})
-    if not is_new:
+    receipt = Receipt(key_hash=digest[:32].hex(), at=clock.now())
+    if not core_actions.insert(receipt, unless_taken="key_hash"):
+        receipt.refresh_from_db()
         return dict(orjson.loads(zlib.decompress(cipher.decrypt(bytes(receipt.answer)))))
     result = apply()
     if result["status"] >= 500:
@@ -40,7 +42,7 @@ def apply_once(*, key: UUID, apply: Callable[[], ResponseData]) -> ResponseData:
         receipt.delete()
     else:
         receipt.answer = cipher.encrypt(zlib.compress(orjson.dumps(result)))
-        receipt.save(update_fields=["answer"])
+        core_actions.bulk_update([receipt], ["answer"])
     return result
 
 

@@ -8,10 +8,12 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
+from boucle.commons.moderation.actions.close import close_situation
 from boucle.commons.opendata.actions import keys
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.foundation.core import clock, fast_select
+from boucle.foundation.core.page_cache.pages import IS_RUSH
 from boucle.foundation.guard.forms import sign_timestamp
 from boucle.foundation.lifecycle import actions, queries, rules
 from boucle.foundation.lifecycle.models import Contribution
@@ -105,3 +107,23 @@ def test_nothing_is_stored_if_the_callback_of_a_proposal_fails(place):
     with pytest.raises(ZeroDivisionError):
         actions.propose(kind="need", territory=place, content=content, by=rules.ANONYMOUS, on_created=lambda _: 1 / 0)
     assert not Contribution.objects.filter(kind="need").exists()
+
+
+@pytest.mark.parametrize(("page", "limit"), [(REPORT, 11), (ASK, 12)])
+def test_in_a_rush_forms_share_their_reads_until_the_territory_changes(place, crew, page, limit):
+    client = Client(**{IS_RUSH: True})
+    fast_select._get_shared_rows.cache_clear()
+    with clock.freeze(clock.now()):
+        submit(place, page, "0639980001", client)
+        with CaptureQueriesContext(connection) as run:
+            submit(place, page, "0639980002", client)
+        assert len(list_statements(run)) <= limit
+        close_situation(situation=crew.room.situation, by=crew.mayor)
+        submit(place, page, "0639980003", client)
+    assert Contribution.objects.get(contacts__phone="0639980003").situation is None
+
+
+def test_an_emergency_never_shares_the_receipt_of_an_ordinary_request(place):
+    answers = ["no", "yes", "yes", "no"]
+    pages = [submit(place, ASK, f"063998000{at}", in_danger=answer).text for at, answer in enumerate(answers)]
+    assert ["112" in re.search("<title>[^<]*", page)[0] for page in pages] == [False, True, True, False]

@@ -18,7 +18,7 @@ from boucle.during.mutual_aid.needs import actions, paper
 from boucle.during.mutual_aid.needs.forms import RequestHelpForm, ReviseNeedForm, list_time_slots
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import downloads, fast_select
+from boucle.foundation.core import downloads
 from boucle.foundation.core.shortcuts import build_shared_url, or_404
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.views import accepts_help_requests
@@ -26,10 +26,11 @@ from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form
+from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form, share_reads
 from boucle.foundation.situations.models import Situation, Theme
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.models import Outline
 
 
 class NeedPages(HelpPages):
@@ -82,9 +83,10 @@ class NeedPages(HelpPages):
             "is_reachable": contact is not None and bool(contact.phone or contact.email),
             "has_email": contact is not None and bool(contact.email) and contact.emails.exists(),
         }
-        if row.need.is_urgent or "rerouted_from" in context:
+        if row.need.owner_id or "rerouted_from" in context:
             return super().render_receipt(request, made, {**context, **extra, "need": row.need})
-        return self.render_shared_receipt(request, made, {**context, **extra, "need": _describe_deadline(row.need)})
+        need = {"is_urgent": True} if row.need.is_urgent else _describe_deadline(row.need)
+        return self.render_shared_receipt(request, made, {**context, **extra, "need": need})
 
 
 PAGES = NeedPages()
@@ -103,7 +105,7 @@ def landing_page(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_http_methods(["GET", "HEAD", "POST"])
 @accepts_help_requests
 @cache_blank_form
-@fast_select.read_once(HelpRules, Situation, Theme)
+@share_reads(HelpRules, Outline, Situation, Theme)
 def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Request help, without an account."""
     territory, visitor = layout.enter_territory(request, slug), guard_rules.get_visitor(request)

@@ -1,4 +1,4 @@
-"""Cache the blank forms and blank receipts that thousands of residents need at once after an alert."""
+"""Cache what thousands of residents need at once after an alert: blank forms, blank receipts and their context."""
 
 import re
 import threading
@@ -9,10 +9,12 @@ from typing import Any
 
 from django.core.cache import caches
 from django.core.cache.utils import make_template_fragment_key
+from django.db.models import Model
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.middleware.csrf import get_token
 from django.utils.translation import get_language
 
+from boucle.foundation.core import fast_select
 from boucle.foundation.core.page_cache.keys import build_cache_key
 from boucle.foundation.core.page_cache.pages import IS_RUSH
 from boucle.foundation.guard.forms import sign_timestamp
@@ -57,6 +59,24 @@ def cache_blank_form(view: View) -> View:
             return response
 
     return wrapper
+
+
+def share_reads(*models: type[Model]) -> Callable[[View], View]:
+    """Decorate a territory's view with `read_once`. In a rush, requests share rows until the territory changes."""
+
+    def decorate(view: View) -> View:
+        @wraps(view)
+        @fast_select.read_once(Territory)
+        def wrapper(request: HttpRequest, slug: str) -> HttpResponseBase:
+            place = territories_queries.find_by_slug(slug) if request.META.get(IS_RUSH) else None
+            with fast_select.read_once(
+                *models, version=(place.pk, place.revision) if place and place.is_open else None
+            ):
+                return view(request, slug)
+
+        return wrapper
+
+    return decorate
 
 
 def get_blank_receipt(request: HttpRequest, context: dict[str, Any], render: Callable[[], str]) -> str:

@@ -107,7 +107,8 @@ def bump_revisions(*, territory_ids: Collection[int]) -> None:
     restoring a backup never reuses a revision.
     """
     outside = Within.objects.filter(inside__in=territory_ids).values("outside")
-    territories = Territory.objects.select_for_update().filter(pk__in=outside).order_by("pk")
+    # With a stronger lock, every form of the territory would wait to check its foreign key.
+    territories = Territory.objects.select_for_update(no_key=True).filter(pk__in=outside).order_by("pk")
     ids = list(territories.values_list("pk", flat=True))
     now = int(clock.now().timestamp() * 1000)
     Territory.objects.filter(pk__in=ids).update(revision=Greatest(F("revision") + 1, Value(now)))

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.crisis.models import Observation
+from boucle.during.crisis.models import Observation, Room
 from boucle.during.crisis.signals.reporting import actions, progress
 from boucle.during.crisis.signals.reporting.forms import CorrectReportForm, ReportForm
 from boucle.during.crisis.signals.rooms import list_open_situations
@@ -20,7 +20,6 @@ from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.during.mutual_aid.needs.views import PAGES as NEED_PAGES
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import fast_select
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries, rules
@@ -28,14 +27,14 @@ from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form
+from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form, share_reads
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import Level
-from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.models import Outline, Territory
 
 PHOTO_DROPPED = gettext_lazy("Your photo could not be read. Your report was recorded without it.")
 
@@ -124,7 +123,7 @@ PAGES = ReportPages()
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @cache_blank_form
-@fast_select.read_once(Situation)
+@share_reads(Outline, Room, Situation)
 def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Report an observation to the crisis room without an account. With no open situation, shows whom to call."""
     requested = get_watched_territory(slug)
