@@ -10,7 +10,7 @@ from collections.abc import Callable, Hashable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from datetime import tzinfo
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any, TypeVar, cast
 
 from django.conf import settings
@@ -26,6 +26,7 @@ T = TypeVar("T")
 MAX_AGE_SECONDS = 5  # deadlines pass, and some changes publish no event
 MIN_INTERVAL_SECONDS = 1  # between two computations caused by events
 RUSH_EVENTS_PER_SECOND = 3
+LAGGING_AGE_SECONDS = 10  # in a rush, for what can lag
 MAX_RUSH_AGE_SECONDS = 15
 MAX_SUMMARIES = 128
 SAVED_COOKIE = "saved_at"  # Unix milliseconds; a cookie, because the next page may come from another process
@@ -42,6 +43,7 @@ class _Summary:
     event: int  # the latest that it is sure to include
     started_at: float
     follows_event: bool
+    is_full: bool
 
     @property
     def age(self) -> float:
@@ -63,28 +65,38 @@ class Reader:
         self.shown_event = event  # lowered by each older summary, so that the page knows to ask again
         self.saved_at = parse_int(request.COOKIES.get(SAVED_COOKIE), 0, max_digits=14) / 1000
 
-    def get(self, name: Hashable, compute: Callable[[], T], *, version: Hashable = None, can_lag: bool = False) -> T:
+    def get(
+        self,
+        name: Hashable,
+        compute: Callable[[], T],
+        *,
+        version: Hashable = None,
+        can_lag: bool = False,
+        is_full: Callable[[T], bool] = lambda _value: False,
+    ) -> T:
         """Return the result of `compute`, which must not depend on the reader. Do not modify it.
 
-        With `can_lag`, a summary may predate the reader's own form during a rush.
+        With `can_lag`, a summary is renewed less often in a rush, and may then predate the reader's own form.
+        `is_full` tells that a list has no room for what a new `version` brings, so that it can wait.
         """
         if not settings.SHARE_SUMMARIES:
             return compute()
         language, zone = translation.get_language(), timezone.get_current_timezone()
         slot = get_slot(self.channel, name, language, zone)
+        renew = partial(self._compute, slot, compute, version, is_full)
         summary = self._find_usable(slot, version, can_lag)
         if summary is None:
             with slot.lock:
-                summary = self._find_usable(slot, version, can_lag) or self._compute(slot, compute, version)
-        elif summary.age >= MAX_AGE_SECONDS and not slot.is_queued:
+                summary = self._find_usable(slot, version, can_lag) or renew()
+        elif summary.age >= (LAGGING_AGE_SECONDS if can_lag else MAX_AGE_SECONDS) and not slot.is_queued:
             slot.is_queued = True
-            refresher.submit(self._refresh, slot, summary, compute, language, zone)
+            refresher.submit(self._refresh, slot, summary, renew, language, zone)
         self.shown_event = min(self.shown_event, summary.event)
         return cast(T, summary.value)
 
     def _find_usable(self, slot: _Slot, version: Hashable, can_lag: bool) -> _Summary | None:
         summary = slot.summary
-        if summary is None or summary.version != version:
+        if summary is None or (summary.version != version and not summary.is_full):
             return None
         missed = self.event - summary.event
         is_rush = missed >= RUSH_EVENTS_PER_SECOND * MAX_AGE_SECONDS
@@ -95,16 +107,19 @@ class Reader:
         allowed = min(max(missed / RUSH_EVENTS_PER_SECOND, MIN_INTERVAL_SECONDS), MAX_RUSH_AGE_SECONDS)
         return summary if 0 <= summary.age < (allowed if missed > 0 else MAX_AGE_SECONDS) else None
 
-    def _compute(self, slot: _Slot, compute: Callable[[], Any], version: Hashable) -> _Summary:
+    def _compute(
+        self, slot: _Slot, compute: Callable[[], Any], version: Hashable, is_full: Callable[[Any], bool]
+    ) -> _Summary:
         started_at, follows_event = clock.now().timestamp(), bool(slot.summary and slot.summary.event < self.event)
-        slot.summary = _Summary(compute(), version, self.event, started_at, follows_event)
+        value = compute()
+        slot.summary = _Summary(value, version, self.event, started_at, follows_event, is_full(value))
         return slot.summary
 
-    def _refresh(self, slot: _Slot, old: _Summary, compute: Callable[[], Any], language: str, zone: tzinfo) -> None:
+    def _refresh(self, slot: _Slot, old: _Summary, renew: Callable[[], Any], language: str, zone: tzinfo) -> None:
         try:
             with slot.lock, translation.override(language), timezone.override(zone):
                 if slot.summary is old:
-                    self._compute(slot, compute, old.version)
+                    renew()
         except Exception:
             logger.warning("summary not refreshed", exc_info=True)
             slot.summary = None  # the next reader computes it, or sees the error

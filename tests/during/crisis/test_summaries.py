@@ -1,5 +1,6 @@
 """What a crisis's pages share between their readers, and what never waits for it."""
 
+import re
 from datetime import timedelta
 from functools import partial
 
@@ -7,9 +8,11 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from boucle.during.crisis.board.views import MAX_MAP_SIGNALS
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import Signal
+from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock, ids
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.live import queries as live_queries
@@ -139,3 +142,58 @@ def test_the_signals_that_i_hold_are_not_shared(client, crew, read):
     assert "Cave inondée" in read("crisis:signals", held="me")
     client.force_login(crew.mayor)
     assert "Cave inondée" not in read("crisis:signals", held="me")
+
+
+def add_signals(crew, count, **fields):
+    at = clock.now() - timedelta(minutes=1)
+    fields = {"title": "Eau", "first_at": at, "last_at": at, "unread_since": at, "attention_at": at, **fields}
+    Signal.objects.bulk_create(Signal(room=crew.room, source_count=1, **fields) for _ in range(count))
+
+
+def test_an_emergency_behind_a_full_list_is_counted_at_once_and_rebuilds_nothing(
+    crew, client, read, request, django_assert_max_num_queries
+):
+    add_signals(crew, 60, urgency=2)
+    request.getfixturevalue("rush")
+    last_page = partial(read, "crisis:signals", page=3)
+    last_page()
+    rooms.signal(crew.room, "Une personne est coincée, elle ne respire plus")
+    with django_assert_max_num_queries(22):
+        assert re.search(r"61\surgences.*\(61\)", read(part=1), re.DOTALL)
+        read("crisis:signals", part=1)
+    assert "elle ne respire plus" in last_page()
+
+
+@pytest.mark.parametrize("route", PAGES)
+def test_emergencies_in_hand_never_hide_a_new_one(crew, read, request, route):
+    add_signals(crew, 60, urgency=2, unread_since=None, attention_at=clock.now() + timedelta(hours=1))
+    request.getfixturevalue("rush")
+    rooms.signal(crew.room, "Une personne est coincée, elle ne respire plus")
+    assert "elle ne respire plus" in read(route)
+
+
+def test_urgent_requests_in_hand_never_hide_a_new_one(crew, read):
+    for number in range(51):
+        mutual_aid.need(crew.room.situation.territory, f"Courses {number}", email="")
+    Need.objects.update(urgent_since=clock.now(), acknowledged_at=clock.now(), attention_at=None, owner=crew.mayor)
+    mutual_aid.need(crew.room.situation.territory, "Ma mère est inconsciente, elle ne respire plus")
+    assert "elle ne respire plus" in read()
+
+
+def test_a_crowded_overview_map_keeps_dangers_and_closed_roads_and_counts_the_rest(crew, read):
+    add_signals(crew, MAX_MAP_SIGNALS + 6, lat=45.73, lon=4.91)
+    add_signals(crew, 1, lat=45.74, lon=4.91, urgency=2, title="Sur le toit")
+    add_signals(crew, 1, lat=45.75, lon=4.91, topic="road", verification_level="confirmed", title="Pont fermé")
+    page = read()
+    assert "<title>Sur le toit" in page and "<title>Pont fermé" in page
+    assert "7 autres signalements sur la carte complète" in page
+    assert read("crisis:map").count("<tr data-lat") == MAX_MAP_SIGNALS + 8
+
+
+def test_a_long_preview_is_rendered_once_with_every_message_and_no_token(crew, client, read):
+    rooms.signal(crew.room, *(f"La cave est inondée <{number}>" for number in range(8)))
+    read("crisis:signals")
+    response = client.get(reverse("crisis:signals", args=[crew.room.pk]))
+    assert "crisis/signals/timeline.html" not in [each.name for each in response.templates]
+    timeline = response.text.split('class="conversation"')[1].split("</ol>")[0]
+    assert all(f"&lt;{number}&gt;" in timeline for number in range(8)) and "csrf" not in timeline

@@ -21,6 +21,8 @@ from boucle.during.crisis.views import RoomContext, get_room_context, render_roo
 from boucle.foundation.core import clock, ids
 from boucle.foundation.live.summaries import Reader
 
+MAX_MAP_SIGNALS = 100  # more would cover the small map, which every screen reloads each second in a rush
+
 
 @require_safe
 @room_view
@@ -29,6 +31,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
     ctx = get_room_context(request, number)
     room, reader = ctx.room, Reader(request, ctx.room.channel, ctx.last_event_id)
     groups = summary.list_shared_groups(reader, room.situation)
+    changes = reader.get("changes", lambda: overview.list_changes(room))
     context = {
         "room": room,
         "is_exercise": queries.is_exercise(room),
@@ -37,7 +40,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
         "urgent_count": count_emergencies(groups),
         "rows": rank_items(groups)[: summary.MAX_SHOWN],
         "picture": reader.get("picture", lambda: _render_picture(ctx), can_lag=True),
-        "state": reader.get("state", lambda: _render_state(room), version=room.last_line),
+        "state": reader.get("state", lambda: _render_state(room, changes), version=(room.last_line, *changes)),
         "shown_event": reader.shown_event,
     }
     if "part" in request.GET:
@@ -55,7 +58,9 @@ def _render_picture(ctx: RoomContext) -> str:
     """Render the figures, alerts, map and warnings. A room's members see every theme, so all get the same."""
     room = ctx.room
     territory = room.situation.territory
-    shown = places.list_places(room, queries.list_unmet_needs(room, ctx.user))
+    left_out = max(0, places.select_located_signals(room).exclude(places.IS_CLOSED_ROAD).count() - MAX_MAP_SIGNALS)
+    needs = queries.list_unmet_needs(room, ctx.user)
+    shown = places.list_places(room, needs, max_signals=MAX_MAP_SIGNALS if left_out else None)
     context = {
         "room": room,
         "page_date": clock.now(),
@@ -66,15 +71,16 @@ def _render_picture(ctx: RoomContext) -> str:
         "figures": key_figures.list_key_figures(room),
         "alerts": overview.list_alerts_in_force(room),
         "places": shown,
+        "left_out": left_out,
         "map": places.build_map(territory, shown, places.list_published_coordinates(room)),
     }
     return render_to_string("crisis/board/picture.html", context)
 
 
-def _render_state(room: Room) -> str:
+def _render_state(room: Room, changes: list[overview.Change]) -> str:
     context = {
         "seats": queries.list_seats(room),
-        "changes": overview.list_changes(room),
+        "changes": changes,
         "lines": list(overview.list_latest_entries(room)),
         "next_report": overview.get_next_report_time(room),
     }

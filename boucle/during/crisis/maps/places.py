@@ -1,7 +1,9 @@
 """Build the dashboard's map: a room's zones, signals (grouped reports of one event), tasks, shelters and needs."""
 
 import math
+from collections import defaultdict
 from dataclasses import dataclass, replace
+from itertools import product
 from typing import Any, NamedTuple
 
 import numpy as np
@@ -39,6 +41,7 @@ WIDTH, HEIGHT = 480, 400
 MAX_HELP_POINTS = 300
 MAX_UNLOCATED, MAX_STREET_LABELS = 15, 12
 OVERLAP = 12  # in map units; a marker this close to another hides it
+IS_CLOSED_ROAD = Q(topic=Topic.ROAD, verification_level=VerificationLevel.CONFIRMED)
 BOX_STEP = 0.002  # degrees; a box changes in steps, so that its streets stay cached
 
 
@@ -119,12 +122,12 @@ class Map:
         return [symbol for shape, symbol in SYMBOLS.items() if shape in shapes]
 
 
-def list_places(room: Room, needs: list[board_queries.Shortage]) -> list[Place]:
-    """Return every located item, gravest first."""
+def list_places(room: Room, needs: list[board_queries.Shortage], *, max_signals: int | None = None) -> list[Place]:
+    """Return the located items, gravest first."""
     zones = [_locate_zone(zone) for zone in _select_zones(room)]
     places = [
         *filter(None, zones),
-        *_list_signal_places(room),
+        *_list_signal_places(room, max_signals),
         *_list_task_places(room),
         *_list_shelter_places(room),
         *_list_need_places(room, needs),
@@ -178,12 +181,19 @@ def list_unlocated(room: Room) -> list[UnlocatedItem]:
     return items
 
 
-def _list_signal_places(room: Room) -> list[Place]:
-    closed = Q(topic=Topic.ROAD, verification_level=VerificationLevel.CONFIRMED)
+def select_located_signals(room: Room) -> QuerySet[Signal]:
     is_published = Exists(Notice.objects.published().filter(signal=OuterRef("pk")))
     # A confirmed road closure stays on the map while its notice is public, even after its signal has ended.
-    waiting = room.signals.filter(Q(ended_at=None) | (closed & is_published), merged_into=None, lat__isnull=False)
-    shown = waiting.exclude(queue.DISMISSED).order_by(*queue.build_order())
+    waiting = room.signals.filter(
+        Q(ended_at=None) | (IS_CLOSED_ROAD & is_published), merged_into=None, lat__isnull=False
+    )
+    return waiting.exclude(queue.DISMISSED)
+
+
+def _list_signal_places(room: Room, limit: int | None) -> list[Place]:
+    shown = select_located_signals(room).order_by(*queue.build_order())
+    if limit:  # a team must never be sent along a closed road that the map left out
+        shown = shown.filter(IS_CLOSED_ROAD | Q(pk__in=shown.exclude(IS_CLOSED_ROAD).values("pk")[:limit]))
     places, levels = [], {value: str(label) for value, label in VerificationLevel.choices}
     for signal in shown.only("room", "title", "lat", "lon", "topic", "verification_level", "urgency", "ended_at"):
         assert signal.lat is not None and signal.lon is not None
@@ -324,7 +334,12 @@ def _place_markers(view: outlines.Viewport, places: list[Place]) -> list[Marker]
     """Put each marker where its place is. One that hides others carries their number."""
     points = background.project_points(view, [(place.lat, place.lon) for place in places])
     counts: dict[int, int] = {}  # by the index of each marker that stays visible
+    near: dict[tuple[float, float], list[int]] = defaultdict(list)  # the visible markers in and around each grid cell
     for index, point in enumerate(points):
-        top = next((other for other in counts if math.dist(point, points[other]) < OVERLAP), index)
+        x, y = point[0] // OVERLAP, point[1] // OVERLAP
+        top = next((other for other in near[x, y] if math.dist(point, points[other]) < OVERLAP), index)
         counts[top] = counts.get(top, 0) + 1
+        if top == index:
+            for cell in product((x - 1, x, x + 1), (y - 1, y, y + 1)):
+                near[cell].append(index)
     return [Marker(*points[index], place, counts.get(index, 1)) for index, place in enumerate(places)][::-1]

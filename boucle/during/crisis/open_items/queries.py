@@ -1,7 +1,7 @@
 """Query the open items (anything awaiting staff action) for the dashboard, handover, staff home and closing page."""
 
 from collections.abc import Callable, Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import compress
 from typing import Any
 from urllib.parse import urlencode
@@ -25,7 +25,7 @@ from boucle.during.initiatives.queries import open_items as initiatives_open_ite
 from boucle.during.mutual_aid.queries import open_items as mutual_aid_open_items
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.counts import exist_together
 from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.messages.models import OutgoingEmail
@@ -57,6 +57,15 @@ class ItemGroup:
     @property
     def scoped_urgent(self) -> ScopedCount:
         return ScopedCount(self.urgent_count - self.other_urgent_count, self.other_urgent_count)
+
+    def with_urgent_count(self, urgent: ScopedCount) -> "ItemGroup":
+        return replace(
+            self,
+            count=self.count + urgent.total - self.urgent_count,
+            other_count=self.other_count + urgent.other - self.other_urgent_count,
+            urgent_count=urgent.total,
+            other_urgent_count=urgent.other,
+        )
 
     @property
     def url(self) -> str:
@@ -136,8 +145,10 @@ def list_groups(
         rows = _select_rows(source, situation, territory_ids)
         counts = _count_rows(rows, source, situation)
         if counts["all"]:
-            shown = rows[offset : offset + max(limit, min(counts["urgent"], MAX_URGENT_SHOWN))]
-            found.append((source, counts, [source.build(row) for row in shown]))
+            size = max(limit, min(counts["urgent"], MAX_URGENT_SHOWN))
+            if size > limit and not offset:  # emergencies fill the list, so the rest need not be sorted
+                rows = rows.filter(source.urgent)
+            found.append((source, counts, [source.build(row) for row in rows[offset : offset + size]]))
     escalations = _load_escalations([item for _source, _counts, items in found for item in items])
     groups = [
         ItemGroup(
@@ -171,6 +182,22 @@ def count_emergencies(groups: Iterable[ItemGroup]) -> ScopedCount:
     return sum((group.scoped_urgent for group in groups if group.kind != "task"), ScopedCount())
 
 
+def prepare_urgent_count(source: ItemSource, situation: Situation) -> Callable[[], ScopedCount]:
+    """Return a function that counts a source's emergencies, and builds its SQL only once."""
+
+    @fast_select.cache_values_sql
+    def count_by_situation() -> QuerySet[Any, Any]:
+        urgent = _select_rows(source, situation, None).filter(source.urgent or NO_ROWS)
+        counted: QuerySet[Any, Any] = urgent.order_by().values_list(source.situation_field).annotate(Count("pk"))
+        return counted
+
+    def count() -> ScopedCount:
+        counts: dict[int | None, int] = dict(count_by_situation())
+        return ScopedCount(counts.pop(situation.pk, 0) + counts.pop(None, 0), sum(counts.values()))
+
+    return count
+
+
 def _find_sources(kind: str) -> list[ItemSource]:
     return [source for source in _list_sources() if source.kind == kind]
 
@@ -199,9 +226,8 @@ def list_visible_territory_ids(user: accounts_queries.AnyUser) -> list[int]:
 def list_unattended(*, urgent_only: bool = False) -> Iterator[tuple[ItemSource, OpenItem]]:
     """Yield the unattended items of the whole site, except those of exercises."""
     now = clock.now()
-    for source in _list_sources():
-        if source.unattended is None or (urgent_only and source.urgent is None):
-            continue
+    watched = [each for each in _list_sources() if each.unattended and (each.urgent or not urgent_only)]
+    for source in compress(watched, exist_together([each.rows for each in watched])):
         rows = _select_rows(source, None, None).filter(source.unattended)
         if urgent_only and source.attention_field:
             key = Concat(Value(f"{source.kind}:"), Cast(OuterRef("pk"), CharField()))

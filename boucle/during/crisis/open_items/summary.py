@@ -1,7 +1,17 @@
 """A crisis's open items, shared between its readers. A resident's emergency never waits for the next summary."""
 
-from boucle.during.crisis.open_items.queries import ItemGroup, list_groups, list_sources_with_items, prefetch_messages
+from collections.abc import Callable, Hashable
+from dataclasses import dataclass
+
+from boucle.during.crisis.open_items.queries import (
+    ItemGroup,
+    list_groups,
+    list_sources_with_items,
+    prefetch_messages,
+    prepare_urgent_count,
+)
 from boucle.during.crisis.open_items.ranking import rank_items
+from boucle.during.crisis.open_items.scope import ScopedCount
 from boucle.during.crisis.open_items.sources import build_signal_source
 from boucle.during.crisis.signals import queue
 from boucle.during.mutual_aid.queries import needs
@@ -13,15 +23,35 @@ from boucle.foundation.situations.models import Situation
 MAX_SHOWN = 5
 
 
+@dataclass(frozen=True)
+class _Reported:
+    groups: list[ItemGroup]  # at most one
+    count_urgent: Callable[[], ScopedCount]
+    is_full: bool  # so many emergencies are waiting that a new one would rank after those shown
+
+
 def list_shared_groups(reader: Reader, situation: Situation) -> list[ItemGroup]:
-    signals = reader.get(
-        "open signals", lambda: _load_groups([build_signal_source()], situation), version=queue.get_emergency_version()
-    )
-    requests = reader.get(
-        "open needs", lambda: _load_groups([build_need_source()], situation), version=needs.get_emergency_version()
-    )
+    signals = _list_reported(reader, situation, build_signal_source, queue.get_emergency_version())
+    requests = _list_reported(reader, situation, build_need_source, needs.get_emergency_version())
     others = reader.get("open items", lambda: _load_groups(list_sources_with_items("signal", "need"), situation))
     return sorted([*signals, *requests, *others], key=lambda group: not group.urgent_count)
+
+
+def _list_reported(
+    reader: Reader, situation: Situation, build: Callable[[], ItemSource], version: Hashable
+) -> list[ItemGroup]:
+    found = reader.get(
+        build, lambda: _load_reported(build(), situation), version=version, is_full=lambda loaded: loaded.is_full
+    )
+    if not found.is_full:
+        return found.groups
+    return [found.groups[0].with_urgent_count(reader.get((build, "count"), found.count_urgent, version=version))]
+
+
+def _load_reported(source: ItemSource, situation: Situation) -> _Reported:
+    groups = _load_groups([source], situation)
+    waiting = [row for row in rank_items(groups) if row.item.is_urgent and row.late_since and not row.is_elsewhere]
+    return _Reported(groups, prepare_urgent_count(source, situation), is_full=len(waiting) >= queue.PAGE_SIZE)
 
 
 def _load_groups(sources: list[ItemSource], situation: Situation) -> list[ItemGroup]:

@@ -84,6 +84,13 @@ class QueuePage:
     pages: int = 1
 
     @property
+    def is_full(self) -> bool:
+        """Whether unread emergencies fill the page, so that a new one would go on a later page."""
+        return self.page < self.pages and all(
+            row.urgency == Urgency.HIGH and row.unread_since and row.is_open for row in self.rows
+        )
+
+    @property
     def first(self) -> int:
         return (self.page - 1) * PAGE_SIZE + 1
 
@@ -123,7 +130,10 @@ def parse_filters(query: Mapping[str, str]) -> Filters:
 
 def load_queue_page(room: Room, user: User, filters: Filters, page: int = 1) -> QueuePage:
     found = _filter_signals(room, user, filters)
-    counts = dict(found.order_by().values_list("reading").annotate(Count("id")))
+    totals = (
+        found.order_by().values_list("reading").annotate(Count("id"), unclaimed=Count("id", filter=match_unclaimed()))
+    )
+    counts = {category: count for category, count, _unclaimed in totals}
     shown = found.filter(reading=filters.reading) if filters.reading else found
     count = counts.get(filters.reading, 0) if filters.reading else sum(counts.values())
     pages = max(1, -(-count // PAGE_SIZE))
@@ -134,7 +144,7 @@ def load_queue_page(room: Room, user: User, filters: Filters, page: int = 1) -> 
             start : start + PAGE_SIZE
         ]
     )
-    unclaimed = shown.filter(match_unclaimed()).count()
+    unclaimed = sum(number for category, _count, number in totals if filters.reading in ("", category))
     return QueuePage(rows, counts, count, unclaimed, page, pages)
 
 
@@ -181,8 +191,8 @@ def _filter_signals(room: Room, user: User, filters: Filters) -> QuerySet[Signal
     elif filters.held:
         found = found.filter(_match_claimed() if filters.held == "somebody" else match_unclaimed())
     if filters.words:
-        matching = room.messages.filter(text__icontains=filters.words).values("signal")
-        found = found.filter(Q(title__icontains=filters.words) | Q(place__icontains=filters.words) | Q(pk__in=matching))
+        matching = Exists(Message.objects.filter(signal=OuterRef("pk"), text__icontains=filters.words))
+        found = found.filter(Q(title__icontains=filters.words) | Q(place__icontains=filters.words) | matching)
     return found
 
 

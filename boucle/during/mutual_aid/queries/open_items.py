@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Subquery, When
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
@@ -63,10 +63,12 @@ def _select_reports() -> QuerySet[Match]:
 
 def build_need_source() -> ItemSource:
     is_urgent = Q(urgent_since__isnull=False)
+    # Or the emergencies that staff have taken on could fill the list, and hide a new one.
+    rank = Case(When(is_urgent, attention_at__isnull=False, then=0), When(is_urgent, then=1), default=2)
     return ItemSource(
         kind="need",
         label=_("Requests for help"),
-        rows=annotate_warnings(select_open_needs()),
+        rows=annotate_warnings(select_open_needs()).order_by(rank, "needs_review", "due_at", "pk"),
         build=lambda need: _build_need_item(
             need,
             key=f"need:{need.pk}",

@@ -89,7 +89,7 @@ def _is_grouping(territory_id: int) -> bool:
     recent = Escalation.objects.filter(
         territory=territory_id, is_urgent=True, notified_at__range=(now - RUSH_WINDOW, now)
     )
-    times = set(recent.values_list("notified_at", flat=True))
+    times = list(recent.order_by().values_list("notified_at", flat=True).distinct())
     return len(times) >= RUSH_COUNT and now - max(times) < RUSH_GAP
 
 

@@ -26,6 +26,8 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live.summaries import Reader
 from boucle.foundation.sms import queries as sms_queries
 
+MAX_PREVIEW_FORMS = 5
+
 
 @require_safe
 @room_view
@@ -36,7 +38,7 @@ def signal_list(request: HttpRequest, number: int) -> HttpResponseBase:
     if "part" in request.GET:
         return render(request, "crisis/signals/waiting.html", {"room": ctx.room, **context})
     if rows := context["queue"].rows:  # a wide screen opens the gravest signal beside the list
-        context |= _build_signal_context(ctx, rows[0], context["list_first_messages"]())
+        context |= _build_signal_context(ctx, rows[0], *context["load_preview"]())
     return render_room(request, ctx, "crisis/signals/queue.html", context)
 
 
@@ -47,6 +49,7 @@ def _build_queue_context(request: HttpRequest, ctx: RoomContext) -> dict[str, An
         ("signals", filters, number, filters.held == "me" and ctx.user.pk),
         lambda: _load_queue(ctx, filters, number),
         version=queue.get_emergency_version(),
+        is_full=lambda loaded: loaded["queue"].is_full,
     )
     page, query_string = shared["queue"], filters.to_query_string()
     return shared | {
@@ -78,11 +81,21 @@ def _load_queue(ctx: RoomContext, filters: queue.Filters, number: int) -> dict[s
     return {
         "queue": page,
         "queue_rows": render_to_string("crisis/signals/rows.html", row_context),
-        "list_first_messages": cache(lambda: queue.list_message_rows(page.rows[0])),
+        "load_preview": cache(lambda: _load_preview(ctx, page.rows[0])),
         "last_message": last_message,
         "backlog": queue.measure_backlog(ctx.room),
         "elsewhere": queue.count_waiting_elsewhere(ctx.room),
     }
+
+
+def _load_preview(ctx: RoomContext, signal: Signal) -> tuple[list[queue.MessageRow], str]:
+    """Return a signal's messages and, if there are many, their HTML for all readers, with links instead of forms."""
+    rows = queue.list_message_rows(signal)
+    if len(rows) <= MAX_PREVIEW_FORMS:
+        return rows, ""
+    context = {"room": ctx.room, "signal": signal, "message_rows": rows, "is_preview": True}
+    context["reply_links"] = {pk for pk, _key in _build_reply_keys(ctx, rows)}
+    return rows, render_to_string("crisis/signals/timeline.html", context)
 
 
 def parse_page_number(query: QueryDict) -> int:
@@ -133,14 +146,17 @@ def signal_detail(request: HttpRequest, number: int, signal: int) -> HttpRespons
     return render_room(request, ctx, "crisis/signals/signal.html", context)
 
 
-def _build_signal_context(ctx: RoomContext, found: Signal, message_rows: list[queue.MessageRow]) -> dict[str, Any]:
+def _build_signal_context(
+    ctx: RoomContext, found: Signal, message_rows: list[queue.MessageRow], timeline: str = ""
+) -> dict[str, Any]:
     lines = list(found.entries.filter(room=found.room_id).select_related("strike").order_by("-number")[:10])
     passed = (line for line in lines if line.recipient == triage.EMERGENCY_SERVICES and not hasattr(line, "strike"))
     return {
         "signal": found,
         "passed": next(passed, None),
         "message_rows": message_rows,
-        "reply_keys": _build_reply_keys(ctx, message_rows),
+        "timeline": timeline,
+        "reply_keys": [] if timeline else _build_reply_keys(ctx, message_rows),
         "max_reply_length": sms.MAX_REPLY_LENGTH,
         "more": found.messages_count - len(message_rows),
         "has_contacts": any(row.contacts for row in message_rows),

@@ -1,18 +1,27 @@
-// Refreshes the queue about a second after an event. Whoever has scrolled down is shown that something arrived.
+// Refreshes the queue after an event, at most once a second. Whoever has scrolled down is shown that something arrived.
 "use strict";
 (() => {
   const queue = document.querySelector("#waiting");
-  let hasNews = false;
+  const PAUSE = 1000; // milliseconds
+  let hasNews = false, dueAt = -Infinity;
 
   queue.addEventListener("live", ({ detail }) => {
     if (detail.what !== "signal") return;
     hasNews = hasNews || detail.count !== 0;
-    livePage.refresh(detail.count === 0 ? 2000 : 500 + Math.random() * 1000);
+    if (detail.count === 0) livePage.refresh(2 * PAUSE);
+    else refreshSoon();
   });
+
+  function refreshSoon() {
+    const now = performance.now();
+    if (dueAt > now) return;
+    dueAt = Math.max(now, dueAt + PAUSE) + Math.random() * PAUSE / 4; // screens do not all ask at once
+    setTimeout(livePage.refresh, dueAt - now);
+  }
 
   // Readers share one list, so a response may predate the last event.
   function catchUp() {
-    if (Number(queue.querySelector("[data-event]").dataset.event) < Number(queue.dataset.after)) livePage.refresh(1000);
+    if (Number(queue.querySelector("[data-event]").dataset.event) < Number(queue.dataset.after)) refreshSoon();
   }
   document.addEventListener("DOMContentLoaded", catchUp);
 
