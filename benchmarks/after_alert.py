@@ -1,8 +1,10 @@
 """Benchmark the ten minutes after an alert, with the real server, worker and forms.
 
-python -m benchmarks.after_alert [seconds] [forms a second] [--postgresql]
+python -m benchmarks.after_alert [seconds] [forms a second] [--postgresql] [--scripts]
 
 5,000 open connections read, residents send reports and requests for help, 20 staff work, and the alert is being sent.
+With --scripts, browsers run JavaScript: staff pages also poll and reload themselves, and forms come through the
+outbox, with a position.
 """
 
 import argparse
@@ -25,6 +27,8 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urlencode
 
+import uvloop
+
 from benchmarks import figures, ground, profiles, sms
 from benchmarks.cluster import list_descendants
 
@@ -34,6 +38,8 @@ STAFF, STAFF_PAUSE_SECONDS = 20, 5
 SUBSCRIBERS = 100_000
 EMERGENCY_EVERY = 50  # forms
 WATCHED_EVERY, WATCH_PAUSE_SECONDS = 300, 0.5  # one emergency in that many forms is awaited on a staff screen
+POLL_SECONDS, RELOAD_SECONDS = 0.5, (1, 1.5)  # as in live.js and board.js
+SPREAD_DEGREES = 0.005  # of positions, around the town's centre
 TIMEOUT_SECONDS = 60
 PROFILED = 6  # requests of each type
 MAX_P99_SECONDS = {"reader": 0.25, "staff": 1, "form": 2, "emergency": 2, "emergency on screen": 2}
@@ -50,6 +56,8 @@ class Night:
     room: int
     end: float
     sessions: list[str]
+    centre: tuple[float, float]
+    runs_scripts: bool
     rng: random.Random = field(default_factory=lambda: random.Random(ground.SEED))
     seconds: dict[str, list[float]] = field(default_factory=lambda: defaultdict(list))
     errors: Counter[str] = field(default_factory=Counter)
@@ -78,12 +86,12 @@ class Night:
         head = [f"{'POST' if form else 'GET'} {url} HTTP/1.1", *(f"{name}: {value}" for name, value in headers.items())]
         raw = "\r\n".join([*head, "", ""]).encode() + body
         label = head[0].removesuffix(" HTTP/1.1")
-        if who != "reader" and len(samples := self.samples[label]) < PROFILED:
+        if who not in ("reader", "poll") and len(samples := self.samples[label]) < PROFILED:
             samples.append(raw)
         try:
             stream[1].write(raw)
             async with asyncio.timeout(TIMEOUT_SECONDS):
-                answer, page = await _read_response(stream[0], decodes=who in ("blank form", "staff search"))
+                answer, page = await _read_response(stream[0], decodes=who in ("blank form", "staff search", "poll"))
             status = int(answer[9:12])
             if who == "staff" and (cookie := re.search(r"saved_at=\d+", answer)):
                 self.saved_at[stream] = cookie[0]
@@ -123,6 +131,9 @@ class Night:
                 "in_danger": "yes" if who == "emergency" else "no",
                 "theme": "manger",
             }
+            if self.runs_scripts:
+                form["lat"], form["lon"] = (each + self.rng.uniform(-1, 1) * SPREAD_DEGREES for each in self.centre)
+                visitor["Outbox-Key"] = str(uuid.uuid4())
             if is_watched := number % WATCHED_EVERY == 1:
                 form["text"] = f"Porte w{number}w bloquée. {form['text']}"
             sent_at = time.monotonic()
@@ -144,6 +155,24 @@ class Night:
                 break
             await asyncio.sleep(WATCH_PAUSE_SECONDS)
         self.seconds["emergency on screen"].append(time.monotonic() - sent_at)
+
+    async def poll(self) -> None:
+        from boucle.during.crisis.models import Room
+        from boucle.foundation.live.queries import sign_ticket
+
+        stream, ticket, after = await self.connect(), sign_ticket(Room(pk=self.room).channel), 0
+        while time.monotonic() < self.end:
+            events = await self.request("poll", stream, f"/live/{ticket}/?after={after}") or ""
+            after = max(map(int, re.findall(r"\nid: (\d+)", events)), default=after)
+            await asyncio.sleep(POLL_SECONDS)
+        stream[1].close()
+
+    async def reload(self, session: str, page: str) -> None:
+        stream = await self.connect()
+        while time.monotonic() < self.end:
+            await asyncio.sleep(self.rng.uniform(*RELOAD_SECONDS))
+            await self.request("staff", stream, f"/room/{self.room}/{page}?part=1", Cookie=f"sessionid={session}")
+        stream[1].close()
 
     async def work(self, session: str) -> None:
         """Read the overview and the signals, write in the log, and now and then publish a closed road."""
@@ -218,6 +247,9 @@ def _count_backlog() -> dict[str, int]:
 
 async def _run(night: Night, readers: int, rate: int, pid: int) -> None:
     visitors = (*(night.read() for _ in range(readers)), *map(night.work, night.sessions))
+    if night.runs_scripts:
+        visitors += tuple(night.poll() for _ in night.sessions)
+        visitors += tuple(map(night.reload, night.sessions, itertools.cycle(["", "signals/"])))
     tasks, before, started = [asyncio.create_task(each) for each in visitors], _measure_cpu(pid), time.monotonic()
     for number in range(round(night.end - started) * rate):
         await asyncio.sleep(started + number / rate - time.monotonic())
@@ -301,10 +333,11 @@ def _simulate(options: argparse.Namespace) -> Night:
             if not options.counts:  # a new site first makes its nightly backup
                 sms.wait_until_idle(list_descendants(server.process.pid)[0])
             sms.publish_alert(crew)
-            port, slug = int(server.address.rpartition(":")[2]), crew.room.situation.territory.slug
-            night = Night(port, slug, crew.room.pk, time.monotonic() + options.seconds, sessions)
+            port, town = int(server.address.rpartition(":")[2]), crew.room.situation.territory
+            end = time.monotonic() + options.seconds
+            night = Night(port, town.slug, crew.room.pk, end, sessions, (town.lat, town.lon), options.scripts)
             gc.freeze()  # or collecting Django's objects would pause the generator, and count as the site's delay
-            asyncio.run(_run(night, options.readers, options.rate, server.process.pid))
+            uvloop.run(_run(night, options.readers, options.rate, server.process.pid))
             if options.counts:
                 sms.wait_for(lambda: not any(_count_backlog().values()), TIMEOUT_SECONDS)
                 night.end = time.monotonic()
@@ -321,6 +354,7 @@ def main() -> None:
     for name, default in (("readers", READERS), ("staff", STAFF), ("subscribers", SUBSCRIBERS)):
         parser.add_argument(f"--{name}", type=int, default=default)
     parser.add_argument("--postgresql", action="store_true", help="use a temporary server, with durable commits")
+    parser.add_argument("--scripts", action="store_true", help="add what browsers send with JavaScript")
     parser.add_argument("--counts", action="store_true", help="let the worker finish, and print only counts, as JSON")
     options = parser.parse_args()
     with ExitStack() as stack:

@@ -13,7 +13,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def test_a_rush_is_served_and_stored_while_the_alert_is_sent(tmp_path: Path) -> None:
-    arguments = "5 6 --readers 600 --staff 4 --subscribers 100 --counts".split()
+    arguments = "5 6 --readers 600 --staff 4 --subscribers 100 --scripts --counts".split()
     with servers.own_database(tmp_path) as environment:
         done = subprocess.run(
             [sys.executable, "-m", "benchmarks.after_alert", *arguments],
@@ -23,5 +23,5 @@ def test_a_rush_is_served_and_stored_while_the_alert_is_sent(tmp_path: Path) -> 
     assert done.returncode == 0, done.stderr
     counts = json.loads(done.stdout.splitlines()[-1])
     assert (counts["errors"], counts["acknowledged"], counts["lost"], counts["sms"]) == ({}, 30, 0, 100)
-    assert counts["requests"].keys() >= {"reader", "staff", "emergency on screen"}
+    assert counts["requests"].keys() >= {"reader", "staff", "poll", "emergency on screen"}
     assert not any(counts["backlog"].values())
