@@ -114,7 +114,7 @@ def _cache_compilation(build: Callable[..., QuerySet[M, Any]]) -> Callable[..., 
 
 
 def _execute(model: type[Model], sql: str, parameters: tuple[Any, ...]) -> Rows:
-    known = None if sql.endswith("FOR UPDATE") else _already_read.get({}).get(model)
+    known = None if "FOR UPDATE" in sql else _already_read.get({}).get(model)
     if known and (sql, parameters) in known:
         return known[sql, parameters]
     with connection.cursor() as cursor:

@@ -3,11 +3,12 @@
 import math
 from datetime import datetime, timedelta
 
+from django.db import connection
 from django.db.models import Count, Max, Min, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import clock, text, tokens
+from boucle.foundation.core import clock, fast_select, text, tokens
 from boucle.foundation.lifecycle import registry as lifecycle_registry
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution
@@ -26,6 +27,14 @@ CLOCK_SKEW_THRESHOLD = timedelta(days=2)  # longer than any retry delay, so only
 
 def list_due_emails() -> QuerySet[OutgoingEmail]:
     return OutgoingEmail.objects.filter(next_at__lte=clock.now()).order_by("is_bulk", "next_at", "id")
+
+
+def find_next_due(*, locks: bool = False) -> OutgoingEmail | None:
+    """Return the next email to send. Its SQL is written out, because forms wait while a sender claims it."""
+    lock = "FOR UPDATE SKIP LOCKED" if locks and connection.features.has_select_for_update_skip_locked else ""
+    condition = f"WHERE next_at <= %s ORDER BY is_bulk, next_at, id LIMIT 1 {lock}"
+    now = connection.ops.adapt_datetimefield_value(clock.now())
+    return next(iter(fast_select.select(OutgoingEmail, condition, now)), None)
 
 
 def seconds_until_next() -> float:

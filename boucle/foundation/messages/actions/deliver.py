@@ -15,13 +15,16 @@ from urllib.parse import urlsplit
 from django.conf import settings
 from django.core.mail import EmailMultiAlternatives
 from django.core.mail.backends.base import BaseEmailBackend
-from django.db import DatabaseError, connection, transaction
+from django.db import DatabaseError, transaction
 from django.template.loader import render_to_string
 from django.utils import translation
 
-from boucle.foundation.core import clock
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import actions as core_actions
+from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.text import clean_email
 from boucle.foundation.lifecycle.enums import Reason
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import engine, queries
 from boucle.foundation.messages.actions import outcome
 from boucle.foundation.messages.enums import ErrorType
@@ -35,18 +38,18 @@ SIZE_EXCEEDED = 552  # the reply to MAIL FROM when the declared size is too larg
 
 def claim_next_email() -> OutgoingEmail | None:
     """Claim the next due email by postponing it, so that no other worker takes it."""
-    if not queries.list_due_emails().exists():  # an idle worker never takes SQLite's only write lock
+    if queries.find_next_due() is None:  # an idle worker never takes SQLite's only write lock
         return None
     with transaction.atomic():
-        emails = queries.list_due_emails().select_related("contact", "user", "reply_to")
-        if connection.features.has_select_for_update_skip_locked:
-            emails = emails.select_for_update(skip_locked=True, of=("self",))
-        email = emails.first()
+        email = queries.find_next_due(locks=True)
         if email is None:
             return None
+        for name, model in (("contact", Contact), ("user", User), ("reply_to", Contact)):  # before any can be erased
+            if pk := getattr(email, f"{name}_id"):
+                setattr(email, name, fast_select.get_by_unique_field(model, "id", pk))
         email.attempts += 1
         email.next_at, email.taken_by = clock.now() + CLAIM_DURATION, f"{_get_hostname()} {os.getpid()}"
-        email.save(update_fields=["attempts", "next_at", "taken_by"])
+        core_actions.bulk_update([email], ["attempts", "next_at", "taken_by"])
     return email
 
 

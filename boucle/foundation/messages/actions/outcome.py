@@ -9,6 +9,7 @@ from typing import NamedTuple, ParamSpec
 from django.db import InterfaceError, OperationalError, connection, transaction
 from django.db.models import QuerySet
 
+from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock
 from boucle.foundation.messages import engine, queries
 from boucle.foundation.messages.enums import ErrorType
@@ -142,4 +143,4 @@ def abandon_email(email: OutgoingEmail, error: str) -> None:
 
 def _save_outcome(email: OutgoingEmail, error_type: str) -> None:
     email.error_type, email.taken_by = error_type, ""
-    email.save(update_fields=["attempts", "sent_at", "next_at", "once", "error", "error_type", "taken_by"])
+    core_actions.bulk_update([email], ["attempts", "sent_at", "next_at", "once", "error", "error_type", "taken_by"])
