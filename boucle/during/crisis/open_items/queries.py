@@ -34,6 +34,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 
 MAX_URGENT_SHOWN = 50  # emergencies may exceed their group's limit, up to this number
+CHUNK_SIZE = 500  # rows in memory; thousands are late after a rush
 NO_ROWS = Q(pk=None)
 SOURCE_PROVIDERS: list[Callable[[], list[ItemSource]]] = []  # registered by the packages above this one
 
@@ -233,7 +234,7 @@ def list_unattended(*, urgent_only: bool = False) -> Iterator[tuple[ItemSource, 
             key = Concat(Value(f"{source.kind}:"), Cast(OuterRef("pk"), CharField()))
             notified = Escalation.objects.filter(key=key, is_urgent=True)
             rows = rows.exclude(Exists(notified.filter(unattended_since__gte=OuterRef(source.attention_field))))
-        for row in rows.filter(source.urgent) if urgent_only else rows:
+        for row in rows.filter(source.urgent) if urgent_only else rows.iterator(CHUNK_SIZE):
             item = source.build(row)
             if item.unattended_since is not None and item.unattended_since <= now:
                 yield source, item

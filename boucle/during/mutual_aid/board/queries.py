@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from django.db.models import Case, Count, F, Q, QuerySet, When
+from django.db.models import Case, Count, Exists, F, OuterRef, Q, QuerySet, When
 from django.urls import reverse
 
 from boucle.during.mutual_aid.enums import OPEN_STAGES, Stage
@@ -58,7 +58,9 @@ def select_board_needs(territory: Territory, user: accounts_queries.AnyUser) -> 
 
 
 def select_callbacks(territory: Territory, user: accounts_queries.AnyUser) -> QuerySet[Notification]:
-    callbacks = callbacks_queries.select_callbacks().filter(need__in=_select_needs(territory, user).values("pk"))
+    callbacks = callbacks_queries.select_callbacks().filter(
+        Exists(_select_needs(territory, user).filter(pk=OuterRef("need")))
+    )
     return callbacks.select_related("need__contribution__territory", *wording.RELATED)
 
 
