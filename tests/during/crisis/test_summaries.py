@@ -150,7 +150,7 @@ def add_signals(crew, count, **fields):
     Signal.objects.bulk_create(Signal(room=crew.room, source_count=1, **fields) for _ in range(count))
 
 
-def test_an_emergency_behind_a_full_list_is_counted_at_once_and_rebuilds_nothing(
+def test_an_emergency_behind_a_full_list_shows_at_once_and_rebuilds_nothing(
     crew, client, read, request, django_assert_max_num_queries
 ):
     add_signals(crew, 60, urgency=2)
@@ -158,8 +158,8 @@ def test_an_emergency_behind_a_full_list_is_counted_at_once_and_rebuilds_nothing
     last_page = partial(read, "crisis:signals", page=3)
     last_page()
     rooms.signal(crew.room, "Une personne est coincée, elle ne respire plus")
-    with django_assert_max_num_queries(22):
-        assert re.search(r"61\surgences.*\(61\)", read(part=1), re.DOTALL)
+    with django_assert_max_num_queries(23):
+        assert re.search(r"61\surgences.*\(61\).*elle ne respire plus", read(part=1), re.DOTALL)
         read("crisis:signals", part=1)
     assert "elle ne respire plus" in last_page()
 
@@ -197,3 +197,10 @@ def test_a_long_preview_is_rendered_once_with_every_message_and_no_token(crew, c
     assert "crisis/signals/timeline.html" not in [each.name for each in response.templates]
     timeline = response.text.split('class="conversation"')[1].split("</ol>")[0]
     assert all(f"&lt;{number}&gt;" in timeline for number in range(8)) and "csrf" not in timeline
+
+
+def test_the_latest_urgent_request_shows_behind_older_emergencies(crew, read, request):
+    add_signals(crew, 60, urgency=2)
+    request.getfixturevalue("rush")
+    mutual_aid.need(crew.room.situation.territory, "Ma mère est inconsciente, elle ne respire plus")
+    assert "elle ne respire plus" in read().partition("Dernières urgences")[2]

@@ -11,7 +11,6 @@ from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.open_items import summary
 from boucle.during.crisis.open_items.queries import count_emergencies
-from boucle.during.crisis.open_items.ranking import rank_items
 from boucle.during.crisis.open_items.scope import ScopedCount
 from boucle.during.crisis.sources import coverage
 from boucle.during.crisis.sources import queries as sources_queries
@@ -30,7 +29,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show a room's dashboard. With `?part`, return only the fragment that the browser reloads on a live update."""
     ctx = get_room_context(request, number)
     room, reader = ctx.room, Reader(request, ctx.room.channel, ctx.last_event_id)
-    groups = summary.list_shared_groups(reader, room.situation)
+    groups, rows, latest = summary.load_summary(reader, room.situation)
     changes = reader.get("changes", lambda: overview.list_changes(room))
     context = {
         "room": room,
@@ -38,7 +37,8 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
         "groups": groups,
         "open_count": sum((group.scoped for group in groups), ScopedCount()),
         "urgent_count": count_emergencies(groups),
-        "rows": rank_items(groups)[: summary.MAX_SHOWN],
+        "rows": rows,
+        "latest_emergencies": latest,
         "picture": reader.get("picture", lambda: _render_picture(ctx), can_lag=True),
         "state": reader.get("state", lambda: _render_state(room, changes), version=(room.last_line, *changes)),
         "shown_event": reader.shown_event,

@@ -338,7 +338,7 @@ def _place_markers(view: outlines.Viewport, places: list[Place]) -> list[Marker]
     for index, point in enumerate(points):
         x, y = point[0] // OVERLAP, point[1] // OVERLAP
         top = next((other for other in near[x, y] if math.dist(point, points[other]) < OVERLAP), index)
-        counts[top] = counts.get(top, 0) + 1
+        counts[top] = counts.get(top, 0) + (places[index].shape != "need")  # that one stands for many requests
         if top == index:
             for cell in product((x - 1, x, x + 1), (y - 1, y, y + 1)):
                 near[cell].append(index)

@@ -2,7 +2,10 @@
 
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass
+from functools import partial
+from typing import NamedTuple
 
+from boucle.during.crisis.open_items import arrivals
 from boucle.during.crisis.open_items.queries import (
     ItemGroup,
     list_groups,
@@ -10,7 +13,7 @@ from boucle.during.crisis.open_items.queries import (
     prefetch_messages,
     prepare_urgent_count,
 )
-from boucle.during.crisis.open_items.ranking import rank_items
+from boucle.during.crisis.open_items.ranking import RankedItem, rank_items
 from boucle.during.crisis.open_items.scope import ScopedCount
 from boucle.during.crisis.open_items.sources import build_signal_source
 from boucle.during.crisis.signals import queue
@@ -30,11 +33,25 @@ class _Reported:
     is_full: bool  # so many emergencies are waiting that a new one would rank after those shown
 
 
-def list_shared_groups(reader: Reader, situation: Situation) -> list[ItemGroup]:
-    signals = _list_reported(reader, situation, build_signal_source, queue.get_emergency_version())
-    requests = _list_reported(reader, situation, build_need_source, needs.get_emergency_version())
-    others = reader.get("open items", lambda: _load_groups(list_sources_with_items("signal", "need"), situation))
-    return sorted([*signals, *requests, *others], key=lambda group: not group.urgent_count)
+class Summary(NamedTuple):
+    groups: list[ItemGroup]
+    rows: list[RankedItem]  # the gravest
+    latest: list[arrivals.Arrival]  # the newest emergencies that are not among the rows
+
+
+def load_summary(reader: Reader, situation: Situation) -> Summary:
+    signals_version, needs_version = queue.get_emergency_version(), needs.get_emergency_version()
+    groups = [
+        *_list_reported(reader, situation, build_signal_source, signals_version),
+        *_list_reported(reader, situation, build_need_source, needs_version),
+        *reader.get("open items", lambda: _load_groups(list_sources_with_items("signal", "need"), situation)),
+    ]
+    groups.sort(key=lambda group: not group.urgent_count)
+    rows, latest = rank_items(groups)[:MAX_SHOWN], []
+    if sum(group.urgent_count for group in groups) > MAX_SHOWN:
+        for load, version in ((arrivals.list_reports, signals_version), (arrivals.list_requests, needs_version)):
+            latest += reader.get(load, partial(load, situation.pk), version=version)
+    return Summary(groups, rows, [each for each in latest if each.url not in {row.item.url for row in rows}])
 
 
 def _list_reported(

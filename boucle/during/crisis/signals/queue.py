@@ -203,7 +203,7 @@ class MessageRow:
     contacts: list[Contact]
 
 
-def list_message_rows(signal: Signal) -> list[MessageRow]:
+def list_message_rows(signal: Signal, page: int = 1) -> list[MessageRow]:
     observed = Observation.objects.filter(contribution=OuterRef("contribution"), photo__isnull=False)
     rows = (
         signal.messages.select_related("source", "contact", "contribution")
@@ -211,7 +211,7 @@ def list_message_rows(signal: Signal) -> list[MessageRow]:
         .annotate(is_copy=Q(copies__isnull=False), own_photo=Q(photo__isnull=False), observed=Exists(observed))
         .defer("photo")
         .order_by("-is_unread", Case(When(is_unread=True, is_urgent=True, then=0), default=1), "is_copy", "-id")
-    )[:MAX_SHOWN]
+    )[(page - 1) * MAX_SHOWN : page * MAX_SHOWN]
     return [MessageRow(message, message.own_photo or message.observed, _list_contacts(message)) for message in rows]
 
 

@@ -15,4 +15,8 @@ class Migration(migrations.Migration):
             model_name='need',
             index=models.Index(condition=models.Q(('urgent_since__isnull', False)), fields=['stage', 'urgent_since'], name='need_urgent'),
         ),
+        migrations.AddIndex(
+            model_name='need',
+            index=models.Index(condition=models.Q(('urgent_since__isnull', False)), fields=['urgent_since'], name='need_latest_urgent'),
+        ),
     ]

@@ -105,6 +105,7 @@ class Need(models.Model):
         indexes = [
             models.Index(fields=["stage", "due_on"], name="need_stage_due"),
             models.Index(fields=["stage", "urgent_since"], condition=Q(urgent_since__isnull=False), name="need_urgent"),
+            models.Index(fields=["urgent_since"], condition=Q(urgent_since__isnull=False), name="need_latest_urgent"),
         ]
 
     def __str__(self) -> str:

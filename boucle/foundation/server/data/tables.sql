@@ -716,6 +716,7 @@ CREATE INDEX "outgoing_letter_user_id_00f17aa7" ON "outgoing_letter" ("user_id")
 CREATE INDEX "letter_trouble" ON "outgoing_letter" ("trouble") WHERE NOT ("trouble" = '');
 CREATE INDEX "letter_next" ON "outgoing_letter" ("is_bulk", "next_at", "id") WHERE "next_at" IS NOT NULL;
 CREATE INDEX "need_urgent" ON "exchange_need" ("stage", "urgent_since") WHERE "urgent_since" IS NOT NULL;
+CREATE INDEX "need_latest_urgent" ON "exchange_need" ("urgent_since") WHERE "urgent_since" IS NOT NULL;
 CREATE INDEX "initiatives_openspan_initiative_id_d17ba707" ON "initiatives_openspan" ("initiative_id");
 CREATE INDEX "open_span_week" ON "initiatives_openspan" ("initiative_id", "opens", "closes");
 CREATE INDEX "initiatives_claim_contribution_id_4cf9e1b5" ON "initiatives_claim" ("contribution_id");

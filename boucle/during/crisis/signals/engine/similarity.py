@@ -76,6 +76,8 @@ def _may_be_another_household(first: TextFeatures, second: TextFeatures) -> bool
     """
     if not (first.is_urgent or second.is_urgent):
         return False
+    if first.street_types and second.street_types and first.street_types.isdisjoint(second.street_types):
+        return True
     if (
         first.point and second.point and not (first.places or second.places)
     ):  # a point geocoded from a street name does not identify a house

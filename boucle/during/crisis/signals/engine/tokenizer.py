@@ -29,6 +29,10 @@ PLACE_TYPES = frozenset(
     " gymnase quartier lotissement hameau village residence usine camping street road bridge straat plein".split()
 )
 PLACE_TYPE_STEMS = frozenset(word[:STEM_LENGTH] for word in PLACE_TYPES)
+STREET_TYPES = {
+    word: word for word in "rue avenue boulevard place chemin impasse route allee quai cours square".split()
+}
+STREET_TYPES |= {"av": "avenue", "bd": "boulevard"}
 MAX_NAME_WORDS = 2
 
 
@@ -43,6 +47,7 @@ class TextFeatures:
     point: tuple[float, float] | None = None  # latitude, longitude
     is_request: bool = False  # True for a request for help; two requests merge only if their place is the same
     is_urgent: bool = False  # True if the message was sent to the room and somebody may be in danger
+    street_types: frozenset[str] = frozenset()
 
 
 def extract_features(
@@ -64,6 +69,7 @@ def extract_features(
         shingles=frozenset(tuple(text_words[index : index + 3]) for index in range(max(1, len(text_words) - 2))),
         point=point,
         is_request=is_request,
+        street_types=frozenset(filter(None, map(STREET_TYPES.get, place_words or text_words))),
     )
 
 

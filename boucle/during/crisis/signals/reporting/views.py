@@ -107,7 +107,8 @@ class ReportPages(ContributionPages):
         return redirect(self.build_private_path(secret))
 
     def render_receipt(self, request: HttpRequest, result: ProposalResult, context: dict[str, Any]) -> HttpResponseBase:
-        return self.render_shared_receipt(request, result, {**context, "phone": ""})
+        is_closed = result.contribution.situation_id is None
+        return self.render_shared_receipt(request, result, {**context, "phone": "", "is_closed": is_closed})
 
     def get_revision_warning(self, form: CorrectReportForm) -> str:
         return str(PHOTO_DROPPED) if form.is_photo_dropped else ""

@@ -4,6 +4,7 @@ from functools import cache
 from typing import Any
 from uuid import UUID
 
+from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.shortcuts import redirect, render
 from django.template.loader import render_to_string
@@ -128,22 +129,39 @@ def get_signal_or_404(request: HttpRequest, ctx: RoomContext, signal: int) -> Si
 def signal_detail(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """Show a signal with its messages, tasks and similar signals. A merged signal redirects to its target."""
     ctx = get_room_context(request, number)
-    last_message = queue.get_last_message_id(ctx.room)
     found = get_signal_or_404(request, ctx, signal)
     if found.merged_into is not None:
         return redirect("crisis:signal", number, found.merged_into.pk)
-    message_rows = queue.list_message_rows(found)
+    return render_signal(request, ctx, found.pk)
+
+
+def render_signal(
+    request: HttpRequest, ctx: RoomContext, signal: int, refused: dict[str, Any] | None = None
+) -> HttpResponse:
+    """Render a signal's page. The form of a `refused` command is open again, with its input."""
+    last_message = queue.get_last_message_id(ctx.room)
+    found = get_signal_or_404(request, ctx, signal)
+    while found.merged_into_id:
+        found = get_signal_or_404(request, ctx, found.merged_into_id)
+    page = _paginate_messages(found).get_page(parse_page_number(request.GET))
+    message_rows = queue.list_message_rows(found, page.number)
     if "who" in request.GET:
         lifecycle_actions.log_contact_access(
             contacts=[each for row in message_rows for each in row.contacts], reader=ctx.user
         )
     context = _build_signal_context(ctx, found, message_rows) | {
-        "last_message": last_message,
+        "last_message": last_message if page.number == 1 else 0,  # only the first page's messages are marked as read
+        "message_page": page,
+        "refused_command": refused,
         "shows_contacts": "who" in request.GET,
         "similar_signals": suggestions.list_similar_signals(found),
         "first_signals": queue.list_first_signals(ctx.room),
     }
     return render_room(request, ctx, "crisis/signals/signal.html", context)
+
+
+def _paginate_messages(signal: Signal) -> "Paginator[int]":
+    return Paginator(range(signal.messages_count), queue.MAX_SHOWN)
 
 
 def _build_signal_context(
@@ -158,7 +176,9 @@ def _build_signal_context(
         "timeline": timeline,
         "reply_keys": [] if timeline else _build_reply_keys(ctx, message_rows),
         "max_reply_length": sms.MAX_REPLY_LENGTH,
-        "more": found.messages_count - len(message_rows),
+        "message_page": _paginate_messages(found).page(1),
+        "has_unseen": found.messages_count > queue.MAX_SHOWN
+        and found.messages.filter(is_unread=True).order_by()[queue.MAX_SHOWN :].exists(),
         "has_contacts": any(row.contacts for row in message_rows),
         "lines": lines,
         "point": triage.format_coordinates(found),

@@ -15,7 +15,7 @@ from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.signals.actions import calls, membership, sms, triage
 from boucle.during.crisis.signals.forms import CommandForm, TriageForm
 from boucle.during.crisis.signals.queue import parse_filters
-from boucle.during.crisis.signals.views.pages import get_signal_or_404, parse_page_number
+from boucle.during.crisis.signals.views.pages import get_signal_or_404, parse_page_number, render_signal
 from boucle.during.crisis.views import RoomContext, get_room_context, room_view
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -58,7 +58,9 @@ def act_on_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
     def do() -> None:
         shown.append(handler(request, ctx, found, data) or found)
 
-    form_actions.run_with_message(request, _("Your changes are saved."), do)
+    is_done = form_actions.run_with_message(request, _("Your changes are saved."), do)
+    if not is_done and (data["outcome"] or data["to"]):
+        return render_signal(request, ctx, signal, refused=data)
     return redirect("crisis:signal", number, shown[-1].pk)
 
 
@@ -84,7 +86,8 @@ def _log(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> 
 def _reply(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> None:
     key, message = forms.UUIDField().clean(data["key"]), _get_message(signal, data)
     sms.reply_to_sender(message=message, user=ctx.user, text=data["text"], key=key)
-    signal.last_seen_message = signal.last_seen_message or message.pk  # a later message stays unread
+    if signal.last_seen_message is None:
+        signal.last_seen_message = message.pk  # a later message stays unread
     triage.mark_signal_read(signal=signal, user=ctx.user)
 
 

@@ -4,6 +4,7 @@
   const board = document.querySelector("#board");
   const PAUSE = 1000; // milliseconds between reloads while events keep coming
   const MOST = 6, LONGEST = 160;
+  const isClosed = () => Boolean(board.querySelector("[data-closed]")), wasClosed = isClosed();
   let heard = []; // lines that the next answer may not have yet
   let timer = setTimeout(catchUp, PAUSE);
 
@@ -24,6 +25,7 @@
     if (!timer) catchUp();
   });
   board.addEventListener("live:refreshed", () => {
+    if (isClosed() !== wasClosed) livePage.reload(); // the header and the forms change too
     document.querySelector("#state").replaceChildren(board.querySelector("#next-state").content);
     heard.forEach(showLine);
   });

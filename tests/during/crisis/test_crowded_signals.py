@@ -1,0 +1,79 @@
+"""Signals with many messages, and commands or reports that cross another change."""
+
+import html
+import re
+from datetime import timedelta
+
+import pytest
+from django.urls import reverse
+
+from boucle.commons.moderation.actions.close import close_situation
+from boucle.during.crisis.maps import places
+from boucle.during.crisis.models import Signal
+from boucle.during.crisis.signals.actions import backlog
+from boucle.foundation.core import clock, formatting
+from tests import scenes
+from tests.during.crisis.test_backlog import send_twice
+from tests.during.crisis.test_observations import send
+from tests.factories import rooms
+
+
+@scenes.scene
+def crew():
+    return rooms.crew()
+
+
+@pytest.fixture
+def mayor(client, crew):
+    client.force_login(crew.mayor)
+    return client
+
+
+def link(route, signal):
+    return reverse(f"crisis:{route}", args=[signal.room_id, signal.pk])
+
+
+def test_every_message_and_its_contact_can_be_reached(crew, mayor):
+    send(crew, text="Le pont est inondé, papi y habite", phone="06 39 98 00 01")
+    signal = rooms.signal(crew.room, *(f"Le pont est inondé {number}" for number in range(55)))
+    crew.room.messages.update(signal=signal, is_urgent=False)
+    Signal.objects.filter(pk=signal.pk).update(messages_count=56)
+    first = mayor.get(link("signal", signal)).text
+    assert f"{link('signal', signal)}?page=2" in first and 'name="outcome"' not in first
+    second = mayor.get(link("signal", signal), {"page": 2}).text
+    assert set(re.findall(r'name="last_message" value="(\d+)"', second)) == {"0"}
+    assert "tel:" in (page := mayor.get(html.unescape(re.search(r'href="([^"]*who=1[^"]*)', second)[1])).text)
+    assert "06 39 98 00 01" in page
+    mayor.post(link("sort_signal", signal), {"last_message": 0})
+    assert signal.messages.filter(is_unread=True).count() == 56
+
+
+@pytest.mark.parametrize(
+    "typed", [{"do": "end", "outcome": "Barré & vu"}, {"do": "task", "title": "Barré & vu", "to": "Voirie"}]
+)
+def test_a_command_on_a_signal_just_grouped_keeps_its_input(crew, mayor, typed):
+    first, second, _link = send_twice(crew)
+    backlog.group_next_batch()
+    page = mayor.post(link("act_on_signal", second), typed).text
+    assert 'value="Barré &amp; vu"' in page and link("act_on_signal", first) in page
+
+
+@pytest.mark.parametrize(("address", "count"), [("98 rue Hugo", 2), ("98 av. Hugo", 1), ("98 Hugo", 1)])
+def test_an_emergency_is_not_grouped_with_a_namesake_street(crew, address, count):
+    for place in ("98 avenue Hugo", address):
+        send(crew, address=place, in_danger="yes")
+    assert Signal.objects.count() == count
+
+
+def test_a_closed_crisis_says_so_with_the_time_of_closing(crew, mayor):
+    assert "est fermée" not in send(crew)
+    with clock.freeze(clock.now() + timedelta(hours=3)):
+        closed = close_situation(situation=crew.room.situation, by=crew.mayor)
+        assert "est fermée" in send(crew)
+        page = mayor.get(reverse("crisis:board", args=[crew.room.pk])).text
+    assert re.search(f"depuis le [^<]*{formatting.format_time(closed.closed_at)}", page) and "data-closed" in page
+
+
+def test_the_marker_of_a_communes_needs_does_not_count_their_themes(crew):
+    needs = [places.Place("need", "", theme, "/", 45.73, 4.91) for theme in ("Manger", "Dormir")]
+    assert max(mark.count for mark in places.build_map(crew.room.situation.territory, needs, []).marks) == 1
