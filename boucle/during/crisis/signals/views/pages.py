@@ -157,7 +157,8 @@ def render_signal(
         "similar_signals": suggestions.list_similar_signals(found),
         "first_signals": queue.list_first_signals(ctx.room),
     }
-    return render_room(request, ctx, "crisis/signals/signal.html", context)
+    status = form_actions.STATUS_CONFLICT if refused else 200
+    return render_room(request, ctx, "crisis/signals/signal.html", context, status=status)
 
 
 def _paginate_messages(signal: Signal) -> "Paginator[int]":
