@@ -15,7 +15,7 @@ from boucle.foundation.core import clock, formatting
 from tests import scenes
 from tests.during.crisis.test_backlog import send_twice
 from tests.during.crisis.test_observations import send
-from tests.factories import rooms
+from tests.factories import mutual_aid, rooms
 
 
 @scenes.scene
@@ -77,3 +77,26 @@ def test_a_closed_crisis_says_so_with_the_time_of_closing(crew, mayor):
 def test_the_marker_of_a_communes_needs_does_not_count_their_themes(crew):
     needs = [places.Place("need", "", theme, "/", 45.73, 4.91) for theme in ("Manger", "Dormir")]
     assert max(mark.count for mark in places.build_map(crew.room.situation.territory, needs, []).marks) == 1
+
+
+def test_the_closing_note_is_kept_while_further_messages_are_read(crew, mayor):
+    signal = rooms.signal(crew.room, "Le pont est inondé")
+    refused = mayor.post(link("act_on_signal", signal), {"do": "end", "outcome": "Barré", "last_message": 0})
+    assert 'type="hidden" name="outcome" value="Barré"' in refused.text
+    assert 'value="Barré"' in mayor.post(link("sort_signal", signal), {"outcome": "Barré"}).text
+    assert not signal.messages.get().is_unread
+
+
+def test_another_matter_at_the_same_address_is_no_witness_of_an_emergency(crew):
+    send(crew, text="Mon mari ne répond plus chez nous", address="5 rue des Réguaires", in_danger="yes")
+    send(crew, text="Poubelles renversées chez nous", address="5 rue des Réguaires", in_danger="no")
+    backlog.group_next_batch()
+    assert Signal.objects.filter(merged_into=None).count() == 2
+
+
+def test_an_urgent_request_is_late_only_after_its_deadline(crew, mayor):
+    need, _secret = mutual_aid.need(crew.room.situation.territory, "Ma mère est inconsciente")
+    url = reverse("crisis:board", args=[crew.room.pk])
+    assert "En retard" not in mayor.get(url).text
+    with clock.freeze(need.deadline + timedelta(minutes=3)):
+        assert "En retard" in mayor.get(url).text

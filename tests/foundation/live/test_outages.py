@@ -7,6 +7,7 @@ from playwright.sync_api import Browser, Page, Route, expect
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.before.plans.models import Activation
+from boucle.commons.moderation.actions.close import close_situation
 from boucle.during.crisis.log.actions import entries
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.territories import actions as territories_actions
@@ -128,3 +129,13 @@ def test_the_log_shows_an_outage_and_catches_up(phone: Page, live_server: LiveSe
     network.fault = None
     advance_until(phone, phone.locator("#lines").get_by_text("La digue a cédé").is_visible)
     advance_until(phone, phone.locator("#stale").is_hidden)
+
+
+def test_an_open_overview_updates_its_menu_and_shows_the_closing(phone: Page, live_server: LiveServer) -> None:
+    crew = rooms.crew()
+    sign_in(phone, live_server, crew.mayor)
+    phone.goto(f"/room/{crew.room.pk}/")
+    rooms.signal(crew.room, "Une personne est coincée, elle ne respire plus")
+    advance_until(phone, phone.locator(".tab-bar .count.is-danger", has_text="1").is_visible)
+    close_situation(situation=crew.room.situation, by=crew.mayor)
+    advance_until(phone, phone.locator(".page-header .badge", has_text="Crise clôturée").is_visible)

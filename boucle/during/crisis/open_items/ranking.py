@@ -33,6 +33,10 @@ class RankedItem:
         return if_past(self.item.due_at) or if_past(self.item.unattended_since)
 
     @property
+    def is_overdue(self) -> bool:
+        return if_past(self.item.due_at) is not None
+
+    @property
     def severity(self) -> Severity:
         if self.item.is_urgent and self.item.wakes:
             return Severity.DANGER

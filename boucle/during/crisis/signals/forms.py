@@ -42,6 +42,7 @@ class TriageForm(ButtonForm):
     place = LineField()
     point = LineField()
     back = LineField()
+    outcome = LineField()  # of a refused closing, to show again
 
     def clean(self) -> dict[str, Any]:
         return {name: value for name, value in self.cleaned_data.items() if name in self.data}

@@ -66,7 +66,8 @@ def _are_different_places(first: TextFeatures, second: TextFeatures) -> bool:
 def _share_only_a_street(first: TextFeatures, second: TextFeatures) -> bool:
     """Return whether two messages have only their place in common, like a fallen tree and a power cut in one street."""
     place = first.places | second.places | PLACE_TYPE_STEMS
-    return (first.tokens & second.tokens) <= place and not is_duplicate(first, second)
+    chance_words = first.is_urgent != second.is_urgent  # one word does not make a calm report a witness of a danger
+    return len((first.tokens & second.tokens) - place) <= chance_words and not is_duplicate(first, second)
 
 
 def _may_be_another_household(first: TextFeatures, second: TextFeatures) -> bool:

@@ -136,7 +136,7 @@ def signal_detail(request: HttpRequest, number: int, signal: int) -> HttpRespons
 
 
 def render_signal(
-    request: HttpRequest, ctx: RoomContext, signal: int, refused: dict[str, Any] | None = None
+    request: HttpRequest, ctx: RoomContext, signal: int, refused: dict[str, Any] | None = None, status: int = 200
 ) -> HttpResponse:
     """Render a signal's page. The form of a `refused` command is open again, with its input."""
     last_message = queue.get_last_message_id(ctx.room)
@@ -157,7 +157,6 @@ def render_signal(
         "similar_signals": suggestions.list_similar_signals(found),
         "first_signals": queue.list_first_signals(ctx.room),
     }
-    status = form_actions.STATUS_CONFLICT if refused else 200
     return render_room(request, ctx, "crisis/signals/signal.html", context, status=status)
 
 

@@ -30,7 +30,7 @@ def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
     """Correct a signal's automatic classification or mark it read, then return to the same place in the queue."""
     ctx = get_room_context(request, number)
     found, changes = get_signal_or_404(request, ctx, signal), TriageForm.parse(request)
-    queue_query = changes.pop("back", None)
+    queue_query, outcome = changes.pop("back", None), changes.pop("outcome", "")
     is_done = form_actions.run_with_message(
         request,
         _("Your changes are saved.") if queue_query is None else "",
@@ -40,6 +40,8 @@ def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
             else triage.mark_signal_read(signal=found, user=ctx.user)
         ),
     )
+    if outcome:  # the user is reading on, in order to close the signal
+        return render_signal(request, ctx, signal, refused={"outcome": outcome})
     if queue_query is None:
         return redirect("crisis:signal", number, signal)
     back = QueryDict(queue_query)
@@ -60,7 +62,7 @@ def act_on_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
 
     is_done = form_actions.run_with_message(request, _("Your changes are saved."), do)
     if not is_done and (data["outcome"] or data["to"]):
-        return render_signal(request, ctx, signal, refused=data)
+        return render_signal(request, ctx, signal, refused=data, status=form_actions.STATUS_CONFLICT)
     return redirect("crisis:signal", number, shown[-1].pk)
 
 

@@ -3,7 +3,7 @@
 window.livePage = (() => {
   // Milliseconds
   const SLOW = 4000; // after this delay the page is marked as stale, but the request continues
-  const TIMEOUT = 20000, RETRY = 3000, REFRESH = 20000;
+  const TIMEOUT = 20000, RETRY = 3000, REFRESH = 20000, MENU_REFRESH = 5000;
   const IDLE = 1500, MAX_DEFERRAL = 8000; // a refresh waits until the user is idle, for at most MAX_DEFERRAL
 
   const sleep = delay => new Promise(done => setTimeout(done, delay));
@@ -143,6 +143,7 @@ window.livePage = (() => {
   // Fragments
 
   const fragments = new Map();
+  let menuAskedAt = -Infinity;
 
   function followFragment(element) {
     let previous = "", touchedAt = -Infinity;
@@ -171,9 +172,21 @@ window.livePage = (() => {
       if (!fresh) throw new Problem("denied");
       return fresh.innerHTML;
     }
-    const html = await get(element.dataset.refresh, { headers: { "HX-Request": "true" } });
+    const headers = { "HX-Request": "true" };
+    if (performance.now() - menuAskedAt > MENU_REFRESH) [headers["Live-Menu"], menuAskedAt] = ["1", performance.now()];
+    const html = await get(element.dataset.refresh, { headers });
     if (!html.trim() || /<(!doctype|html|body|meta)\b/i.test(html)) throw new Problem("network"); // a captive portal
-    return html;
+    return html.replace(/<template data-menu>([^]*?)<\/template>/, (_all, links) => {
+      parse(links).querySelectorAll("a").forEach(copyCount);
+      return "";
+    });
+  }
+
+  function copyCount(fresh) {
+    for (const link of document.querySelectorAll(`:is(.sidebar > .nav, .tab-bar) > [href="${fresh.getAttribute("href")}"]`)) {
+      link.querySelector(".count")?.remove();
+      link.append(...fresh.cloneNode(true).querySelectorAll(".count"));
+    }
   }
 
   // Replaces the element's HTML, preserving focus, open <details>, form input and scroll position.
