@@ -60,8 +60,9 @@ class CommitListener:
             self.listener = connection.copy()
             with self.listener.cursor() as cursor:
                 cursor.execute(f"LISTEN {CHANNEL}")
+            time.sleep(POLL_INTERVAL_SECONDS)  # after which no commit relies on a notification that was not heard
         self.last_stat = self.stat_wal()
-        self.must_look_again = True  # for commits whose notification was skipped
+        self.must_look_again = False  # for commits whose notification was skipped
 
     def stat_wal(self) -> tuple[int, int]:
         with suppress(OSError):

@@ -31,7 +31,7 @@ def test_inserts_are_prepared_except_behind_a_pooler(is_pooled, monkeypatch):
 def test_the_worker_looks_again_for_commits_that_sent_no_notification(monkeypatch, django_assert_num_queries):
     monkeypatch.setattr(wakeup, "_notified_at", -math.inf)
     with closing(wakeup.CommitListener()) as listener:
-        assert [listener.wait(0), listener.wait(0)] == [True, False]
+        assert not listener.wait(0)
         with monkeypatch.context() as patch, django_assert_num_queries(1):
             patch.setattr(wakeup, "POLL_INTERVAL_SECONDS", 600)
             for _ in range(3):
