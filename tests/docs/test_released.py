@@ -8,7 +8,7 @@ from django.urls import resolve
 
 from tests.docs import surface
 
-RELEASES = [Path(__file__).parent / "released" / f"surface-{commit}.json" for commit in ("6cbb49f", "c0bb95c")]
+RELEASES = sorted((Path(__file__).parent / "released").glob("surface-*.json"))
 ADDRESSES = """/t/bron/ /t/bron/list/ /t/bron/search/ /t/bron/actors/ /t/bron/library/ /t/bron/lessons/
 /t/bron/consultations/ /t/bron/plans/ /t/bron/dominos/ /t/bron/situations/ /t/bron/feed.atom /f/7Q4K2ZB/ /b/7Q4K2ZB/
 /a/7Q4K2ZB/ /l/7Q4K2ZB/ /s/7Q4K2ZB/ /c/7Q4K2ZB/ /statement/7Q4K2ZB/ /testimonies/7Q4K2ZB/ /contest/7Q4K2ZB/

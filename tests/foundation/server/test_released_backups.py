@@ -204,11 +204,11 @@ def test_a_played_exercise_is_restored_with_its_log_still_append_only() -> None:
 
 
 @pytest.mark.shared
-@pytest.mark.parametrize("name", ["demo-2026-12", "demo-6cbb49f", "demo-c0bb95c"])
+@pytest.mark.parametrize("name", ["demo-2026-12", "demo-6cbb49f", "demo-c0bb95c", "demo-1c0b568"])
 def test_the_whole_demo_of_each_release_is_restored(name: str) -> None:
     folder = SHARED / "data" / "released"
     expected = json.loads((folder / f"{name}.counts.json").read_text(encoding="utf-8"))
-    has_card_measures = name == "demo-c0bb95c"
+    has_card_measures = name in ("demo-c0bb95c", "demo-1c0b568")
     check_restored(restore.restore_backup(source=folder / f"{name}.backup"), has_card_measures=has_card_measures)
     assert counts(list(expected["tables"]), has_card_measures=has_card_measures) == expected["tables"]
     kinds = Contribution.objects.values_list("kind", "state").order_by("kind", "state")
