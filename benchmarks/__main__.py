@@ -14,9 +14,9 @@ from benchmarks import figures
 
 HEADLINE = "start lists datasette export propose coordinators room connections".split()
 OTHERS = (
-    "actors addresses after_alert bad_week busy domino_page dominos dominos_cases equal_shares evacuation failover "
-    "grouping imports loop matching moving ogc opinions pages personal_data plan_import printing reading recall "
-    "related report signals slow_network sms standby streets uploads votes workshop zones"
+    "actors addresses after_alert bad_week busy communes domino_page dominos dominos_cases equal_shares evacuation "
+    "failover grouping imports loop matching moving ogc opinions pages personal_data plan_import printing reading "
+    "recall related report signals slow_network sms standby streets uploads votes workshop zones"
 ).split()
 NAMES = [*HEADLINE, *OTHERS]
 OUTCOMES = {0: "Met", figures.MISSED_STATUS: "Missed a target"}

@@ -91,7 +91,7 @@ class Night:
         try:
             stream[1].write(raw)
             async with asyncio.timeout(TIMEOUT_SECONDS):
-                answer, page = await _read_response(stream[0], decodes=who in ("blank form", "staff search", "poll"))
+                answer, page = await read_response(stream[0], decodes=who in ("blank form", "staff search", "poll"))
             status = int(answer[9:12])
             if who == "staff" and (cookie := re.search(r"saved_at=\d+", answer)):
                 self.saved_at[stream] = cookie[0]
@@ -194,7 +194,7 @@ class Night:
         stream[1].close()
 
 
-async def _read_response(reader: asyncio.StreamReader, *, decodes: bool) -> tuple[str, str]:
+async def read_response(reader: asyncio.StreamReader, *, decodes: bool) -> tuple[str, str]:
     head, body = (await reader.readuntil(b"\r\n\r\n")).decode().lower(), b""
     if length := re.search(r"content-length: (\d+)", head):
         body = await reader.readexactly(int(length[1]))
@@ -206,7 +206,7 @@ async def _read_response(reader: asyncio.StreamReader, *, decodes: bool) -> tupl
     return head, (gzip.decompress(body) if "content-encoding: gzip" in head else body).decode()
 
 
-def _measure_memory(pid: int) -> float:
+def measure_memory(pid: int) -> float:
     """Return the proportional set size of a process and its descendants, in MiB."""
     files = (Path(f"/proc/{each}/smaps_rollup") for each in (pid, *list_descendants(pid)))
     return sum(int(file.read_text().partition("Pss:")[2].split()[0]) for file in files) / 1024
@@ -255,9 +255,9 @@ async def _run(night: Night, readers: int, rate: int, pid: int) -> None:
         await asyncio.sleep(started + number / rate - time.monotonic())
         tasks.append(asyncio.create_task(night.send_form(number)))
         if number % (5 * rate) == 0:
-            night.memory = max(night.memory, await asyncio.to_thread(_measure_memory, pid))
+            night.memory = max(night.memory, await asyncio.to_thread(measure_memory, pid))
     await asyncio.gather(*tasks)
-    night.memory = max(night.memory, _measure_memory(pid))
+    night.memory = max(night.memory, measure_memory(pid))
     night.cpu = {name: seconds - before.get(name, 0) for name, seconds in _measure_cpu(pid).items()}
 
 

@@ -62,11 +62,11 @@ def _run_worker() -> Iterator["subprocess.Popen[bytes]"]:
             process.kill()
 
 
-def publish_alert(crew: Any) -> Any:
+def publish_alert(crew: Any, headline: str = "Inondation") -> Any:
     from boucle.during.crisis.alerts.actions import publication
     from boucle.foundation.core import clock, ids
 
-    text = {"language": "fr", "event": "Inondation", "headline": "Inondation", "steps": ["Montez à l’étage."]}
+    text = {"language": "fr", "event": "Inondation", "headline": headline, "steps": ["Montez à l’étage."]}
     draft = publication.AlertDraft(ids.uuid7(), [text], clock.now(), clock.now() + timedelta(hours=3), event="flood")
     alert = publication.create_alert(room=crew.room, user=crew.press, draft=draft)
     return publication.approve_alert(alert=alert, user=crew.mayor)

@@ -173,16 +173,7 @@ SOCIALACCOUNT_EMAIL_AUTHENTICATION_AUTO_CONNECT = True
 SOCIALACCOUNT_LOGIN_ON_GET = False
 SOCIALACCOUNT_PROVIDERS = environment.build_oidc_providers()
 # Holds the sign-in rate limits, so it must be shared by all processes.
-CACHES = {
-    "default": environment.build_cache_settings(DATA, DATABASES["default"]),
-    # For `{% cache %}`. A fragment's key lists every value that it shows, so nothing needs invalidating.
-    "template_fragments": {
-        "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
-        "LOCATION": "fragments",
-        "OPTIONS": {"MAX_ENTRIES": 3000},
-    },
-}
-SHARE_SUMMARIES = True  # see `foundation.live.summaries`
+CACHES = {"default": environment.build_cache_settings(DATA, DATABASES["default"])}
 
 # Languages: French first, English complete
 

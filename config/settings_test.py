@@ -28,4 +28,3 @@ BOUCLE = {**BOUCLE, "DEMO": False, "BACKUP_DIR": ""}
 if DATABASES["default"]["ENGINE"] == "django.db.backends.sqlite3":
     DATABASES["default"]["TEST"] = {"NAME": str(DATA / "test.sqlite3")}
     DATABASES["default"]["OPTIONS"]["init_command"] += "PRAGMA synchronous=OFF;"  # no waiting for the disk
-SHARE_SUMMARIES = False  # tests write without sending a form, and read the result at once

@@ -23,6 +23,7 @@ from pytest_django import DjangoDbBlocker
 from pytest_django.live_server_helper import LiveServer
 
 from tests import engines, scenes, statements, tiers, whitespace
+from tests.front import front  # noqa: F401  # fixture
 from tests.outages import page_with_worker, proxy  # noqa: F401  # fixtures
 from tests.site import axe
 
@@ -308,23 +309,21 @@ def forgotten_counts() -> None:
 @pytest.fixture(autouse=True)
 def forgotten_places() -> None:
     """Clear in-process caches: each test's territories and events reuse the ids of earlier tests."""
-    from django.core.cache import caches
-
-    from boucle.after.lessons.queries import facts
-    from boucle.commons.search.fulltext import vocabulary
-    from boucle.during.crisis.log import listing
     from boucle.foundation.live import queries as live_queries
     from boucle.foundation.live import summaries
-    from boucle.foundation.territories import queries as territories_queries
+    from boucle.foundation.territories.queries import revision_cache
 
-    caches["template_fragments"].clear()
-    territories_queries.clear_revision_caches()
-    vocabulary.load_enclosing_area.cache_clear()
-    facts.get_cached_event_facts.cache_clear()
-    listing.render_listing.cache_clear()
-    listing.get_session_cache_slot.cache_clear()
+    revision_cache.entries.clear()
     summaries.get_slot.cache_clear()
     live_queries.buffers.clear()
+
+
+@pytest.fixture(autouse=True)
+def no_background_summaries(monkeypatch: pytest.MonkeyPatch) -> None:
+    """The thread that renews summaries in a rush could not see a test's transaction, so its work is skipped."""
+    from boucle.foundation.live import summaries
+
+    monkeypatch.setattr(summaries.refresher, "submit", lambda *call: None)
 
 
 @pytest.fixture

@@ -20,6 +20,7 @@ MORE: dict[str, int] = {
     "tests/journeys/test_links.py::test_no_link_and_no_button_is_dead": 8800,
     "tests/site/test_demo.py::test_the_plan_demo_is_seeded_atomically": 4200,
     "tests/during/crisis/test_nothing_is_lost.py::test_every_request_stays_visible_and_every_emergency_notifies": 16000,
+    "tests/town/test_town.py::test_the_town_holds_its_checks": 20000,
     "tests/site/test_access.py::test_no_staff_route_opens_without_a_right": 6000,
     "tests/site/test_access.py::test_an_observer_reads_and_writes_nowhere": 6000,
     "tests/site/test_access.py::test_an_observer_is_offered_nothing_that_is_refused": 6000,

@@ -35,10 +35,10 @@ class OtherLanguage:
 
 def layout(request: HttpRequest) -> dict[str, Any]:
     territory = request.territory if hasattr(request, "territory") else queries.get_only_territory()
-    home = navigation.get_request_home(request, territory)
+    home = navigation.find_home_territory(territory)
     return {
         "site_name": settings.BOUCLE["NAME"],
-        "site_logo": settings.BOUCLE["LOGO"],
+        "site_logo": (home and home.logo) or settings.BOUCLE["LOGO"],
         "accessibility_audit": settings.BOUCLE["AUDIT"],
         "territory": territory,
         "home_territory": home,
@@ -60,7 +60,7 @@ def _list_banner_situations(request: HttpRequest, home: Territory | None) -> lis
     own, locality = getattr(request, "situation", None), getattr(request, "locality", None)
     if home is None or locality is None or (own and (own.is_closed or own.nature not in PUBLIC_NATURES)):
         return [own] if own else []
-    return queries.rank_situations(home, locality)
+    return queries.rank_situations(locality)
 
 
 def _guess_country(request: HttpRequest) -> str:

@@ -62,30 +62,47 @@ def list_open_countries() -> list[str]:
     )
 
 
-def rank_situations(home: Territory, locality: Territory) -> list[Situation]:
-    """Return the open situations in or around `locality`, a place served by `home`, the gravest and nearest first.
+def rank_situations(place: Territory) -> list[Situation]:
+    """Return the open situations that concern a place, the gravest and nearest first.
 
-    A real crisis comes before an event, and one that affects the place before one that spares it. Then come those
-    with an alert in force, the place's own, those around it, and the latest.
+    A real crisis comes before an event. Then come those with an alert in force, the place's own, those around it, and
+    the latest. A crisis that names its communes concerns only those, and any other to which it sends an alert.
     """
-    situations = _list_by_distance(home, locality)
-    alerted = {each.alert.room_id for each in banner.list_banner_alerts(home)} if situations[1:] else set()
-
-    def rank(situation: Situation) -> tuple[bool, bool, bool]:
-        communes = situation.communes.all() if locality.level == Level.COMMUNE else ()
-        return situation.nature != Nature.REAL, bool(communes) and locality not in communes, situation.pk not in alerted
-
-    return sorted(situations, key=rank) if situations[1:] else list(situations)
+    situations = _list_by_distance(place)
+    if not situations:
+        return []
+    alerted = {each.alert.room_id for each in banner.list_banner_alerts(place)}
+    concerning = [each for each in situations if each.pk in alerted or not _spares(each, place)]
+    return sorted(concerning, key=lambda each: (each.nature != Nature.REAL, each.pk not in alerted))
 
 
-@territories_queries.cache_by_revision
-def _list_by_distance(home: Territory, locality: Territory) -> tuple[Situation, ...]:
-    situations = situations_queries.list_overlapping(locality)
+def list_neighbouring_crises(group: Territory, own: list[Situation]) -> list[Situation]:
+    """Return the group's real crises other than a commune's `own`."""
+    return [each for each in _list_running(group) if each.nature == Nature.REAL and each not in own]
+
+
+def _spares(situation: Situation, place: Territory) -> bool:
+    affected = situation.communes.all()
+    return place.level == Level.COMMUNE and bool(affected) and place not in affected
+
+
+def _list_by_distance(place: Territory) -> list[Situation]:
+    situations = _list_running(place)
     if situations[1:]:
-        prefetch_related_objects(situations, "communes")
-        distances = dict(Within.objects.filter(inside=locality).values_list("outside", "distance"))
+        distances = dict(Within.objects.filter(inside=place).values_list("outside", "distance"))
         situations.sort(key=lambda each: distances.get(each.territory_id, math.inf))
-    return tuple(situations)
+    return situations
+
+
+def _get_area(situation: Situation) -> list[int]:
+    return [situation.territory_id]
+
+
+@territories_queries.cache_by_group(_get_area)
+def _list_running(place: Territory) -> list[Situation]:
+    situations = situations_queries.list_overlapping(place)
+    prefetch_related_objects(situations, "communes")
+    return situations
 
 
 def list_risks(territory: Territory) -> list[Risk]:

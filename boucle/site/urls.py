@@ -5,7 +5,7 @@ from django.urls import path
 from boucle.site.data_rights import views as data_rights_views
 from boucle.site.departures.views import end_access
 from boucle.site.setup.datasets.views import dataset_list
-from boucle.site.setup.views import administration, api_keys, checklist, settings, themes
+from boucle.site.setup.views import administration, api_keys, checklist, logos, settings, themes
 from boucle.site.views import home, languages, legal, pages
 
 app_name = "site"
@@ -22,7 +22,8 @@ urlpatterns = [
     path("charter/", pages.charter, name="charter"),
     path("guide/", pages.guide_list, name="guides"),
     path("guide/<str:role>/", pages.guide_detail, name="guide"),
-    path("logo/<slug:key>.webp", checklist.logo, name="logo"),
+    path("logo/<slug:key>.webp", logos.logo_image, name="logo"),
+    path("t/<slug:slug>/logo/", logos.edit_logo, name="territory_logo"),
     path("account/people/end-access/<int:number>/", end_access, name="end_access"),
     path("setup/", checklist.checklist, name="setup"),
     path("setup/administrators/", administration.administrator_list, name="administrators"),

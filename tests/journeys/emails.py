@@ -28,6 +28,7 @@ from boucle.during.crisis.open_items.actions import escalation
 from boucle.during.crisis.reports import engine as reports_engine
 from boucle.during.crisis.reports.actions import drafts, readers, signatures
 from boucle.during.crisis.reports.actions import emails as reports_emails
+from boucle.during.crisis.signals import routing
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
 from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
 from boucle.during.crisis.verification import actions as verification_actions
@@ -164,7 +165,7 @@ def queue_workshop_emails(territory: Territory, coordinator: User) -> None:
 def queue_observation_emails(territory: Territory, coordinator: User) -> None:
     """A resident reported something, and somebody checked it."""
     made = reporting_actions.submit_observation(
-        territory=territory,
+        route=routing.find_route(territory, {}, []),
         content={"text": "La rue du Lac est sous l’eau.", "title": "Rue du Lac", "territory": territory.code},
         photo=None,
         contact=AWA,

@@ -25,6 +25,7 @@ from boucle.during.crisis.reports.actions import drafts, signatures
 from boucle.during.crisis.resources import actions as resources
 from boucle.during.crisis.resources.queries import list_stocks
 from boucle.during.crisis.shelters.actions import opening, register
+from boucle.during.crisis.signals import routing
 from boucle.during.crisis.signals.actions import ingest, membership, triage
 from boucle.during.crisis.signals.reporting import actions as reporting
 from boucle.during.crisis.workspace import actions as workspace_actions
@@ -187,7 +188,9 @@ class Actor:
     def report_as_resident(self, mark):
         content = {"title": "Pont", "text": f"Le pont bouge {mark}", "territory": self.place.code}
         details = {"photo": None, "contact": lifecycle.ContactDetails(name=mark), "author": "", "follow": str}
-        made = reporting.submit_observation(territory=self.place, content=content, **details).contribution
+        made = reporting.submit_observation(
+            route=routing.find_route(self.place, {}, []), content=content, **details
+        ).contribution
         yield (
             "watch.Message",
             {"contribution__reference": made.reference, "contribution__secret_hash": made.secret_hash},

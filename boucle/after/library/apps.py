@@ -14,10 +14,8 @@ class LibraryConfig(AppConfig):
         from boucle.after.library.actions import content
         from boucle.after.library.articles import forms, images
         from boucle.after.library.articles import queries as articles_queries
-        from boucle.after.library.articles.views import listing
         from boucle.after.library.models import Article
         from boucle.after.library.queries import fields
-        from boucle.foundation.core import page_cache
         from boucle.foundation.lifecycle import registry
 
         registry.register_kind(
@@ -45,7 +43,6 @@ class LibraryConfig(AppConfig):
             )
         )
         _register_upkeep()
-        page_cache.register_fast_route(r"/t/(?P<slug>[-\w]+)/library/", "format=json", listing.article_list)
 
 
 def _register_upkeep() -> None:

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.db.models import Prefetch, Q, QuerySet
+from django.db.models import Case, Prefetch, Q, QuerySet, When
 from django.urls import reverse
 
 from boucle.before.plans.models import Note, Plan, Section
@@ -31,7 +31,9 @@ def find_plan(slug: str) -> Plan | None:
 
 
 def list_territory_plans(place: Territory) -> QuerySet[Plan]:
-    return _list_plans().filter(Q(territory=place) | Q(shared_with=place)).distinct().order_by("name", "id")
+    """Return a territory's own plans, then those shared with it."""
+    plans = _list_plans().filter(Q(territory=place) | Q(pk__in=place.shared_plans.values("pk")))
+    return plans.order_by(Case(When(territory=place, then=0), default=1), "name", "id")
 
 
 def list_inner_public_plans(place: Territory) -> QuerySet[Plan]:

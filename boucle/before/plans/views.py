@@ -37,7 +37,7 @@ def get_readable_plan(request: HttpRequest, slug: str) -> Plan:
     plan = queries.find_plan(slug)
     if plan is None or not rules.can_read(plan, request.user):
         raise Http404
-    layout.set_nearest_page_context(request, plan.territory)
+    layout.set_page_territory(request, plan.territory)
     return plan
 
 
@@ -49,7 +49,7 @@ def get_readable_section(request: HttpRequest, reference: str) -> Section:
     section = queries.find_section(reference)
     if section is None or not (rules.can_see(section, request.user) or _is_gone(section)):
         raise Http404
-    layout.set_nearest_page_context(request, section.plan.territory)
+    layout.set_page_territory(request, section.plan.territory)
     return section
 
 
@@ -83,14 +83,14 @@ def list_tabs(request: HttpRequest, plan: Plan, is_staff: bool | None = None) ->
 def get_coordinated_territory(request: HttpRequest, slug: str) -> Territory:
     place = or_404(territories_queries.find_by_slug(slug))
     accounts_rules.check_coordinate(request.user, place.pk)
-    layout.set_nearest_page_context(request, place)
+    layout.set_page_territory(request, place)
     return place
 
 
 def get_managed_plan(request: HttpRequest, slug: str) -> tuple[Plan, User]:
     plan = or_404(queries.find_plan(slug))
     rules.check_manage(plan, request.user)
-    layout.set_nearest_page_context(request, plan.territory)
+    layout.set_page_territory(request, plan.territory)
     return plan, current_user.get_member(request)
 
 
@@ -108,7 +108,7 @@ def get_writable_section(request: HttpRequest, reference: str) -> tuple[Section,
 
 def _get_section_and_user(request: HttpRequest, reference: str) -> tuple[Section, User]:
     section = or_404(queries.find_section(reference))
-    layout.set_nearest_page_context(request, section.plan.territory)
+    layout.set_page_territory(request, section.plan.territory)
     return section, current_user.get_member(request)
 
 
@@ -137,4 +137,4 @@ def redirect_to_section(section: Section) -> HttpResponse:
 
 
 def set_plan_context(request: HttpRequest, plan: Plan) -> None:
-    layout.set_nearest_page_context(request, plan.territory)
+    layout.set_page_territory(request, plan.territory)

@@ -43,6 +43,7 @@ class CrisisConfig(AppConfig):
         _connect_subjects()
         _register_overview_updates()
         _register_people()
+        _register_transfers()
         _register_redaction()
         _register_background_tasks()
         _register_source_tasks()
@@ -108,6 +109,19 @@ def _register_people() -> None:
     calls_views.CALL_PAGE_FINDERS.append(open_items.find_call_page)
     register_periodic(PeriodicTask("rounds of calls", MINUTE_SECONDS, status.expire_statuses))
     register_periodic(PeriodicTask("earlier evacuations", MINUTE_SECONDS, orders.list_earlier_evacuations))
+
+
+def _register_transfers() -> None:
+    from django.db.models.signals import post_save
+
+    from boucle.during.crisis import events
+    from boucle.during.crisis.models import Room
+    from boucle.during.crisis.transfers import actions
+    from boucle.during.mutual_aid.models import Need
+
+    events.others_concerned.connect(actions.offer_to_concerned)
+    post_save.connect(actions.offer_new_need, sender=Need)
+    post_save.connect(actions.offer_to_new_room, sender=Room)
 
 
 def _register_background_tasks() -> None:

@@ -230,3 +230,9 @@ class AlertChannel(models.TextChoices):
     EMAIL = "email", _("email")
     PUSH = "push", _("notification on a device")
     CALL = "call", _("phone call")
+
+
+class TransferOutcome(models.TextChoices):
+    ACCEPTED = "accepted"
+    DECLINED = "declined"
+    WITHDRAWN = "withdrawn"  # by its holder, or because another room accepted first

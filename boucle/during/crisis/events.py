@@ -7,6 +7,7 @@ from django.dispatch import Signal
 
 emergencies_received = Signal()  # room, messages
 sms_received = Signal()  # number, message, is_urgent
+others_concerned = Signal()  # item, place: it may be for any room in the place or, without one, on the site
 denial_reopened = Signal()  # reopened: the signal that must be checked again
 
 shelter_placed = Signal()  # shelter, user: it has opened or moved

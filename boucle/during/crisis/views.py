@@ -89,19 +89,14 @@ def _reads_own_records(request: HttpRequest) -> bool:
 def get_watched_territory(slug: str) -> Territory:
     """Return the territory for a public page, or raise Http404.
 
-    The territory must be open to the public, lie inside an open territory, or have had a situation.
+    The territory must be served by the site, or have had a situation.
     """
     place = territories_queries.find_by_slug(slug)
     if place is None or not (
-        territories_queries.find_nearest_open(place).is_open or Situation.objects.filter(territory=place).exists()
+        territories_queries.is_served(place) or Situation.objects.filter(territory=place).exists()
     ):
         raise Http404
     return place
-
-
-def get_public_home(slug: str) -> Territory:
-    """Return the nearest territory that is open to the public: the one with this slug, or one that encloses it."""
-    return territories_queries.find_nearest_open(get_watched_territory(slug))
 
 
 def render_room(

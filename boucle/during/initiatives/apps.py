@@ -17,8 +17,6 @@ class InitiativesConfig(AppConfig):
         from boucle.during.initiatives.forms import initiative
         from boucle.during.initiatives.models import Initiative
         from boucle.during.initiatives.queries import facts, fields, filters, moderation
-        from boucle.during.initiatives.views import listing
-        from boucle.foundation.core import page_cache
         from boucle.foundation.lifecycle import registry
 
         registry.register_kind(
@@ -45,5 +43,4 @@ class InitiativesConfig(AppConfig):
             )
         )
         registry.register_facts("initiatives", facts.list_unmet_need_facts)
-        page_cache.register_fast_route(r"/t/(?P<slug>[-\w]+)/list/", "format=json", listing.fiche_list)
         registry.register_periodic(registry.PeriodicTask("open spans", SPAN_REFRESH_SECONDS, content.refresh_spans))

@@ -4,10 +4,7 @@ This is for frequent queries, where the ORM takes ten times longer to build the 
 """
 
 import functools
-from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterator
-from contextlib import contextmanager
-from contextvars import ContextVar
+from collections.abc import Callable
 from datetime import UTC, datetime
 from typing import Any, TypeVar, TypeVarTuple
 from uuid import UUID
@@ -16,36 +13,11 @@ from django.db import connection
 from django.db.models import BooleanField, DateField, DateTimeField, Field, Model, QuerySet, UUIDField
 from django.db.models.expressions import Col
 
-from boucle.foundation.core import clock
-
 M = TypeVar("M", bound=Model)
 Args = TypeVarTuple("Args")
 Converter = Callable[[Any], Any]
 Rows = tuple[tuple[Any, ...], ...]
-KnownRows = dict[type[Model], dict[tuple[Any, ...], Rows]]
-MAX_VERSIONS = 16
 MAX_STATEMENTS = 512  # per decorated function
-
-_already_read: ContextVar[KnownRows] = ContextVar("already_read")
-
-
-@contextmanager
-def read_once(*models: type[Model], version: Hashable = None) -> Iterator[None]:
-    """Run each of this module's queries on `models` at most once in a block or a view, which must not change them.
-
-    Blocks with the same `version` also share their rows, for up to a second.
-    """
-    known = defaultdict(dict) if version is None else _get_shared_rows(version, int(clock.now().timestamp()))
-    token = _already_read.set(_already_read.get({}) | {model: known[model] for model in models})
-    try:
-        yield
-    finally:
-        _already_read.reset(token)
-
-
-@functools.lru_cache(maxsize=MAX_VERSIONS)
-def _get_shared_rows(version: Hashable, second: int) -> KnownRows:
-    return defaultdict(dict)
 
 
 def get_by_unique_field(model: type[M], name: str, value: str | int | UUID) -> M | None:
@@ -70,7 +42,7 @@ def cache_sql(build: Callable[[int], QuerySet[M]]) -> Callable[[int], list[M]]:
     @functools.wraps(build)
     def run(key: int) -> list[M]:
         model, sql, parameters = compile_query(key)
-        return build_instances(model, _execute(model, sql, parameters))
+        return build_instances(model, _execute(sql, parameters))
 
     return run
 
@@ -81,7 +53,8 @@ def cache_values_sql(build: Callable[[*Args], QuerySet[Any, Any]]) -> Callable[[
 
     @functools.wraps(build)
     def run(*args: *Args) -> Rows:
-        return _execute(*compile_query(*args))
+        _model, sql, parameters = compile_query(*args)
+        return _execute(sql, parameters)
 
     return run
 
@@ -89,7 +62,7 @@ def cache_values_sql(build: Callable[[*Args], QuerySet[Any, Any]]) -> Callable[[
 def fetch_rows(model: type[Model], sql_suffix: str, *parameters: Any) -> Rows:
     """Like `select`, but return raw rows. They are hashable, and `build_instances` turns them into instances."""
     statement, _names, _converters = _prepare_select(model, connection.vendor)
-    return _execute(model, f"{statement} {sql_suffix}", parameters)
+    return _execute(f"{statement} {sql_suffix}", parameters)
 
 
 def build_instances(model: type[M], rows: Rows) -> list[M]:
@@ -113,16 +86,10 @@ def _cache_compilation(build: Callable[..., QuerySet[M, Any]]) -> Callable[..., 
     return compile_query
 
 
-def _execute(model: type[Model], sql: str, parameters: tuple[Any, ...]) -> Rows:
-    known = None if "FOR UPDATE" in sql else _already_read.get({}).get(model)
-    if known and (sql, parameters) in known:
-        return known[sql, parameters]
+def _execute(sql: str, parameters: tuple[Any, ...]) -> Rows:
     with connection.cursor() as cursor:
         cursor.execute(sql, parameters)
-        rows = tuple(cursor.fetchall())
-    if known is not None:
-        known[sql, parameters] = rows
-    return rows
+        return tuple(cursor.fetchall())
 
 
 @functools.cache

@@ -57,6 +57,8 @@ class ItemSource:
     unattended: Q | None = None
     # The time of a row's latest news, if keys are "<kind>:<pk>". It lets the frequent pass skip notified emergencies.
     attention_field: str = ""
+    # For rows that repeat an item: the path to the territory that holds it. Whoever sees the original is spared them.
+    holder_field: str = ""
 
 
 def if_past(at: datetime | None) -> datetime | None:

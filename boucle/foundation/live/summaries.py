@@ -28,7 +28,7 @@ MIN_INTERVAL_SECONDS = 1  # between two computations caused by events
 RUSH_EVENTS_PER_SECOND = 3
 LAGGING_AGE_SECONDS = 10  # in a rush, for what can lag
 MAX_RUSH_AGE_SECONDS = 15
-MAX_SUMMARIES = 128
+MAX_SUMMARIES = 512  # a room has about ten
 SAVED_COOKIE = "saved_at"  # Unix milliseconds; a cookie, because the next page may come from another process
 KEEPS_SUMMARIES = "boucle.keeps_summaries"  # in `request.META`: the form changed nothing but what a `version` covers
 
@@ -79,8 +79,6 @@ class Reader:
         With `can_lag`, a summary is renewed less often in a rush, and may then predate the reader's own form.
         `is_full` tells that a list has no room for what a new `version` brings, so that it can wait.
         """
-        if not settings.SHARE_SUMMARIES:
-            return compute()
         language, zone = translation.get_language(), timezone.get_current_timezone()
         slot = get_slot(self.channel, name, language, zone)
         renew = partial(self._compute, slot, compute, version, is_full)

@@ -136,7 +136,6 @@ def format_subscription(subscription: Subscription) -> str:
 def build_list_path(subscription: Subscription) -> str:
     if subscription.search:
         return registry.get_search_provider().build_path(subscription)
-    home = territories_queries.find_nearest_open(subscription.territory)
     kind = min(lifecycle_registry.KINDS.values(), key=lambda each: each.number)
     query = f"?theme={subscription.theme.slug}" if subscription.theme else ""
-    return reverse(f"{kind.url_name.split(':')[0]}:list", args=[home.slug]) + query
+    return reverse(f"{kind.url_name.split(':')[0]}:list", args=[subscription.territory.slug]) + query

@@ -30,7 +30,8 @@ declare(
 declare_impersonal("personal_data", PendingErasure="keys watched")
 declare_impersonal(
     "territories",
-    Territory="code slug name country",
+    Territory="code slug name country logo",
+    Logo="image",
     PostalName="postal_code folded",
     Outline="geometry",
     Street="postal_code locality names words numbers",

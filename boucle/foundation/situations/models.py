@@ -140,6 +140,11 @@ class Situation(models.Model):
         return self.name if self.nature == Nature.REAL else f"{self.name} ({self.get_nature_display()})"
 
     @property
+    def located_name(self) -> str:
+        """The name, with the territory if it does not already give it. Neighbours often name their crises alike."""
+        return self.name if self.territory.name in self.name else f"{self.name} ({self.territory.name})"
+
+    @property
     def merged_into_id(self) -> int | None:
         return self.report.get("merged_into") if self.is_closed else None
 

@@ -12,13 +12,14 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.foundation.core import fast_select
+from boucle.foundation.core import fast_select, text
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.territories import queries
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
+MAX_COMMUNE_LENGTH = 120
 NO_MATCH_CHOICE = "-"  # "none of these"
 
 
@@ -59,7 +60,7 @@ class PlaceForm(GeocodingMixin, forms.Form):
         label=gettext_lazy("Commune"),
         help_text=gettext_lazy("Name or postcode. Leave blank if it covers the whole territory."),
         required=False,
-        max_length=120,
+        max_length=MAX_COMMUNE_LENGTH,
         widget=forms.TextInput(attrs={"autocomplete": "postal-code"}),
     )
     territory = LineField(required=False, max_length=20, widget=forms.HiddenInput)  # code of the chosen commune
@@ -75,12 +76,21 @@ class PlaceForm(GeocodingMixin, forms.Form):
     home: Territory  # the territory on whose site the form is shown
     place: Territory  # the resolved territory
     candidates: tuple[queries.Candidate, ...] = ()  # when the commune's name is ambiguous
+    page_commune: Territory | None = None  # the place, unless another commune is named
+
+    def accept_whole_group(self) -> None:
+        """On a commune's public page, offer that commune, and accept any other of its group."""
+        if self.home.level == Level.COMMUNE and not self.home.is_open:
+            self.page_commune = self.home
+            self.home = queries.find_group(self.home)
+            self.initial["commune"] = self.initial.get("commune") or self.page_commune.name
 
     def resolve_place(self) -> tuple[float | None, float | None]:
         """Set `self.place` to the entered commune and return the latitude and longitude. Errors go on their fields."""
         entered = self.cleaned_data
         point = self.resolve_point(entered)
         commune = self.resolve_commune(entered.get("territory") or "", entered.get("commune") or "", point)
+        commune = commune or self.page_commune
         if entered.get("address") and not self.errors and (point is None or self.has_stale_point(entered)):
             address = self.geocode_address(
                 "address", entered["address"], commune or self.home, entered.get("spot") or ""
@@ -140,6 +150,8 @@ class PlaceForm(GeocodingMixin, forms.Form):
         return cache(partial(_find_inside, self.home))
 
     def find_commune(self, name: str, point: tuple[float, float] | None) -> Territory | None:
+        if self.page_commune and name == self.page_commune.name:
+            return self.page_commune
         exact = tuple(queries.search_places(name, inside=self.home).best_inside)
         if len(exact) == 1:
             return exact[0].territory
@@ -163,6 +175,27 @@ class PlaceForm(GeocodingMixin, forms.Form):
 def _find_inside(home: Territory, code: str) -> Territory | None:
     found = queries.find_by_code(code)
     return found if found is not None and queries.is_within(found.pk, home.pk) else None
+
+
+class HelpPlaceForm(PlaceForm):
+    """The place of a report or of a call for help, which is never refused for its commune.
+
+    A commune that cannot be identified is kept in `unknown_commune`, for staff to read.
+    """
+
+    unknown_commune = ""
+
+    def resolve_commune(self, code: str, name: str, point: tuple[float, float] | None) -> Territory | None:
+        commune = super().resolve_commune(code, name, point)
+        if self.errors.pop("commune", None):
+            self.unknown_commune = text.clean_line(str(self.data.get("commune") or ""))[:MAX_COMMUNE_LENGTH]
+            self.candidates = ()
+        if commune in (None, self.page_commune):
+            return queries.find_commune_in_address(self.cleaned_data.get("address", ""), inside=self.home) or commune
+        return commune
+
+    def add_unknown_commune(self, message: str) -> str:
+        return f"{message}\n{_('Commune')}: {self.unknown_commune}" if self.unknown_commune else message
 
 
 class AddressChoiceForm(forms.Form):

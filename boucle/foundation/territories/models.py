@@ -28,8 +28,9 @@ class Territory(models.Model):
     lat = models.FloatField(null=True, blank=True)
     lon = models.FloatField(null=True, blank=True)
     radius = models.FloatField(null=True, blank=True)  # metres, of the circle of equal area
-    is_open = models.BooleanField(default=False)  # has coordinators and its own site
-    # Bumped by each publication here or in a descendant; ETags, caches and static copies depend on it.
+    is_open = models.BooleanField(default=False)  # the site serves it, and every territory inside it
+    logo = models.CharField(max_length=64, blank=True, default="", db_default="")  # the key of its `Logo`
+    # See `bump_revisions`. ETags, caches and static copies depend on it.
     revision = models.PositiveBigIntegerField(default=0)
 
     objects = TerritoryQuerySet.as_manager()
@@ -62,6 +63,16 @@ class Territory(models.Model):
 
     def __str__(self) -> str:
         return self.name
+
+
+class Logo(models.Model):
+    """A territory's own logo, stored apart so that pages do not load the image."""
+
+    territory = models.OneToOneField(Territory, models.CASCADE, primary_key=True, related_name="+")
+    image = models.BinaryField()  # WebP
+
+    def __str__(self) -> str:
+        return str(self.pk)
 
 
 class Within(models.Model):

@@ -118,6 +118,7 @@ DECLARED = {
         "directory": "map map_document map_gaps",
         "mutual_aid": "register_log rules",
         "library": "session_screen sessions",
+        "site": "territory_logo",
         "moderation": "dashboard situation_close situation_merge situation_reopen situations",
         "plans": "conduct managed_plans notes removed_sections",
         "crisis": (
@@ -133,7 +134,7 @@ DECLARED = {
         "mutual_aid": "add_registered_person call end_campaign need_command next_call one_call registered_person",
         "crisis": (
             "add_party alert_calls call change_alert confirm_signal deny_signal door_streets field_staff"
-            " import_entries import_messages round shelter_settings team_sheet write_alert write_report"
+            " import_entries import_messages pass_on round shelter_settings team_sheet write_alert write_report"
         ),
     },
     Access.EXPORT: {

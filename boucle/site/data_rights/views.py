@@ -61,7 +61,7 @@ def processing_record(request: MemberRequest, slug: str) -> HttpResponse:
 def _get_territory(request: MemberRequest, slug: str) -> Territory:
     territory = or_404(territories_queries.find_by_slug(slug))
     accounts_rules.check_coordinate(request.user, territory.pk)
-    layout.set_nearest_page_context(request, territory)
+    layout.set_page_territory(request, territory)
     return territory
 
 

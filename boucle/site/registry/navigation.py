@@ -58,18 +58,8 @@ FOOTER_COLUMNS: dict[str, Sequence[Entry]] = {
 
 
 def find_home_territory(territory: Territory | None) -> Territory | None:
-    """Return the territory whose home page serves this one: the nearest open territory that contains it, or None."""
-    found = territory and territories_queries.find_nearest_open(territory)
-    return found if found and found.is_open else None
-
-
-def get_request_home(request: HttpRequest, territory: Territory | None) -> Territory | None:
-    """Return `find_home_territory(territory)`, cached on the request."""
-    attributes = vars(request)
-    if "home" not in attributes:
-        attributes["home"] = find_home_territory(territory)
-    home: Territory | None = attributes["home"]
-    return home
+    """Return the territory that the layout's links lead to: this one, if the site serves it."""
+    return territory if territory and territories_queries.is_served(territory) else None
 
 
 def build_home_url(territory: Territory | None) -> str:
@@ -89,10 +79,16 @@ def build_links(entries: Iterable[Entry], territory: Territory | None, package: 
     ]
 
 
+def build_site_url(route: str, territory: Territory | None, *args: str) -> str:
+    """Return the URL of a page of the whole site, which keeps the commune from which it is reached."""
+    query = {"commune": territory.slug} if territory and not territory.is_open else None
+    return reverse(route, args=args, query=query)
+
+
 def _build_entry_url(entry: Entry, territory: Territory | None) -> str:
-    if entry.in_territory and territory is None:
-        return ""
-    return reverse(entry.route, args=[territory.slug] if entry.in_territory and territory else [])
+    if not entry.in_territory:
+        return build_site_url(entry.route, territory) if entry.route.startswith("site:") else reverse(entry.route)
+    return reverse(entry.route, args=[territory.slug]) if territory else ""
 
 
 def get_view_module(request: HttpRequest) -> str:

@@ -60,7 +60,7 @@ class StaffMenuItem:
     is_allowed: Callable[[Scopes], bool]
     is_for_administrators: bool = False
     in_territory: bool = False  # the route takes the coordinated territory's slug
-    is_public: bool = False  # True for a public page, whose route takes the slug of the enclosing open territory
+    is_public: bool = False  # True for a public page, which exists only if the site serves the territory
     pages: str = ""  # dotted path of a list of URL patterns; the item is highlighted on those pages
 
 
@@ -165,6 +165,7 @@ STAFF_MENU = (
         (
             StaffMenuItem(_("Site set-up"), "site:setup", lambda scopes: True, is_for_administrators=True),
             StaffMenuItem(_("Members"), "accounts:people", _is_coordinator),
+            _build_coordinator_item(_("Logo"), "site:territory_logo", is_public=True),
             _build_coordinator_item(_("Personal data"), "site:person_data"),
             _build_coordinator_item(_("Import"), "opendata:import"),
             StaffMenuItem(_("State of this site"), "server:state", _is_coordinator),
@@ -181,8 +182,7 @@ def build_staff_menu(request: HttpRequest) -> list[NavLink]:
     """
     scopes = list(accounts_queries.list_scopes(request.user))
     place = scopes[0].territory if _is_observer(scopes) else _pick_coordinated_territory(request, scopes)
-    is_of_page = place is not None and place == getattr(request, "territory", None)
-    home = navigation.get_request_home(request, place) if is_of_page else navigation.find_home_territory(place)
+    home = navigation.find_home_territory(place)
     items = [item for group in STAFF_MENU for item in group.items if item.is_allowed(scopes)]
     items = [item for item in items if getattr(request.user, "is_staff", False) or not item.is_for_administrators]
     urls = {item: url for item in items if (url := _build_item_url(item, home if item.is_public else place))}

@@ -109,21 +109,28 @@ class SettingsForm(forms.Form):
         return VARIABLE.sub(replace, text)
 
 
-class IdentityForm(SettingsForm):
-    extra_fields = ("logo", "removes_logo")
-
-    name = _build_line_field(
-        gettext_lazy("Name of the site"), gettext_lazy("Usually the name of the commune."), max_length=40
-    )
+class LogoForm(forms.Form):
     logo = ImageField(
         label=gettext_lazy("Logo"), help_text=gettext_lazy("PNG or JPEG."), required=False, max_side=LOGO_PIXELS
     )
     removes_logo = forms.BooleanField(label=gettext_lazy("Remove the logo"), required=False)
 
-    def __init__(self, *args: Any, **options: Any) -> None:
+    def __init__(self, *args: Any, has_logo: bool, **options: Any) -> None:
         super().__init__(*args, **options)
-        if stored_settings.LOGO not in self.stored:
+        if not has_logo:
             del self.fields["removes_logo"]
+
+
+class IdentityForm(SettingsForm, LogoForm):
+    extra_fields = ("logo", "removes_logo")
+    field_order = ("name",)
+
+    name = _build_line_field(
+        gettext_lazy("Name of the site"), gettext_lazy("Usually the name of the commune."), max_length=40
+    )
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, has_logo=stored_settings.LOGO in stored_settings.load(), **options)
 
     def get_values(self) -> dict[str, str]:
         return super().get_values() | ({stored_settings.LOGO: ""} if self.cleaned_data.get("removes_logo") else {})

@@ -35,6 +35,11 @@ def home_url(context: Context) -> str:
 
 
 @register.simple_tag(takes_context=True)
+def site_url(context: Context, route: str, *args: str) -> str:
+    return navigation.build_site_url(route, context.get("home_territory"), *args)
+
+
+@register.simple_tag(takes_context=True)
 def main_menu_links(context: Context) -> list[NavLink]:
     """Return the main menu's links. A view may set `menu_package` in its context to choose the current link."""
     request = context.get("request")

@@ -14,12 +14,10 @@ class DirectoryConfig(AppConfig):
         from boucle.foundation.actors.actions import content
         from boucle.foundation.actors.models import Actor
         from boucle.foundation.actors.queries import fields
-        from boucle.foundation.core import page_cache
         from boucle.foundation.lifecycle import registry
         from boucle.together.directory import exports
         from boucle.together.directory.forms import actor
         from boucle.together.directory.queries import filters, moderation
-        from boucle.together.directory.views import listing
 
         registry.register_kind(
             registry.Kind(
@@ -46,4 +44,3 @@ class DirectoryConfig(AppConfig):
                 check=rules.check_consent,
             )
         )
-        page_cache.register_fast_route(r"/t/(?P<slug>[-\w]+)/actors/", "format=json", listing.actor_list)

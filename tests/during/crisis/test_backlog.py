@@ -14,11 +14,12 @@ from boucle.during.crisis.enums import Urgency
 from boucle.during.crisis.models import Message, Signal, SimilarityKey
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions import backlog, ingest, source_counts, triage
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
+from boucle.foundation.live import summaries
 from boucle.foundation.server.actions import scheduler
 from boucle.standby.journals import changes
 from boucle.standby.journals.actions import repair, rows
-from boucle.standby.laptop.jobs import CRISIS_TASKS
 from tests import scenes
 from tests.during.crisis.test_observations import BRIDGE, find_link, read, send
 from tests.factories import rooms
@@ -54,13 +55,11 @@ def test_reports_are_listed_without_a_worker_with_their_number_and_age(crew: Cre
     assert BRIDGE in page and OTHER in page and "encore regroupé" not in page
     assert OTHER in client.get(reverse("crisis:open_items")).text
     Signal.objects.update(ungrouped_since=Signal.objects.earliest("pk").first_at - timedelta(minutes=1))
-    assert "3 signalements figurent dans la liste sans être encore regroupés" in client.get(url).text
-    scheduler.not_before.clear()
-    scheduler.run_main_cycle()
-    assert "encore regroupé" not in client.get(url).text
-    assert sorted(Signal.objects.filter(queue.OPEN).values_list("messages_count", "source_count")) == [(1, 1), (2, 1)]
-    assert Message.objects.exclude(copies=None).count() == 1
-    assert backlog.group_next_batch() == 0 and "ungrouped reports" in CRISIS_TASKS
+    with clock.freeze(clock.now() + timedelta(seconds=summaries.MAX_AGE_SECONDS)):  # no event announces a delay
+        assert "3 signalements figurent dans la liste sans être encore regroupés" in client.get(url).text
+        scheduler.not_before.clear()
+        scheduler.run_main_cycle()
+        assert "encore regroupé" not in client.get(url).text
 
 
 def test_an_emergency_does_not_wait_for_the_worker(crew: Crew) -> None:

@@ -16,6 +16,7 @@ from boucle.during.crisis.closure.actions import situation as closure_situation
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.models import Notice, Signal
 from boucle.during.crisis.open_items.queries import list_open_items
+from boucle.during.crisis.signals import routing
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
 from boucle.during.crisis.verification import actions as verification_actions
 from boucle.during.crisis.verification.notices import actions as notices_actions
@@ -73,7 +74,7 @@ def publish_road(crew: Crew) -> Notice:
 def report(crew: Crew) -> lifecycle_actions.ProposalResult:
     place = crew.room.situation.territory
     return reporting_actions.submit_observation(
-        territory=place,
+        route=routing.find_route(place, {}, []),
         content={"title": "Eau", "text": "Il faut évacuer ma mère, l’eau monte", "territory": place.code},
         photo=None,
         contact=lifecycle_actions.ContactDetails(phone="06 39 98 00 03"),

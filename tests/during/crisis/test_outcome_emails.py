@@ -8,6 +8,7 @@ from django.urls import reverse
 
 from boucle.during.crisis.enums import FirstHand
 from boucle.during.crisis.models import Message, Signal
+from boucle.during.crisis.signals import routing
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
 from boucle.during.crisis.verification import actions
 from boucle.during.crisis.verification.actions import Evidence
@@ -29,7 +30,7 @@ def crew() -> Crew:
 def report(crew: Crew, email: str = "awa@boucle.example") -> Signal:
     place = crew.room.situation.territory
     made = reporting_actions.submit_observation(
-        territory=place,
+        route=routing.find_route(place, {}, []),
         content={"title": "Pont", "text": "Le pont bouge", "territory": place.code},
         photo=None,
         contact=ContactDetails(email=email),

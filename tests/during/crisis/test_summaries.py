@@ -29,9 +29,9 @@ def crew():
 
 
 @pytest.fixture(autouse=True)
-def refreshes(settings, monkeypatch):
+def refreshes(monkeypatch):
     """The work given to the background thread, which could not see a test's transaction."""
-    settings.SHARE_SUMMARIES, queued = True, []
+    queued = []
     monkeypatch.setattr(summaries.refresher, "submit", lambda *call: queued.append(partial(*call)))
     with clock.freeze(clock.now()):
         yield queued

@@ -257,8 +257,8 @@ def test_hostile_query_strings_still_render_a_page(lyon: Territory, client: Clie
     page(client, **query)
 
 
-def test_a_territory_that_is_not_open_has_no_list(lyon: Territory, client: Client) -> None:
-    assert client.get("/t/bron/list/").status_code == 404
+def test_a_territory_that_the_site_does_not_serve_has_no_list(lyon: Territory, client: Client) -> None:
+    assert client.get("/t/ain/list/").status_code == 404
     assert client.get("/t/nowhere/list/").status_code == 404
 
 

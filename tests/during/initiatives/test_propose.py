@@ -211,7 +211,7 @@ def test_a_situation_closed_meanwhile_shows_an_error_and_preserves_the_input(lyo
 def test_an_unknown_situation_or_territory_is_not_found(lyon: Territory, client: Client) -> None:
     assert client.get(f"{PROPOSE}?situation=nowhere").status_code == 404
     assert client.get(f"{PROPOSE}?situation=%00").status_code == 404
-    assert client.get("/t/bron/propose/").status_code == 404
+    assert client.get("/t/ain/propose/").status_code == 404
 
 
 def test_a_cross_site_form_is_rejected(lyon: Territory) -> None:

@@ -2,7 +2,6 @@
 
 import gzip
 import itertools
-import re
 import threading
 import time
 from collections.abc import Iterable, Iterator
@@ -25,7 +24,7 @@ from django.utils import translation
 from boucle.foundation.accounts.enums import Access
 from boucle.foundation.accounts.views.current_user import declare
 from boucle.foundation.core import clock, counters, page_cache
-from boucle.foundation.core.page_cache import cache_control, fast_path
+from boucle.foundation.core.page_cache import cache_control
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import contributions
@@ -249,53 +248,7 @@ def test_during_maintenance_django_responds(site: page_cache.PageCache, place: T
     assert RecordedResponse(site, f"/plain/{place.slug}").body != first.body
 
 
-@pytest.fixture
-def short(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(
-        fast_path,
-        "routes",
-        [fast_path.FastRoute(re.compile("/(plain|token|refusal|lost)/(?P<slug>[a-z]+)"), "d=1", short_view)],
-    )
-
-
-def short_view(request: HttpRequest, slug: str) -> HttpResponse:
-    views = {"/plain/": shorter, "/token/": with_token, "/refusal/": not_found_view}
-    return views[request.path.removesuffix(slug)](request, slug)
-
-
-def shorter(request: HttpRequest, slug: str) -> HttpResponse:
-    output = f"short {translation.get_language()} {request.get_full_path()}"
-    return page_cache.mark_public(HttpResponse(output), get_object_or_404(Territory, slug=slug))
-
-
-def test_data_requests_take_the_fast_path_in_the_right_language(
-    site: page_cache.PageCache, place: Territory, short: None
-) -> None:
-    first = RecordedResponse(site, f"/plain/{place.slug}?d=1", ACCEPT_LANGUAGE="en")
-    assert first.body == f"short en /plain/{place.slug}?d=1".encode()
-    assert (first.status, first.headers["x-content-type-options"]) == ("200 OK", "nosniff")
-    assert translation.get_language() == settings.LANGUAGE_CODE
-    again = RecordedResponse(
-        site, f"/plain/{place.slug}?d=1", ACCEPT_LANGUAGE="en", IF_NONE_MATCH=first.headers["etag"]
-    )
-    assert again.status == "304 Not Modified"
-    assert b"everybody" in RecordedResponse(site, f"/plain/{place.slug}").body
-
-
-def test_the_fast_path_falls_back_to_django(site: page_cache.PageCache, place: Territory, short: None) -> None:
-    assert b"everybody" not in RecordedResponse(site, f"/plain/{place.slug}?d=1").body
-    assert RecordedResponse(site, "/plain/nowhere?d=1").status == "404 Not Found"
-    assert RecordedResponse(site, f"/refusal/{place.slug}?d=1").status == "404 Not Found"
-    assert RecordedResponse(site, f"/lost/{place.slug}?d=1").status == "404 Not Found"
-    assert "set-cookie" in RecordedResponse(site, f"/token/{place.slug}?d=1").headers
-    own = RecordedResponse(site, f"/plain/{place.slug}?d=1", COOKIE=f"{settings.SESSION_COOKIE_NAME}=abc")
-    assert b"everybody" in own.body
-    assert own.headers["cache-control"] == "private, no-cache"
-
-
-def test_a_host_that_is_not_ours_is_refused(
-    site: page_cache.PageCache, place: Territory, short: None, settings: Any
-) -> None:
+def test_a_host_that_is_not_ours_is_refused(site: page_cache.PageCache, place: Territory, settings: Any) -> None:
     settings.ALLOWED_HOSTS = ["127.0.0.1"]
-    assert RecordedResponse(site, f"/plain/{place.slug}?d=1", HOST="evil.example").status == "400 Bad Request"
-    assert RecordedResponse(site, f"/plain/{place.slug}?d=1", HOST="127.0.0.1").status == "200 OK"
+    assert RecordedResponse(site, f"/plain/{place.slug}", HOST="127.0.0.1").status == "200 OK"
+    assert RecordedResponse(site, f"/plain/{place.slug}", HOST="other.example").status == "400 Bad Request"

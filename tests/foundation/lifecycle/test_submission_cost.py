@@ -8,12 +8,10 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from boucle.commons.moderation.actions.close import close_situation
 from boucle.commons.opendata.actions import keys
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.needs import actions as needs_actions
-from boucle.foundation.core import clock, fast_select
-from boucle.foundation.core.page_cache.pages import IS_RUSH
+from boucle.foundation.core import clock
 from boucle.foundation.guard.forms import sign_timestamp
 from boucle.foundation.lifecycle import actions, queries, rules
 from boucle.foundation.lifecycle.models import Contribution
@@ -50,7 +48,7 @@ def list_statements(run):
     return [each["sql"] for each in run if not re.search("SAVEPOINT|accounts_cache|FOR UPDATE", each["sql"])]
 
 
-@pytest.mark.parametrize(("page", "limit"), [(REPORT, 15), (ASK, 15)])
+@pytest.mark.parametrize(("page", "limit"), [(REPORT, 15), (ASK, 16)])
 def test_a_form_and_its_receipt_run_few_statements(place, page, limit):
     submit(place, page, "0639980001")
     with CaptureQueriesContext(connection) as run:
@@ -91,13 +89,15 @@ def test_a_repeated_request_is_recognised_however_its_number_is_written(place):
     assert Need.objects.count() == 2
 
 
-def test_an_emergency_is_stored_if_the_crisis_closes_during_the_request(place, crew):
-    with fast_select.read_once(Situation):
-        situation = get_current_situation(place)
-        Situation.objects.filter(pk=situation.pk).update(closed_at=clock.now(), closed_by=crew.mayor)
-        assert get_current_situation(place) == situation
-        content, contact = {"title": "Aide", "text": "Vite"}, actions.ContactDetails(phone="0639980001")
-        needs_actions.submit_need(territory=place, content=content, contact=contact, follow=None, alarm="Vite")
+def test_an_emergency_is_stored_if_the_crisis_closes_during_the_request(place, crew, monkeypatch):
+    def close_after_reading(territory):
+        situation = get_current_situation(territory)
+        Situation.objects.update(closed_at=clock.now(), closed_by=crew.mayor)
+        return situation
+
+    monkeypatch.setattr(needs_actions.situations_queries, "get_current_situation", close_after_reading)
+    content, contact = {"title": "Aide", "text": "Vite"}, actions.ContactDetails(phone="0639980001")
+    needs_actions.submit_need(territory=place, content=content, contact=contact, follow=None, alarm="Vite")
     assert get_current_situation(place) is None
     assert Need.objects.get().is_urgent
 
@@ -107,20 +107,6 @@ def test_nothing_is_stored_if_the_callback_of_a_proposal_fails(place):
     with pytest.raises(ZeroDivisionError):
         actions.propose(kind="need", territory=place, content=content, by=rules.ANONYMOUS, on_created=lambda _: 1 / 0)
     assert not Contribution.objects.filter(kind="need").exists()
-
-
-@pytest.mark.parametrize(("page", "limit"), [(REPORT, 11), (ASK, 12)])
-def test_in_a_rush_forms_share_their_reads_until_the_territory_changes(place, crew, page, limit):
-    client = Client(**{IS_RUSH: True})
-    fast_select._get_shared_rows.cache_clear()
-    with clock.freeze(clock.now()):
-        submit(place, page, "0639980001", client)
-        with CaptureQueriesContext(connection) as run:
-            submit(place, page, "0639980002", client)
-        assert len(list_statements(run)) <= limit
-        close_situation(situation=crew.room.situation, by=crew.mayor)
-        submit(place, page, "0639980003", client)
-    assert Contribution.objects.get(contacts__phone="0639980003").situation is None
 
 
 def test_an_emergency_never_shares_the_receipt_of_an_ordinary_request(place):

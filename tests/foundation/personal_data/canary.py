@@ -13,6 +13,7 @@ from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Household, Signal
 from boucle.during.crisis.reports.actions import readers
 from boucle.during.crisis.shelters.actions import register
+from boucle.during.crisis.signals import routing
 from boucle.during.crisis.signals.actions import calls, triage
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
 from boucle.during.crisis.subscribers.actions import subscriptions
@@ -72,7 +73,7 @@ def report(crew):
     text = "Mon perroquet est resté dans la cave inondée"
     content = {"title": text, "text": text, "address": ADDRESS, "territory": here.code}
     return reporting_actions.submit_observation(
-        territory=here, content=content, photo=None, contact=DETAILS, author="", follow=str
+        route=routing.find_route(here, {}, []), content=content, photo=None, contact=DETAILS, author="", follow=str
     )
 
 

@@ -2,14 +2,14 @@
 
 import asyncio
 import threading
+import uuid
 from concurrent.futures import ThreadPoolExecutor
 from urllib.parse import urlencode
 
 import pytest
 from django.http import StreamingHttpResponse
 
-from boucle.foundation.core.page_cache import PageCache, cache_control
-from boucle.foundation.lifecycle.views.blank_forms import BLANK_FORM
+from boucle.foundation.core.page_cache import PageCache, blank_forms, cache_control
 from boucle.foundation.server.front import bridge, pools, router
 from tests.roles import read_main
 
@@ -36,8 +36,9 @@ class Site:
             assert self.release.wait(TIMEOUT)
         public = [(cache_control.CACHE_HEADER, "0.0.60"), ("Cache-Control", "public")] * (environ["PATH_INFO"] == "/")
         if environ["PATH_INFO"] == "/blank/" and self.version == b"first":
-            environ[BLANK_FORM] = '<input type="hidden" name="key" value="">'
-            public = [("Set-Cookie", "csrftoken=a; Path=/")]
+            environ[blank_forms.TOKEN_MAKER] = lambda: {"key": str(uuid.uuid4())}
+            start("200 OK", [(cache_control.CACHE_HEADER, "0.0.60"), ("Set-Cookie", "csrftoken=a; Path=/")])
+            return [b'<input type="hidden" name="key" value="">']
         start("200 OK", [("Content-Type", "text/plain"), *public])
         if environ["PATH_INFO"] == "/export/":
             return StreamingHttpResponse(self.count_chunks())
@@ -202,11 +203,10 @@ def test_a_blank_form_is_served_when_other_pages_are_refused_until_it_is_withdra
         monkeypatch.setattr(router, "MAX_WAITING", 0)
         first, second, other = [await site.request(path) for path in ("/blank/", "/blank/", "/other/")]
         assert (first[0], second[0], other[0]) == (200, 200, 503) and first != second
-        monkeypatch.setattr(router, "FORM_RECHECK_SECONDS", 0)
-        site.outdate(0)
+        site.outdate(seconds=1)
         await site.request("/blank/")
         site.release.set()
         await asyncio.gather(*forms, *site.router.checking.values())
-        assert not site.router.blank_forms
+        assert not site.cache.pages
 
     run(night())

@@ -21,7 +21,7 @@ PAGE_SIZE = 10
 @require_safe
 def loop_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Show a territory's learning loop: counts, delays and where lessons stall."""
-    place = layout.enter_territory(request, slug)
+    place = layout.enter_group(request, slug)
     response = base.render_lessons_page(request, "loop", _build_loop_context(request, place))
     return page_cache.mark_public_if_anonymous(request, response, place)
 
@@ -43,7 +43,7 @@ def _build_loop_context(request: HttpRequest, place: Territory) -> dict[str, Any
 @require_safe
 def error_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's lessons that are published as errors or as successes."""
-    place = layout.enter_territory(request, slug)
+    place = layout.enter_group(request, slug)
     lessons = lookups.list_public_lessons(place)
     context = {
         "place": place,

@@ -22,6 +22,7 @@ from boucle.commons.search.lists import parser
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.core import clock, page_cache
 from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
 
 PAGE_SIZE = 20
 STAGE_FILTERS = {
@@ -34,7 +35,7 @@ STAGE_FILTERS = {
 @require_safe
 def lesson_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's lessons. `?show=` filters on open, closed or refused; `?format=` exports CSV, JSON or Atom."""
-    place = layout.enter_territory(request, slug)
+    place = layout.enter_group(request, slug)
     export_format = opendata_exports.parse_format(request)
     if export_format:
         search_filter, _errors = parser.parse_filter(request.GET, place, "lesson")
@@ -103,7 +104,8 @@ def testimony_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     can_manage = testimony is not None and rules.can_read_original(testimony, request.user)
     if testimony is None or not (testimony.contribution.is_public or can_manage):
         raise Http404
-    place = layout.set_nearest_page_context(request, testimony.contribution.territory)
+    place = territories_queries.find_group(testimony.contribution.territory)
+    layout.set_page_territory(request, testimony.contribution.territory)
     context = {
         "testimony": testimony,
         "row": testimony.contribution,

@@ -49,7 +49,7 @@ class TestimonyPages(ContributionPages):
     def find(self, request: HttpRequest, secret: str) -> Testimony | None:
         testimony = lookups.find_contribution_testimony(queries.find_by_secret(secret))
         if testimony is not None:
-            layout.set_nearest_page_context(request, testimony.contribution.territory)
+            layout.set_page_territory(request, testimony.contribution.territory)
         return testimony
 
     def get_extra_context(self, own: Testimony) -> dict[str, Any]:
@@ -93,7 +93,7 @@ def testimony_outcome(request: HttpRequest, token: str) -> HttpResponseBase:
     testimony = emails.find_by_token(token)
     if testimony is None:
         return PAGES.render_invalid_link(request)
-    layout.set_nearest_page_context(request, testimony.contribution.territory)
+    layout.set_page_territory(request, testimony.contribution.territory)
     context = {**_build_follow_context(testimony), "row": testimony.contribution}
     return page_cache.mark_private(base.render_lessons_page(request, "contribution/outcome", context))
 

@@ -22,7 +22,7 @@ def get_readable_lesson(request: HttpRequest, reference: str) -> Lesson:
     lesson = lookups.find_lesson(reference)
     if lesson is None or not rules.can_see(lesson, request.user):
         raise Http404
-    layout.set_nearest_page_context(request, lesson.contribution.territory)
+    layout.set_page_territory(request, lesson.contribution.territory)
     return lesson
 
 
@@ -32,7 +32,7 @@ def get_managed_territory(request: HttpRequest, slug: str) -> tuple[Territory, U
     if place is None:
         raise Http404
     rules.check_manage(place.pk, request.user)
-    layout.set_nearest_page_context(request, place)
+    layout.set_page_territory(request, place)
     return place, current_user.get_member(request)
 
 
@@ -41,7 +41,7 @@ def get_managed_lesson(request: HttpRequest, reference: str) -> tuple[Lesson, Us
     if lesson is None:
         raise Http404
     rules.check_manage(lesson.contribution.territory_id, request.user)
-    layout.set_nearest_page_context(request, lesson.contribution.territory)
+    layout.set_page_territory(request, lesson.contribution.territory)
     return lesson, current_user.get_member(request)
 
 

@@ -54,10 +54,7 @@ PUBLIC_ENTRIES = Q(entries__is_kept=True, entries__contribution__state=State.PUB
 
 
 def list_notebooks(place: Territory, *, is_editor: bool) -> QuerySet[Notebook]:
-    """List the notebooks of a territory and of its descendants. Only editors get the private notebooks.
-
-    Descendants are included because a commune may have no pages of its own.
-    """
+    """List the notebooks of a territory and of its descendants. Only editors get the private notebooks."""
     here = Notebook.objects.filter(territory__outward__outside=place)
     notebooks = here.annotate(size=Count("entries", filter=PUBLIC_ENTRIES)).order_by("title", "id")
     return notebooks if is_editor else notebooks.filter(is_open=True)

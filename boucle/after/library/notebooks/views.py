@@ -26,7 +26,7 @@ from boucle.foundation.territories.models import Territory
 @require_safe
 def notebook_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's notebooks. Editors also see private ones."""
-    place = layout.enter_territory(request, slug)
+    place = layout.enter_group(request, slug)
     is_editor = accounts_rules.can_coordinate(request.user, place.pk)
     context = {
         "place": place,
@@ -44,7 +44,7 @@ def _get_readable_notebook(request: HttpRequest, slug: str) -> Notebook:
     notebook = queries.find_notebook(slug)
     if notebook is None or not (notebook.is_open or accounts_rules.can_coordinate(request.user, notebook.territory_id)):
         raise Http404
-    layout.set_nearest_page_context(request, notebook.territory)
+    layout.set_page_territory(request, notebook.territory)
     return notebook
 
 
@@ -110,7 +110,7 @@ def open_preset(request: MemberRequest, slug: str, preset: NotebookPreset) -> Ht
     """Go to the territory's kit or parents' space. If it has none, show what it would start with."""
     place = get_object_or_404(Territory, slug=slug)
     accounts_rules.check_coordinate(request.user, place.pk)
-    layout.set_nearest_page_context(request, place)
+    layout.set_page_territory(request, place)
     if request.method == "POST":
         actions.start_preset(territory=place, user=request.user, preset=preset)
     if notebook := place.notebooks.filter(preset=preset).first():

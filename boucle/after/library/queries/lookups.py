@@ -36,4 +36,4 @@ def find_contribution_article(contribution: Contribution | None) -> Article | No
 
 def get_home_territory(contribution: Contribution) -> Territory:
     """Return the contribution's territory if it has public pages, or else the nearest enclosing one that does."""
-    return territories_queries.find_nearest_open(contribution.territory)
+    return territories_queries.find_group(contribution.territory)

@@ -74,7 +74,7 @@ def download_citation(request: HttpRequest, reference: str, name: str) -> HttpRe
 @require_safe
 def download_citations(request: HttpRequest, slug: str, name: str) -> HttpResponseBase:
     """Download the citations of a filtered article list, up to a thousand."""
-    place = layout.enter_territory(request, slug)
+    place = layout.enter_group(request, slug)
     search_filter, _errors = parser.parse_filter(request.GET, place, "sheet")
     ids = [row.id for row in pagination.iter_all_rows(search_filter)][:MAX_EXPORTED_REFERENCES]
     by_id = {article.pk: article for article in lookups.select_public_articles().filter(pk__in=ids)}

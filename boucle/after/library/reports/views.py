@@ -146,7 +146,7 @@ def get_draft_or_404(request: HttpRequest, key: str) -> Draft:
     draft = queries.find_draft(key)
     if draft is None or not accounts_rules.can_coordinate(request.user, draft.territory_id):
         raise Http404
-    layout.set_nearest_page_context(request, draft.territory)
+    layout.set_page_territory(request, draft.territory)
     return draft
 
 

@@ -14,7 +14,7 @@ def get_readable_article(request: HttpRequest, reference: str) -> Article:
     article = lookups.find_article(reference)
     if article is None or not _can_read(request, article):
         raise Http404
-    layout.set_nearest_page_context(request, lookups.get_home_territory(article.contribution))
+    layout.set_page_territory(request, lookups.get_home_territory(article.contribution))
     return article
 
 

@@ -164,7 +164,7 @@ def follow_challenge(request: HttpRequest, secret: str) -> HttpResponseBase:
     challenge = _find_challenge(contribution.reference) if contribution is not None else None
     if contribution is None or challenge is None:
         raise Http404
-    layout.set_nearest_page_context(request, challenge.service.inventory.territory)
+    layout.set_page_territory(request, challenge.service.inventory.territory)
     context = {
         **_build_challenge_context(challenge),
         "last": lifecycle_queries.get_last_transition(contribution),
@@ -184,7 +184,7 @@ def challenge_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     ):
         raise Http404
     inventory = challenge.service.inventory
-    layout.set_nearest_page_context(request, inventory.territory)
+    layout.set_page_territory(request, inventory.territory)
     return access.set_cache_policy(
         request,
         render(request, "dominos/challenge.html", _build_challenge_context(challenge)),

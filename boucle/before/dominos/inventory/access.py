@@ -34,7 +34,7 @@ MANAGE_TABS: tuple[tuple[str, Any], ...] = (
 
 def _get_inventory_or_404(request: HttpRequest, slug: str) -> Inventory:
     inventory = or_404(Inventory.objects.select_related("territory").filter(slug=slug).first())
-    layout.set_nearest_page_context(request, inventory.territory)
+    layout.set_page_territory(request, inventory.territory)
     return inventory
 
 

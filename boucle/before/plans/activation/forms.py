@@ -16,6 +16,7 @@ from boucle.before.plans.models import Debrief, Inject, Measure, Plan, Scenario,
 from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateField, DateTimeField, textarea
 from boucle.foundation.core.forms import ModelForm
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Template
 
@@ -55,7 +56,8 @@ class ActivateForm(forms.Form):
 
     def __init__(self, *args: Any, scenario: Scenario, **options: Any) -> None:
         end = clock.today() + timedelta(days=DEFAULT_REVIEW_DAYS)
-        initial = {"name": scenario.name, "end_review_on": end, "plays_alone": True, "form_key": uuid4()}
+        name = situations_queries.build_default_name(scenario.name, scenario.plan.territory)
+        initial = {"name": name, "end_review_on": end, "plays_alone": True, "form_key": uuid4()}
         options["initial"] = initial
         super().__init__(*args, **options)
         self.fields["nature"].error_messages["required"] = _(

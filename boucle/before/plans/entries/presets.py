@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from itertools import chain
 from typing import Any, TypeVar
 
-from django.db.models import Q, QuerySet
+from django.db.models import Case, Q, QuerySet, When
 
 from boucle.before.plans.models import Means, Message, Plan, Refuge, Reserve
 from boucle.foundation.lifecycle.enums import State
@@ -27,13 +27,14 @@ class PresetMessage:
 def list_preset_messages(territory: Territory) -> list[PresetMessage]:
     """Return the preset messages that a territory can use.
 
-    First come the messages of the territory's own and shared plans, drafts included. Then come the public messages of
-    enclosing territories.
+    First come the messages of the territory's own plans, then of those shared with it, drafts included. Then come
+    the public messages of enclosing territories.
     """
     own = Q(section__plan__territory=territory) | Q(section__plan__in=territory.shared_plans.values("pk"))
     ancestors = Within.objects.filter(inside=territory, distance__gt=0).values("outside")
+    is_foreign = Case(When(section__plan__territory=territory, then=0), default=1)
     messages = Message.objects.filter(section__contribution__state__in=ACTIVE_STATES).order_by(
-        "section__plan", "section__position", "section", "position", "id"
+        is_foreign, "section__plan", "section__position", "section", "position", "id"
     )
     published = messages.filter(IS_PUBLIC, section__plan__territory__in=ancestors).exclude(own)
     return [

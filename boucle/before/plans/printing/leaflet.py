@@ -18,7 +18,6 @@ from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.zones import drawing
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.documents.blocks import Block, Card, Document, Drawing, Markdown, Part, Prose, Table
-from boucle.foundation.territories import queries as territories_queries
 
 OWN_ADVICE = re.compile(r"(?m)^\*\*([^*\n]+)\.\*\* (.+)$")  # "**Inondation.** Montez à l’étage. …"
 PLAN_ADVICE = "Consignes à la population"  # the paragraph of a hazard's section that is addressed to residents
@@ -71,7 +70,6 @@ def build_document(whole_plan: PlanContent) -> Document:
     drawn = drawing.build_map(plan, list(zones), leaflet.shelters)
     shelters = Table("", (_("Name of the building"), _("Address")), [(it.name, it.address) for it in leaflet.shelters])
     is_draft = is_dicrim(plan) and any(each.is_draft or each.section.has_blanks for each in whole_plan.sections)
-    home = territories_queries.find_nearest_open(plan.territory)
     return Document(
         _("The risks, and what to do"),
         [
@@ -86,7 +84,7 @@ def build_document(whole_plan: PlanContent) -> Document:
         lede=_("In danger? Call 112."),
         header=plan.name if is_dicrim(plan) else plan.territory.name,
         state=_("Draft: do not hand out yet") if is_draft else formatting.format_date(clock.today()),
-        address=settings.ORIGIN + reverse("crisis:sign_up", args=[home.slug]),
+        address=settings.ORIGIN + reverse("crisis:sign_up", args=[plan.territory.slug]),
         qr_label=_("Get the town’s alerts"),
     )
 

@@ -21,7 +21,6 @@ from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.views import layout
-from boucle.foundation.territories import queries as territories_queries
 
 EXERCISE_NATURES = (Nature.EXERCISE, Nature.TEST)
 
@@ -136,7 +135,7 @@ def set_page_context(request: HttpRequest, user: User) -> None:
     """If the page has no territory, use the user's first territory, or the nearest enclosing one that is public."""
     scope = accounts_queries.list_scopes(user).first()
     if scope is not None and getattr(request, "territory", None) is None:
-        layout.set_page_context(request, territories_queries.find_nearest_open(scope.territory), None)
+        layout.set_page_context(request, scope.territory, None)
 
 
 def set_subpage_context(request: HttpRequest, contribution: Contribution | None = None) -> dict[str, Any]:

@@ -19,14 +19,12 @@ from boucle.commons.opendata.api.problems import InvalidInputError
 from boucle.commons.opendata.exports import columns, json_page
 from boucle.commons.opendata.queries import records
 from boucle.commons.search.lists import parser
-from boucle.foundation.core import fast_select, ids
+from boucle.foundation.core import ids
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.models import Outline
 
 router = Router(tags=["fiches"])
 ENVELOPE_FIELDS = ("kind", "territory", "situation", "contact")
@@ -97,7 +95,6 @@ def _find_by_identifier(value: str) -> Contribution | None:
     operation_id="propose",
     auth=inputs.KeyBearer(),
 )
-@fast_select.read_once(Outline, Theme)
 def propose(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> HttpResponse:  # type: ignore[type-arg]  # noqa: B008
     key = request.auth  # type: ignore[attr-defined]  # set by the bearer
     keys.record_call(key=key)

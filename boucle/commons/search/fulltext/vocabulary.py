@@ -1,7 +1,6 @@
 """Expand query words into indexed stems: exact, by prefix, or with one typo."""
 
 from collections.abc import Iterable, Sequence
-from functools import lru_cache
 from types import ModuleType
 
 from django.db import connection
@@ -12,10 +11,10 @@ from boucle.commons.search.lists.conditions import fetch_rows
 from boucle.commons.search.models import Neighbour, Term
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import cache_by_revision
 
 LARGE_LEVELS = (Level.DEPARTMENT, Level.REGION)  # levels that get suffixed stems, smallest first
 NARROWER_LEVELS = frozenset({Level.EPCI, Level.BASIN, Level.COMMUNE})
-ENCLOSING_CACHE_SIZE = 4096  # territories
 # An intercommunality can span several departments or regions. Find an area that contains all of its communes.
 ENCLOSING_SQL = """
     SELECT large.id, large.level FROM territories_within here
@@ -114,14 +113,11 @@ def find_enclosing_area(place: Territory) -> int | None:
     """Return the id of the department or region that is or contains `place`, or None."""
     if place.level in LARGE_LEVELS:
         return place.pk
-    return load_enclosing_area(place.pk, place.revision) if place.level in NARROWER_LEVELS else None
+    return _load_enclosing_area(place) if place.level in NARROWER_LEVELS else None
 
 
-@lru_cache(maxsize=ENCLOSING_CACHE_SIZE)
-def load_enclosing_area(territory_id: int, revision: int) -> int | None:
-    """Return the id of the department that contains the territory or, failing that, of its region.
-
-    `revision` is only used as a cache key.
-    """
-    found = {level: id_ for id_, level in fetch_rows(ENCLOSING_SQL, [*LARGE_LEVELS, territory_id, territory_id])}
+@cache_by_revision
+def _load_enclosing_area(place: Territory) -> int | None:
+    """Return the id of the department that contains the territory or, failing that, of its region."""
+    found = {level: id_ for id_, level in fetch_rows(ENCLOSING_SQL, [*LARGE_LEVELS, place.pk, place.pk])}
     return next((found[level] for level in LARGE_LEVELS if level in found), None)

@@ -49,13 +49,13 @@ def global_search(request: HttpRequest, slug: str) -> HttpResponseBase:
 
     With `format`, return the same rows as JSON, CSV, GeoJSON or Atom.
     """
-    place = layout.get_open_territory_or_404(slug)
+    place = layout.enter_group(request, slug)
     search_filter, warnings = filters.parse_global_filter(request.GET, place)
     export_format = exports.parse_format(request)
     if export_format:
         return exports.export_response(request, search_filter, export_format)
-    layout.set_page_context(request, place, search_filter.situation or situations_queries.get_current_situation(place))
-    context = _build_search_context(search_filter, warnings)
+    layout.set_page_situation(request, search_filter.situation)
+    context = _build_search_context(search_filter, warnings, slug)
     if search_filter.q and not context["page"].rows:
         counts_actions.record_empty_search(
             territory=place, q=search_filter.q, address=guard_rules.get_client_ip(request)
@@ -63,7 +63,7 @@ def global_search(request: HttpRequest, slug: str) -> HttpResponseBase:
     return page_cache.mark_public(render(request, "search/everywhere.html", context), place)
 
 
-def _build_search_context(search_filter: GlobalFilter, warnings: list[str]) -> dict[str, Any]:
+def _build_search_context(search_filter: GlobalFilter, warnings: list[str], slug: str) -> dict[str, Any]:
     by_date = search_filter.view == "dates"
     text_matches = results.find_text_matches(search_filter)
     page = results.get_global_page(search_filter, text_matches)
@@ -90,8 +90,7 @@ def _build_search_context(search_filter: GlobalFilter, warnings: list[str]) -> d
         "groups": _group_by_month(page.rows) if by_date else [("", page.rows)],
         "figure": _build_months_chart(search_filter, months) if months and months.rows else None,
         "older_url": _build_older_url(search_filter, months) if months else "",
-        "follow_url": reverse("search:follow", args=[search_filter.territory.slug])
-        + search_filter.to_query(vue="", tri="", apres="")
+        "follow_url": reverse("search:follow", args=[slug]) + search_filter.to_query(vue="", tri="", apres="")
         if is_public
         else "",
         "formats": exports.list_export_links(search_filter, EXPORT_FORMATS, for_people=True) if is_public else [],
@@ -207,12 +206,11 @@ def follow_search(request: HttpRequest, slug: str) -> HttpResponseBase:
 
     The response does not reveal whether the address is known. Exercises cannot be followed.
     """
-    place = layout.get_open_territory_or_404(slug)
+    place = layout.enter_group(request, slug)
     requested, _warnings = filters.parse_global_filter(request.GET, place)
     search_filter = build_alert_filter(requested)
     if search_filter.situation is not None and search_filter.situation.nature not in PUBLIC_NATURES:
         raise Http404
-    layout.set_nearest_page_context(request, place)
     form = BaseSubscriptionForm(request.POST if request.method == "POST" else None)
     if form.is_valid():
         if not guard_actions.allow_request(request, scope="subscribe", limit=MAX_REQUESTS_PER_HOUR):
@@ -226,7 +224,7 @@ def follow_search(request: HttpRequest, slug: str) -> HttpResponseBase:
 def _render_follow_form(
     request: HttpRequest, form: BaseSubscriptionForm, search_filter: GlobalFilter, requested: GlobalFilter
 ) -> HttpResponse:
-    back = reverse("search:global", args=[search_filter.territory.slug])
+    back = reverse("search:global", args=[layout.get_request_territory(request).slug])
     context = {
         "form": form,
         "search_filter": search_filter,

@@ -29,9 +29,14 @@ class QueryParams(Protocol):
     def get(self, key: str, default: str, /) -> Any: ...
 
 
-def parse_filter(query: QueryParams, territory: Territory, kind: str = "") -> tuple[Filter, list[str]]:
-    """Return the filter, and a warning to display for each parameter that was ignored."""
-    parser = FilterParser(query, territory, kind or get_default_kind())
+def parse_filter(
+    query: QueryParams, territory: Territory, kind: str = "", *, near: Territory | None = None
+) -> tuple[Filter, list[str]]:
+    """Return the filter, and a warning to display for each parameter that was ignored.
+
+    If `near` is a commune of the territory and the query names no place, the rows nearest to it come first.
+    """
+    parser = FilterParser(query, territory, kind or get_default_kind(), near)
     return parser.parse(), parser.warnings
 
 
@@ -41,7 +46,8 @@ def get_default_kind() -> str:
 
 
 class FilterParser:
-    def __init__(self, query: QueryParams, territory: Territory, kind: str) -> None:
+    def __init__(self, query: QueryParams, territory: Territory, kind: str, near: Territory | None = None) -> None:
+        self.near = None if near == territory else near
         self.query = query
         self.territory = territory
         self.kind = kind
@@ -56,7 +62,10 @@ class FilterParser:
             "box": self.parse_box(),
             "view": self.parse_view(),
         }
-        fields |= self.parse_distance(fields)
+        if self.near and not (fields["ou"] or fields.get("point")):
+            fields |= self.parse_default_origin(self.near)
+        else:
+            fields |= self.parse_distance(fields)
         fields |= self.parse_sort(bool(fields["q"]), bool(fields.get("point")))
         return Filter(self.territory, kind=self.kind, **fields, after=self.parse_cursor(fields["sort"]))
 
@@ -75,6 +84,13 @@ class FilterParser:
             self.warn(_("This point could not be read: a latitude and a longitude in degrees are needed."))
         raw = self.get_text("ou")
         return self.resolve_place(raw) if raw else {}
+
+    def parse_default_origin(self, place: Territory) -> dict[str, Any]:
+        """Measure distances from the page's commune, and hide nothing unless a distance is asked for."""
+        fields = {"place": place, **self.get_centre_fields(place)}
+        if "point" not in fields:
+            return {}
+        return fields | (self.parse_distance(fields) if self.get_text("distance") else {})
 
     def resolve_place(self, raw: str) -> dict[str, Any]:
         if text.fold(raw) == text.fold(self.territory.name):

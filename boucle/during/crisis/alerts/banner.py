@@ -2,13 +2,14 @@
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis.alerts import display, evacuations, queries
 from boucle.during.crisis.enums import CapMessageType, CapSeverity
-from boucle.during.crisis.models import ExternalAlert, PublicAlert
+from boucle.during.crisis.models import ExternalAlert, PublicAlert, Zone
 from boucle.during.crisis.sources import queries as sources_queries
 from boucle.foundation.core import clock
 from boucle.foundation.core.counts import exist_together
@@ -27,26 +28,36 @@ class AllClear:
     language: str = ""  # empty means the language of the page
 
 
+class SiteContent(NamedTuple):
+    has_alerts: bool
+    has_warnings: bool
+    has_closed_crises: bool
+
+
 def list_banner_alerts(territory: Territory | None) -> list[display.LocalizedAlert]:
     """Return the alerts in force, then those that expired without being renewed or lifted."""
     if territory is None or not _has_banner_content(territory):
         return []
-    now = clock.now()
-    alerts = (each for each in _get_cached_alerts(territory) if each.expires_at > now or queries.is_lapsed(each))
-    return [display.localize_for_public(alert) for alert in alerts]
+    return [display.localize_for_public(alert) for alert in _list_shown(territory) if queries.is_shown(alert)]
+
+
+def list_current_ends(territory: Territory) -> list[display.LocalizedAlert]:
+    """Return the cancellations that have not expired."""
+    cancels = (each for each in _list_shown(territory) if each.type == CapMessageType.CANCEL)
+    return [display.LocalizedAlert(each) for each in cancels if each.expires_at > clock.now()]
 
 
 def list_unannounced_evacuations(territory: Territory, alerts: list[display.LocalizedAlert]) -> list[str]:
     """Return the names of the evacuated zones that no alert orders to leave, and that the first does not leave out."""
     shown = [each.alert for each in alerts]
-    zones = (zone for zone in evacuations.list_public_zones(territory) if not evacuations.is_announced(zone, shown))
+    zones = (zone for zone in evacuations.list_public_zones(territory) if not _is_announced(zone))
     areas = map(evacuations.describe_zone, zones)
     return [area["name"] for area in areas if not any(area in each.exclusions for each in shown[:1])]
 
 
 def list_banner_warnings(territory: Territory | None) -> list[sources_queries.LocalizedAlert]:
     """Return the official warnings in force, most severe first. Minor ones appear only on the alerts page."""
-    if territory is None or not _has_banner_content(territory):
+    if territory is None or not _check_site_content(territories_queries.find_group(territory)).has_warnings:
         return []
     now = clock.now()
     return [
@@ -64,17 +75,16 @@ def list_all_clears(territory: Territory) -> list[AllClear]:
     if not _has_banner_content(territory):
         return []
     shown = [each.alert for each in list_banner_alerts(territory)]
-    cancels, closed = _get_recent_ends(territory)
     found = [
         AllClear(text.headline, cancel.sent_at, text.language)
-        for cancel in cancels
+        for cancel in _list_recent_cancels(territory)
         if cancel.sent_at and not any(each.event == cancel.event and each.pk > cancel.pk for each in shown)
         if not queries.is_contradicted(cancel, shown)
         for text in [display.LocalizedAlert(cancel).first]
     ]
     found += [
         AllClear(_("End of the crisis: %(name)s") % {"name": each.name}, each.closed_at)
-        for each in closed
+        for each in _list_recently_closed(territory)
         if each.closed_at and not any(alert.room_id == each.pk for alert in shown)
     ]
     since = clock.now() - ALL_CLEAR_PERIOD
@@ -82,43 +92,58 @@ def list_all_clears(territory: Territory) -> list[AllClear]:
     return sorted(latest.values(), key=lambda each: each.at, reverse=True)
 
 
-def _match_recent_cancel() -> Q:
-    return Q(type=CapMessageType.CANCEL, sent_at__gt=clock.now() - ALL_CLEAR_PERIOD)
+def _is_announced(zone: Zone) -> bool:
+    """A group's zone may be announced by an alert that only one of its communes gets."""
+    alerts = list_banner_alerts(zone.room.situation.territory)
+    return evacuations.is_announced(zone, [each.alert for each in alerts])
 
 
-def _select_recently_closed(place: Territory) -> QuerySet[Situation]:
-    around = Q(territory__inward__inside=place.pk) & (Q(communes=None) | Q(communes=place.pk))
-    here = Q(territory__outward__outside=place.pk) | around
-    return Situation.objects.filter(here, nature=Nature.REAL, closed_at__gt=clock.now() - ALL_CLEAR_PERIOD)
+def _get_alert_area(alert: PublicAlert) -> list[int]:
+    return [each.pk for each in alert.communes.all()] or [alert.room.situation.territory_id]
 
 
-@territories_queries.cache_by_revision
-def _get_recent_ends(place: Territory) -> tuple[tuple[PublicAlert, ...], tuple[Situation, ...]]:
-    """Return (recent alert cancellations, recently closed crises).
+def _get_situation_area(situation: Situation) -> list[int]:
+    return [each.pk for each in situation.communes.all()] or [situation.territory_id]
 
-    Skip a closed crisis if its territory has a running situation with the same name.
-    """
-    cancels = queries.select_public(place).filter(_match_recent_cancel())
+
+@territories_queries.cache_by_group(_get_alert_area)
+def _list_shown(place: Territory) -> list[PublicAlert]:
+    return queries.list_shown(place)
+
+
+@territories_queries.cache_by_group(_get_alert_area)
+def _list_recent_cancels(place: Territory) -> QuerySet[PublicAlert]:
+    since = clock.now() - ALL_CLEAR_PERIOD
+    return queries.select_public(place).filter(type=CapMessageType.CANCEL, sent_at__gt=since)
+
+
+@territories_queries.cache_by_group(_get_situation_area)
+def _list_recently_closed(place: Territory) -> list[Situation]:
+    """Leave out a crisis whose territory has a running one of the same name, or that spared the whole of `place`."""
     namesakes = Situation.objects.running().filter(territory=OuterRef("territory"), name=OuterRef("name"))
-    return tuple(cancels), tuple(_select_recently_closed(place).exclude(Exists(namesakes)).distinct())
+    closed = Situation.objects.filter(
+        territories_queries.match_overlapping(place.pk),
+        Q(communes=None) | Q(communes__in=territories_queries.list_descendant_ids(place)),
+        nature=Nature.REAL,
+        closed_at__gt=clock.now() - ALL_CLEAR_PERIOD,
+    )
+    return list(closed.exclude(Exists(namesakes)).distinct().prefetch_related("communes"))
+
+
+def _has_banner_content(place: Territory) -> bool:
+    return any(_check_site_content(territories_queries.find_group(place)))
 
 
 @territories_queries.cache_by_revision
-def _has_banner_content(place: Territory) -> bool:
+def _check_site_content(group: Territory) -> SiteContent:
     """Look at the whole site: this query is far quicker to build than the territory's, and a false yes is harmless."""
     since = clock.now() - ALL_CLEAR_PERIOD
     is_recent = Q(expires_at__gt=since) | Q(sent_at__gt=since) | Q(room__situation__closed_at=None)
     alerts = PublicAlert.objects.filter(is_recent, sent_at__isnull=False)
     warnings = ExternalAlert.objects.filter(is_here=True, is_over=False)
-    return any(exist_together([alerts, warnings, Situation.objects.filter(closed_at__gt=since)]))
+    return SiteContent(*exist_together([alerts, warnings, Situation.objects.filter(closed_at__gt=since)]))
 
 
 @territories_queries.cache_by_revision
 def _get_warnings(place: Territory) -> tuple[ExternalAlert, ...]:
     return tuple(each for each in sources_queries.list_warnings(place) if each.severity != CapSeverity.MINOR)
-
-
-@territories_queries.cache_by_revision
-def _get_cached_alerts(place: Territory) -> tuple[PublicAlert, ...]:
-    """Return the alerts to show. Sending, updating or cancelling an alert invalidates this cache."""
-    return tuple(alert for alert in queries.list_shown(place) if alert.type != CapMessageType.CANCEL)

@@ -17,10 +17,12 @@ from boucle.during.crisis.enums import CapMessageType, CapStatus
 from boucle.during.crisis.maps.engine import areas
 from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.shelters.queries import list_real_shelters
-from boucle.foundation.core import clock, formatting
+from boucle.foundation.core import clock, formatting, sms
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.sms import links
 from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
 
 MAX_NAMED_COMMUNES = 8
 
@@ -40,6 +42,11 @@ class AlertText:
     exercise: str
     untranslated_steps: int  # how many steps are untranslated; an untranslated custom headline counts as one
     streets: Sequence[str] = ()  # street names or a circle around an address, then the areas left out
+    local_address: str = ""  # the same page for the reader's own commune
+
+    @property
+    def link(self) -> str:
+        return self.local_address or self.address
 
     @property
     def name(self) -> str:
@@ -67,6 +74,13 @@ class AlertText:
     @cached_property
     def short(self) -> paste_texts.Paste:
         return paste_texts.compose_sms(self.paste_parts)
+
+    @property
+    def local_sms(self) -> str:
+        """The SMS that was approved, with the link of the reader's commune unless that would cost one more SMS."""
+        approved = self.subscriber_sms.text
+        local = approved.replace(self.address, self.link)
+        return local if sms.measure_message(local).texts <= sms.measure_message(approved).texts else approved
 
     @cached_property
     def subscriber_sms(self) -> paste_texts.Paste:
@@ -112,6 +126,12 @@ class LocalizedAlert:
         return format_area(self.alert)
 
     @property
+    def page_slug(self) -> str:
+        """The slug of the alert's only commune, or "" if it is for several."""
+        place = get_page_territory(self.alert)
+        return place.slug if place.level == Level.COMMUNE else ""
+
+    @property
     def is_partial(self) -> bool:
         return bool(self.alert.streets or self.alert.polygon or self.alert.circle)
 
@@ -141,6 +161,16 @@ def localize_for_public(alert: PublicAlert) -> LocalizedAlert:
     return LocalizedAlert(alert, is_lapsed=alert.has_expired)
 
 
+def get_page_territory(alert: PublicAlert) -> Territory:
+    """Return the territory whose pages an alert links to: its only commune, or else that of its crisis."""
+    communes = alert.communes.all()
+    return communes[0] if len(communes) == 1 else alert.room.situation.territory
+
+
+def build_page_url(slug: str) -> str:
+    return settings.ORIGIN.rstrip("/") + reverse("crisis:public_alerts", args=[slug])
+
+
 def _use_language(language: str) -> translation.override:
     return translation.override(language if language in dict(settings.LANGUAGES) else "en")
 
@@ -156,6 +186,7 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
     place = alert.room.situation.territory
     is_over = alert.type == CapMessageType.CANCEL
     is_real = alert.status == CapStatus.ACTUAL
+    address = build_page_url(get_page_territory(alert).slug)
     end, today = timezone.localtime(alert.expires_at), clock.today()
     return [
         AlertText(
@@ -166,7 +197,7 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
             steps=_correct_steps(alert, text["steps"], text["language"]) if is_real and not is_over else text["steps"],
             until="" if is_over else phrases.format_expiry(end, today, text["language"]),
             speaker=place.name,
-            address=settings.ORIGIN.rstrip("/") + reverse("crisis:public_alerts", args=[place.slug]),
+            address=address,
             exercise="" if is_real else phrases.get_phrase("exercise", text["language"]),
             untranslated_steps=max(0, len(alert.texts[0]["steps"]) - len(text["steps"]))
             + text.get("lacks_headline", 0),

@@ -30,7 +30,7 @@ def list_evacuated(room: Room, *, follows: PublicAlert | None = None) -> dict[st
         alerts = list(filter(queries.is_shown, queries.list_room_alerts(room)))
         zones = list(room.zones.filter(kind=ZoneKind.EVACUATED, ended_at=None))
     else:
-        alerts, zones = queries.list_shown(territory), list(list_public_zones(territory))
+        alerts, zones = queries.list_shown(territory), list_public_zones(territory)
     found = {f"alert-{each.pk}": _describe_alert(each) for each in alerts if queries.is_evacuation(each)}
     found |= {f"zone-{each.pk}": describe_zone(each) for each in zones if not is_announced(each, alerts)}
     if follows is not None:
@@ -38,17 +38,19 @@ def list_evacuated(room: Room, *, follows: PublicAlert | None = None) -> dict[st
     return {key: each for key, each in found.items() if each["streets"] or each["polygon"] or each["circle"]}
 
 
-@territories_queries.cache_by_revision
-def list_public_zones(territory: Territory) -> tuple[Zone, ...]:
-    path = "room__situation__territory"
+def _get_zone_area(zone: Zone) -> list[int]:
+    return [zone.room.situation.territory_id]
+
+
+@territories_queries.cache_by_group(_get_zone_area)
+def list_public_zones(territory: Territory) -> list[Zone]:
     zones = Zone.objects.filter(
-        territories_queries.match_within([territory.pk], path)
-        | territories_queries.match_containing(territory.pk, path),
+        territories_queries.match_overlapping(territory.pk, "room__situation__territory"),
         kind=ZoneKind.EVACUATED,
         ended_at=None,
         room__situation__nature__in=PUBLIC_NATURES,
     )
-    return tuple(zones.select_related("room__situation"))
+    return list(zones.select_related("room__situation__territory"))
 
 
 def is_announced(zone: Zone, alerts: list[PublicAlert]) -> bool:

@@ -43,7 +43,8 @@ def find_hazard(room: Room) -> str:
     """Return the hazard of the activated scenario, else the hazard in the situation's name, else ""."""
     hazard = Scenario.objects.filter(activations__situation=room.pk).values_list("hazard", flat=True).first()
     events = phrases.list_presets("events", get_preset_language())
-    named = (code for code, label in events if code != phrases.OTHER_EVENT and fold(label) in fold(room.situation.name))
+    name = fold(room.situation.name.replace(room.situation.territory.name, ""))  # Saint-Gelais has no frost
+    named = (code for code, label in events if code != phrases.OTHER_EVENT and fold(label) in name)
     return hazard or next(named, "")
 
 

@@ -95,8 +95,7 @@ def _may_overlap(one: PublicAlert, other: PublicAlert) -> bool:
 def select_public(territory: Territory) -> QuerySet[PublicAlert]:
     """Return every alert published for the territory, newest first, excluding exercises."""
     inside = Within.objects.filter(outside=territory).values("inside")
-    around = Within.objects.filter(inside=territory).values("outside")
-    whole = Q(room__situation__territory__in=inside) | Q(room__situation__territory__in=around)
+    whole = territories_queries.match_overlapping(territory.pk, "room__situation__territory")
     alerts = PublicAlert.objects.filter(
         Exists(COMMUNES.filter(territory__in=inside)) | (~Exists(COMMUNES) & whole),
         status=CapStatus.ACTUAL,

@@ -1,30 +1,20 @@
-"""Render and cache the log page's entries and filters.
+"""The log page's entries and filters."""
 
-The cache matters because every open page reloads after an acknowledgement or a correction. The cache key includes the
-id of the room's latest live update, so any change to the log invalidates it.
-"""
-
-from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime
-from functools import lru_cache
 from typing import Any
 from urllib.parse import urlencode
 
 from django.http import QueryDict
 from django.template.loader import render_to_string
-from django.utils.translation import get_language, gettext_lazy
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from boucle.during.crisis.enums import Channel, Direction, EntryKind
 from boucle.during.crisis.log import display, filters
 from boucle.during.crisis.log.filters import LogFilter
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.views import RoomContext
-from boucle.foundation.core import clock
 
 PAGE_SIZE = 50
-CACHE_SIZE = 32  # listings of about 30 kB each
 EXPORT_FORMATS = (
     ("print", gettext_lazy("To print")),
     ("csv", gettext_lazy("For a spreadsheet (CSV)")),
@@ -34,57 +24,25 @@ CHOICES = {"kinds": EntryKind.choices, "directions": Direction.choices, "channel
 
 
 @dataclass(frozen=True)
-class ListingKey:
-    room: Room
-    after: int  # id of the room's latest live update
-    is_closed: bool
-    query: str
-    role: str
-    language: str
-    minute: datetime  # part of the key, because entries become overdue as time passes
-
-
-@dataclass(frozen=True)
 class Listing:
     html: str
     is_newest: bool  # True if the listing is unfiltered, and so shows every new entry
     is_valid: bool
 
 
-@dataclass
-class SessionPage:
-    """The log page as last served to one session. It is cached because users without JavaScript reload it often."""
-
-    parts_around_uid: Sequence[bytes] = ()  # the page, split where each form needs a new uid
-
-
-def build_cache_key(ctx: RoomContext, query: QueryDict) -> ListingKey:
-    room, minute = ctx.room, clock.now().replace(second=0, microsecond=0)
-    return ListingKey(
-        room, ctx.last_event_id, room.situation.is_closed, query.urlencode(), ctx.role, get_language(), minute
-    )
-
-
-@lru_cache(maxsize=CACHE_SIZE)
-def get_session_cache_slot(key: ListingKey, cookies: str, roles: tuple[str, ...]) -> SessionPage:
-    """Return the session's cached page, which is empty until the view fills it. The arguments form the cache key."""
-    return SessionPage()
-
-
-@lru_cache(maxsize=CACHE_SIZE)
-def render_listing(key: ListingKey) -> Listing:
-    room, log_filter = key.room, LogFilter(QueryDict(key.query))
+def render_listing(room: Room, query: QueryDict, role: str) -> Listing:
+    log_filter = LogFilter(query)
     entries = list(display.prefetch_annotations(log_filter.select_entries(room))[: PAGE_SIZE + 1])
     context = {
         **CHOICES,
         "room": room,
         "situation": room.situation,
         "asked": log_filter,
-        "lines": display.build_display_entries(entries[:PAGE_SIZE], key.role),
+        "lines": display.build_display_entries(entries[:PAGE_SIZE], role),
         "older": log_filter.build_query_string(before=entries[PAGE_SIZE - 1].number)
         if len(entries) > PAGE_SIZE
         else "",
-        "quick": _list_quick_filters(room, key.role, log_filter),
+        "quick": _list_quick_filters(room, role, log_filter),
         "addresses": [(label, log_filter.build_query_string(format=name)) for name, label in EXPORT_FORMATS],
     }
     return Listing(render_to_string("crisis/log/listing.html", context), not log_filter.asked, log_filter.is_valid())

@@ -4,7 +4,6 @@ from typing import Any
 
 import orjson
 from django.contrib import messages
-from django.contrib.messages import get_messages
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, JsonResponse, StreamingHttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
@@ -44,7 +43,7 @@ def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
     if output_format == "print":
         return _render_print_view(request, ctx, LogFilter(request.GET))
     if request.method != "POST":
-        return _serve_cached_page(request, ctx)
+        return _render_log(request, ctx, EntryForm(initial=_build_initial(request), room=ctx.room))
     form = EntryForm(request.POST, room=ctx.room)
 
     written: list[LogEntry] = []
@@ -73,21 +72,8 @@ def _is_plain_note(entry: LogEntry) -> bool:
     return entry.kind == EntryKind.NOTE and not (entry.priority or entry.is_danger_asked or is_linked)
 
 
-def _serve_cached_page(request: HttpRequest, ctx: RoomContext) -> HttpResponse:
-    """Serve the session's cached log page, rendering it again if it is stale. The caller checks permissions."""
-    key, initial = listing.build_cache_key(ctx, request.GET), _build_initial(request)
-    cached = listing.get_session_cache_slot(key, request.headers.get("Cookie", ""), tuple(ctx.room.roles))
-    uid, can_cache = str(initial["uid"]).encode(), "CSRF_COOKIE" in request.META and not get_messages(request)
-    if can_cache and cached.parts_around_uid:
-        return HttpResponse(uid.join(cached.parts_around_uid))
-    response = _render_log(request, ctx, EntryForm(initial=initial, room=ctx.room))
-    if can_cache and response.status_code == 200:
-        cached.parts_around_uid = response.content.split(uid)
-    return response
-
-
 def _render_log(request: HttpRequest, ctx: RoomContext, form: EntryForm) -> HttpResponse:
-    rendered = listing.render_listing(listing.build_cache_key(ctx, request.GET))
+    rendered = listing.render_listing(ctx.room, request.GET, ctx.role)
     context = {"listing": rendered, **build_form_context(ctx, form)}
     status = form_actions.get_form_status(form) if rendered.is_valid else 400
     return render_room(request, ctx, "crisis/log/log.html", context, status=status)

@@ -19,6 +19,7 @@ from boucle.during.crisis.models.subscribers import (
     ReplacedSubscriber,
     Unsubscription,
 )
+from boucle.during.crisis.models.transfers import Transfer
 from boucle.during.crisis.models.zones import Zone
 
 __all__ = [
@@ -63,6 +64,7 @@ __all__ = [
     "StatusUpdate",
     "Strike",
     "Tick",
+    "Transfer",
     "Unsubscription",
     "Worsening",
     "Zone",

@@ -21,6 +21,7 @@ from boucle.during.crisis.resources import queries as resources_queries
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.sources.proposals import queries as proposals_queries
 from boucle.during.crisis.subscribers import open_items as subscribers_open_items
+from boucle.during.crisis.transfers import queries as transfers_queries
 from boucle.during.initiatives.queries import open_items as initiatives_open_items
 from boucle.during.mutual_aid.queries import open_items as mutual_aid_open_items
 from boucle.foundation.accounts import queries as accounts_queries
@@ -95,6 +96,7 @@ def _list_sources() -> list[ItemSource]:
     signals, *rest = sources.list_item_sources()
     return [
         signals,
+        *transfers_queries.list_item_sources(),
         *proposals_queries.list_item_sources(),
         *proposals_queries.list_worsening_item_sources(),
         *people_open_items.list_item_sources(),
@@ -257,9 +259,11 @@ def _select_rows(source: ItemSource, situation: Situation | None, territory_ids:
         else source.rows.filter(territories_queries.match_within(territory_ids, source.territory_field))
     )
     if situation is None:
+        if source.holder_field and territory_ids is not None:
+            rows = rows.exclude(territories_queries.match_within(territory_ids, source.holder_field))
         return rows.filter(has_none | is_real)
     is_own = Q(**{path: situation.pk})
-    if situation.is_closed or situation.nature not in PUBLIC_NATURES:
+    if situation.is_closed or situation.nature not in PUBLIC_NATURES or source.holder_field:
         return rows.filter(is_own)
     is_inside = Q(territories_queries.match_within([situation.territory_id], source.territory_field))
     is_left_over = is_real & Q(**{f"{path}__closed_at__isnull": False})

@@ -11,8 +11,8 @@ from boucle.foundation.core.open_items import OpenItem, if_past
 
 ICONS = {"signal": "inbox", "task": "list-checks", "log_entry": "scroll-text", "alert": "megaphone", "shelter": "house"}
 ICONS |= {"need": "hand-helping", "welfare_call": "phone", "alert_calls": "phone", "commitment": "truck"}
-ICONS |= {"party": "user-round", "evacuation": "door-open"}
-REPORTED_KINDS = {"signal", "need", "welfare_call", "shelter_need", "party"}
+ICONS |= {"party": "user-round", "evacuation": "door-open", "transfer": "forward"}
+REPORTED_KINDS = {"signal", "need", "welfare_call", "shelter_need", "party", "transfer"}
 
 
 class Severity(IntEnum):

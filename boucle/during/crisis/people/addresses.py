@@ -14,7 +14,7 @@ from boucle.foundation.core import text
 from boucle.foundation.privacy import addresses as privacy_addresses
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import match_containing, match_within
+from boucle.foundation.territories.queries import match_containing
 
 HOUSE_NUMBER = re.compile(r"^\s*(\d{1,5})|\s(\d{1,3})\w?\s*(?:,|$)")  # Belgians write it after the street
 
@@ -52,10 +52,10 @@ def find_evacuated_zone(situation: Situation, address: str) -> Zone | None:
     return next((zone for zone in zones if Impact(zone).contains_address(address, situation.territory)), None)
 
 
-def find_evacuating_situation(territory: Territory, address: str) -> Situation | None:
-    """Return the real crisis that evacuates this address or, failing that, the latest one that evacuates any."""
-    is_related = match_within([territory.pk], "territory") | match_containing(territory.pk, "territory")
+def find_evacuating_situation(place: Territory, address: str) -> Situation | None:
+    """Of the real crises that cover a place, return the one that evacuates this address, or else any address."""
     zones = Zone.objects.filter(kind=ZoneKind.EVACUATED, ended_at=None).values("room")
-    found = list(Situation.objects.public().filter(is_related, closed_at=None, pk__in=zones).order_by("-pk"))
+    covering = Situation.objects.running().public().filter(match_containing(place.pk))
+    found = list(covering.filter(pk__in=zones).order_by("-pk"))
     holders = (each for each in found if found[1:] and find_evacuated_zone(each, address))
     return next(holders, found[0] if found else None)

@@ -16,6 +16,9 @@ from boucle.during.crisis.people.display import UNANSWERED
 from boucle.during.mutual_aid.calls.views import CampaignForm
 from boucle.foundation.core.fields import LineField, TextField, UncheckedPhoneField, textarea
 from boucle.foundation.guard.forms import HelpRequestForm
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
 
 MAX_PEOPLE = 100_000
 MAX_HOUSEHOLD = 50
@@ -183,6 +186,29 @@ class DeclarationForm(HelpRequestForm):
     )
     place = LineField(label=gettext_lazy("Where you are going"), required=False)
     note = TextField(label=gettext_lazy("A problem, or somebody left behind?"), required=False, widget=textarea(2))
+
+    def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.territory = territory
+        self.group = territories_queries.find_group(territory)
+        if self.group.level != Level.COMMUNE:
+            initial = territory.name if territory.level == Level.COMMUNE else ""
+            self.fields["commune"] = LineField(label=_("Commune"), required=False, initial=initial)
+
+    def find_place(self) -> Territory:
+        """Return the commune that was typed or that ends the address, or else the page's territory."""
+        typed = self.cleaned_data.get("commune", "")
+        named = territories_queries.search_places(typed, inside=self.group).best_inside if typed else []
+        if len(named) == 1 and named[0].territory != self.territory:
+            return named[0].territory
+        in_address = territories_queries.find_commune_in_address(self.cleaned_data["address"], inside=self.group)
+        return in_address or self.territory
+
+    def describe(self) -> str:
+        """Return the answers as a text, for staff who have no list of people. It leaves out the contact details."""
+        answers = self.cleaned_data | {"status": PartyStatus(self.build_report().status).label}
+        names = ("status", "commune", "size", "place", "note")
+        return "\n".join(f"{self.fields[name].label} — {answers[name]}" for name in names if answers.get(name))
 
     def clean(self) -> dict[str, Any]:
         data = super().clean()

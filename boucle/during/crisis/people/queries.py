@@ -242,6 +242,11 @@ def match_group(party: Party, path: str = "") -> Q:
     return Q(**{f"{path}id": party.pk}) | Q(**{f"{path}merged_into": party.pk})
 
 
+def is_movable(party: Party) -> bool:
+    """Return whether a party may change lists. One that comes from a register or a shelter belongs with its source."""
+    return party.key.startswith(("self:", "staff:")) and party.merged_into_id is None and not party.merged.exists()
+
+
 def select_history(party: Party) -> QuerySet[StatusUpdate]:
     return StatusUpdate.objects.filter(match_group(party, "party__")).select_related("user").order_by("-at", "-id")
 

@@ -34,7 +34,7 @@ from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import cache_by_revision, match_containing, match_within
+from boucle.foundation.territories.queries import cache_by_group, match_overlapping
 
 MIN_PHONE_DIGITS = 6
 # Not `core.honorifics`: name keys are stored, so this list cannot change without a migration.
@@ -58,8 +58,7 @@ class PublicShelter:
 
 def select_real_shelters(territory: Territory) -> QuerySet[Shelter]:
     """Select the shelters, open or closed, of the real situations that overlap the territory."""
-    path = "room__situation__territory"
-    overlaps = match_containing(territory.pk, path) | match_within([territory.pk], path)
+    overlaps = match_overlapping(territory.pk, "room__situation__territory")
     return Shelter.objects.filter(Q(room__situation__nature__in=PUBLIC_NATURES), overlaps)
 
 
@@ -68,7 +67,7 @@ def list_public_shelters(territory: Territory) -> list[PublicShelter]:
 
     Full shelters come last. Otherwise, the territory's own shelters come before those of other territories.
     """
-    shelters = select_real_shelters(territory).filter(~match_evacuated(), closed_at=None).select_related("fiche")
+    shelters = [each for each in list_real_shelters(territory) if not (each.closed_at or each.is_evacuated)]
     return [
         PublicShelter(
             name=each.name,
@@ -84,9 +83,13 @@ def list_public_shelters(territory: Territory) -> list[PublicShelter]:
     ]
 
 
-@cache_by_revision
-def list_real_shelters(territory: Territory) -> tuple[Shelter, ...]:
-    return tuple(with_evacuation(select_real_shelters(territory)))
+def _get_shelter_area(shelter: Shelter) -> list[int]:
+    return [shelter.room.situation.territory_id]
+
+
+@cache_by_group(_get_shelter_area)
+def list_real_shelters(territory: Territory) -> QuerySet[Shelter]:
+    return with_evacuation(select_real_shelters(territory)).select_related("fiche", "room__situation")
 
 
 def select_shelters(room: Room) -> QuerySet[Shelter]:

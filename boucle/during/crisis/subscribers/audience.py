@@ -5,8 +5,9 @@ A subscriber is left out only if their address shows that they are outside the a
 
 from collections import Counter
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from decimal import Decimal
+from functools import cached_property
 from typing import NamedTuple
 
 import shapely
@@ -23,6 +24,7 @@ from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType
 from boucle.foundation.sms.models import OptOut
 from boucle.foundation.territories.addresses import tokens
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory, Within
 
 CHUNK_SIZE = 1000
@@ -143,10 +145,20 @@ class Audience:
     def includes(self, recipient: Recipient) -> bool:
         return any(area.includes(recipient) for area in self.areas)
 
-    def get_text(self, language: str) -> display.AlertText:
-        """Return the text in this language, or in the main language if the translation is missing or incomplete."""
+    def get_text(self, language: str, territory_id: int | None = None) -> display.AlertText:
+        """Return the text in this language, or in the main language if the translation is missing or incomplete.
+
+        For a subscriber of a commune, its link leads to that commune's page.
+        """
         found = self.texts.get(language)
-        return found if found and not found.untranslated_steps else next(iter(self.texts.values()))
+        text = found if found and not found.untranslated_steps else next(iter(self.texts.values()))
+        slug = self._commune_slugs.get(territory_id or 0)
+        return replace(text, local_address=display.build_page_url(slug)) if slug else text
+
+    @cached_property
+    def _commune_slugs(self) -> dict[int, str]:
+        communes = Territory.objects.filter(pk__in=self.area.territory_ids, level=Level.COMMUNE)
+        return dict(communes.order_by().values_list("pk", "slug"))
 
 
 class Callees:

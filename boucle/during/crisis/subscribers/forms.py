@@ -61,6 +61,7 @@ class SignUpForm(SubscriberForm):
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
+        self.accept_whole_group()
         field = self.fields["destination"]
         field.label = _("Your mobile number or email address") if sms_queries.has_gateway() else _("Your email address")
         field.help_text = _("We send a code there, to check that it is yours.")

@@ -12,7 +12,7 @@ from boucle.before.plans.models import Scenario
 from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.workspace.actions import CrisisDraft
 from boucle.during.mutual_aid.policy.queries import find_help_phone
-from boucle.foundation.core import clock, formatting
+from boucle.foundation.core import clock
 from boucle.foundation.core.fields import DateTimeField, LineField, PhoneField
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
@@ -39,7 +39,7 @@ class StartForm(KeyedForm):
     )
     name = LineField(
         label=gettext_lazy("Name of the crisis"),
-        help_text=gettext_lazy("Residents read it. By default: the event and today’s date."),
+        help_text=gettext_lazy("Residents read it. By default: the event, the commune and today’s date."),
         max_length=120,
         required=False,
     )
@@ -82,6 +82,7 @@ class StartForm(KeyedForm):
         field.queryset = communes.order_by("name")
         if not 1 < communes.count() <= MAX_COMMUNE_CHECKBOXES:
             del self.fields["communes"]
+        self.territory = territory
         self.phone_country = territory.country
         if find_help_phone(territory):
             del self.fields["phone"]
@@ -99,7 +100,8 @@ class StartForm(KeyedForm):
 
     def build_draft(self) -> CrisisDraft:
         data, event = self.cleaned_data, self.events.get(self.cleaned_data["event"])
-        default_name = f"{str(event or _('Crisis'))[:100]}, {formatting.format_short_date(clock.today())}"
+        place = event.plan.territory if isinstance(event, Scenario) else self.territory
+        default_name = situations_queries.build_default_name(str(event or _("Crisis")), place)
         return CrisisDraft(
             name=data["name"] or default_name,
             nature=data["nature"],

@@ -44,7 +44,7 @@ def find_by_secret(secret: str) -> Contribution | None:
 
 def get_home_territory(contribution: Contribution) -> Territory:
     """Return the nearest territory, at or above the contribution's own, that has public pages."""
-    return territories_queries.find_nearest_open(contribution.territory)
+    return territories_queries.find_group(contribution.territory)
 
 
 def get_postal_code(contribution: Contribution) -> str:

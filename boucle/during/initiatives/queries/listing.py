@@ -33,15 +33,6 @@ class NumberedRow:
         address, commune = str(self.row.value("c.address")), self.row.territory
         return address if commune in address else ", ".join(filter(None, [address, commune]))
 
-    @property
-    def cache_key(self) -> str:
-        """Return a string that changes whenever a value shown by `row.html` changes."""
-        row = self.row
-        shown = [
-            row.value(name) for name in ("c.reference", "c.title", "c.text", "c.address", "k.public_phone", "t.name")
-        ]
-        return repr((self.number, shown, row.distance_m, self.open, self.is_stale))
-
 
 @dataclass(frozen=True)
 class Suggestion:

@@ -31,7 +31,7 @@ Chapters = Sequence[tuple[str, Sequence[Contribution]]]
 @require_safe
 def download_leaflet(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Download the first 120 fiches of a list as a PDF leaflet, by theme. It takes the list's parameters."""
-    territory = layout.get_open_territory_or_404(slug)
+    territory = layout.get_group_or_404(slug)
     search_filter, _warnings = parser.parse_filter(request.GET, territory, "initiative")
     rows = pagination.list_first_rows(search_filter, MAX_FICHES + 1)
     by_theme: dict[str, list[Contribution]] = {}

@@ -5,7 +5,6 @@ from urllib.parse import urlencode
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.shortcuts import render
-from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_safe
 
@@ -34,13 +33,14 @@ def fiche_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
     With `format`, return the same rows in the same order as JSON, CSV, GeoJSON or Atom.
     """
-    territory = layout.get_open_territory_or_404(slug)
-    search_filter, warnings = parser.parse_filter(request.GET, territory, KIND)
+    territory = layout.enter_group(request, slug)
+    place = layout.get_request_territory(request)
+    search_filter, warnings = parser.parse_filter(request.GET, territory, KIND, near=place)
     export_format = exports.parse_format(request) or _negotiate_format(request)
     if export_format:
         return exports.export_response(request, search_filter, export_format)
-    situation = search_filter.situation or situations_queries.get_current_situation(territory)
-    layout.set_page_context(request, territory, situation, locality=search_filter.place)
+    situation = search_filter.situation or situations_queries.get_current_situation(place)
+    layout.set_page_context(request, place, situation, locality=search_filter.place)
     context = build_list_context(search_filter, warnings, request.GET)
     if search_filter.q and not context["rows"]:
         counts_actions.record_empty_search(
@@ -93,7 +93,6 @@ def build_list_context(search_filter: filters.Filter, warnings: list[str], param
         "map": maps_views.build_map_config(search_filter, MAP_ROUTES) if page.rows else None,
         "leaflet_query": search_filter.to_query(vue="", apres=""),
         "prefill_query": _build_prefill_query(search_filter),
-        "propose": reverse("initiatives:propose", args=[search_filter.territory.slug]),
     }
 
 
@@ -129,4 +128,4 @@ def _build_filter_choices(search_filter: filters.Filter) -> dict[str, list[Choic
 @require_safe
 def map_clusters(request: HttpRequest, slug: str) -> HttpResponse:
     """Return the clusters and pins in a map box, given `z`, `box` and the list's parameters."""
-    return maps_views.build_clusters_response(request, layout.get_open_territory_or_404(slug), KIND, MAP_ROUTES)
+    return maps_views.build_clusters_response(request, layout.get_group_or_404(slug), KIND, MAP_ROUTES)

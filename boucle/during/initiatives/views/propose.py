@@ -27,7 +27,6 @@ from boucle.foundation.lifecycle.views.contribution_pages import ContributionPag
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
-from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
 
@@ -92,7 +91,7 @@ PAGES = InitiativePages()
 @accepts_help_requests
 def propose_fiche(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Propose a fiche without an account. `situation` selects one other than the current situation."""
-    territory = layout.get_open_territory_or_404(slug)
+    territory = layout.get_served_territory_or_404(slug)
     situation = layout.get_requested_situation(territory, request.GET.get("situation", ""))
     layout.set_page_context(request, territory, situation)
     if request.method != "POST" and situation is not None and situation.is_closed:
@@ -110,7 +109,7 @@ def propose_fiche(request: HttpRequest, slug: str) -> HttpResponseBase:
         duplicates = (
             []
             if form.cleaned_data["is_seen"] or form.is_urgent
-            else _find_similar(territory, situation, form.content())
+            else _find_similar(form.home, situation, form.content())
         )
         if duplicates:
             form.replace_value("is_seen", "1")
@@ -169,7 +168,7 @@ def confirm_pending_proposal(request: HttpRequest, secret: str) -> HttpResponseB
     pending = waiting_proposals.filter(secret_hash=ids.hash_secret(secret)).first()
     if pending is None:
         return PAGES.render_invalid_link(request)
-    layout.set_page_context(request, territories_queries.find_nearest_open(pending.territory), pending.situation)
+    layout.set_page_context(request, pending.territory, pending.situation)
     if request.method != "POST":
         return render(request, "initiatives/confirm.html", {"title": pending.content["title"]})
     try:
@@ -183,7 +182,7 @@ def confirm_pending_proposal(request: HttpRequest, secret: str) -> HttpResponseB
 @require_POST
 def similar_fiches(request: HttpRequest, slug: str) -> HttpResponse:
     """Return an HTML fragment of the fiches similar to the one being entered."""
-    territory = layout.get_open_territory_or_404(slug)
+    territory = layout.get_group_or_404(slug)
     situation = layout.get_requested_situation(territory, request.GET.get("situation", ""))
     data = {name: text.clean_line(request.POST.get(name, ""))[:500] for name in ("title", "text", "theme", "point")}
     point = geocoder.find_point(data["point"], inside=territory) if data["point"] else None

@@ -53,8 +53,7 @@ def dispatch_board(request: MemberRequest, slug: str) -> HttpResponseBase:
     context = {**build_board_context(territory, user, view), "has_no_phone": not find_help_phone(territory)}
     if view == "shortages":
         context["shortages"] = queries.list_shortages(territory, user)
-        home = territories_queries.find_nearest_open(territory)  # a commune may have no public pages of its own
-        context["offer_url"] = build_shared_url(request, reverse("mutual_aid:offer_help", args=[home.slug]))
+        context["offer_url"] = build_shared_url(request, reverse("mutual_aid:offer_help", args=[territory.slug]))
     else:
         select = queries.select_closed_needs if view == "closed" else queries.select_board_needs
         context["page"] = Paginator(select(territory, user), queries.PAGE_SIZE).get_page(request.GET.get("page"))
@@ -120,7 +119,7 @@ def _get_need_and_user(request: HttpRequest, reference: str) -> tuple[Need, User
     found = or_404(annotate_warnings(need).first())
     row = found.contribution
     current_user.check_room_right(request, row.territory_id, row.theme_id)
-    layout.set_nearest_page_context(request, row.territory)
+    layout.set_page_territory(request, row.territory)
     return found, current_user.get_member(request)
 
 

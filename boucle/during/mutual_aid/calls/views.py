@@ -121,7 +121,7 @@ def _select_register(territory: Territory) -> QuerySet[RegisteredPerson]:
 def _get_campaign_and_user(request: HttpRequest, number: int) -> tuple[Campaign, User]:
     campaign = get_object_or_404(Campaign.objects.select_related("territory"), pk=number)
     current_user.check_room_right(request, campaign.territory_id)
-    layout.set_nearest_page_context(request, campaign.territory)
+    layout.set_page_territory(request, campaign.territory)
     return campaign, current_user.get_member(request)
 
 

@@ -72,7 +72,7 @@ class NoteForm(ButtonForm):
 
 def _get_circle_or_404(request: HttpRequest, code: str) -> Circle:
     circle = get_object_or_404(Circle.objects.select_related("territory"), code=ids.normalize_code(code))
-    layout.set_nearest_page_context(request, circle.territory)
+    layout.set_page_territory(request, circle.territory)
     return circle
 
 

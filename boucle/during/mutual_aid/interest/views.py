@@ -107,7 +107,7 @@ def call_list(request: MemberRequest, slug: str) -> HttpResponseBase:
 
 def _get_call_or_404(request: HttpRequest, number: int) -> InterestCall:
     call = get_object_or_404(InterestCall.objects.select_related("territory"), pk=number)
-    layout.set_nearest_page_context(request, call.territory)
+    layout.set_page_territory(request, call.territory)
     return call
 
 

@@ -27,7 +27,7 @@ class HelpPages(ContributionPages):
         contribution = queries.find_by_secret(secret)
         if contribution is None or contribution.kind != self.kind:
             return None
-        layout.set_nearest_page_context(request, contribution.territory)
+        layout.set_page_territory(request, contribution.territory)
         return getattr(contribution, self.kind)
 
     def save_form(self, own: Any, form: Any, by: rules.Principal) -> None:

@@ -58,7 +58,7 @@ def _run_match_command(request: HttpRequest, secret: str, kind: str) -> HttpResp
     try:
         command(data, match, kind == "offer")
     except notes.WithheldNoteError as error:
-        layout.set_nearest_page_context(request, contribution.territory)
+        layout.set_page_territory(request, contribution.territory)
         context = {
             "match": match,
             "path": path,

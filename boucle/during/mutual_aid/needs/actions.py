@@ -30,8 +30,10 @@ from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Origin, Purpose, State
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
+MAX_TITLE_LENGTH = 120
 COMPARED_DIGITS = 6  # the length of the shortest national numbers
 
 
@@ -145,6 +147,18 @@ def review_sensitivities(*, need: Need, sensitivities: list[str], user: User) ->
     )
     for match in need.matches.active():
         workflow.end_if_untrusted(workflow.lock_match(match))
+
+
+@transaction.atomic
+def move_need(*, need: Need, situation: Situation) -> None:
+    """Hand a need to the staff of another crisis. It changes territory unless that crisis already covers it."""
+    need = lock_need(need)
+    row = need.contribution
+    former = row.territory
+    lifecycle_actions.move(contribution=row, situation=situation)
+    row.title = row.title.replace(former.name, row.territory.name)[:MAX_TITLE_LENGTH]
+    row.save(update_fields=["title"])
+    save_need_fields(need, owner=None, attention_at=clock.now())
 
 
 @transaction.atomic

@@ -23,7 +23,7 @@ from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.situations import queries as situations_queries
-from boucle.foundation.territories.forms import AddressChoiceForm, GeocodingMixin, PlaceForm
+from boucle.foundation.territories.forms import AddressChoiceForm, GeocodingMixin, HelpPlaceForm, PlaceForm
 from boucle.foundation.territories.models import Territory
 
 BLUR_STEPS_PER_DEGREE = 200  # a home's position is rounded to about half a kilometre
@@ -197,9 +197,10 @@ class NeedForm(HelpForm, NeedDetailsForm):
         }
 
 
-class RequestHelpForm(EmergencyForm, AddressChoiceForm, NeedForm, HelpRequestForm):
+class RequestHelpForm(EmergencyForm, AddressChoiceForm, NeedForm, HelpPlaceForm, HelpRequestForm):
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
+        self.accept_whole_group()
         self.fields["address"].label = _("Address where help is needed")
         hint = _("If it is for somebody else, give their name and phone here, and pass our messages on to them.")
         self.fields["text"].help_text = f"{self.fields['text'].help_text} {hint}"
@@ -210,6 +211,8 @@ class RequestHelpForm(EmergencyForm, AddressChoiceForm, NeedForm, HelpRequestFor
         is_reachable = self._get_raw("phone") or self._get_raw("email")
         if self.errors and clock.backdated_to.get() and is_reachable and data.get("text"):
             data["text"], self.needs_review = "\n".join([data["text"], *self._drop_errors(data)]), True
+        if "text" in data:
+            data["text"] = self.add_unknown_commune(data["text"])
         return data
 
 

@@ -13,24 +13,21 @@ from boucle.during.mutual_aid.interest.actions import list_open_calls
 from boucle.during.mutual_aid.matching import disclosure
 from boucle.during.mutual_aid.matching.identity import find_author_contact
 from boucle.during.mutual_aid.matching.private_pages import HelpPages
-from boucle.during.mutual_aid.models import HelpRules, Need
+from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.needs import actions, paper
 from boucle.during.mutual_aid.needs.forms import RequestHelpForm, ReviseNeedForm, list_time_slots
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import downloads
-from boucle.foundation.core.shortcuts import build_shared_url, or_404
+from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries, rules
 from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form, share_reads
-from boucle.foundation.situations.models import Situation, Theme
+from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form
 from boucle.foundation.situations.views import layout
-from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.models import Outline
 
 
 class NeedPages(HelpPages):
@@ -105,10 +102,11 @@ def landing_page(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_http_methods(["GET", "HEAD", "POST"])
 @accepts_help_requests
 @cache_blank_form
-@share_reads(HelpRules, Outline, Situation, Theme)
 def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Request help, without an account."""
-    territory, visitor = layout.enter_territory(request, slug), guard_rules.get_visitor(request)
+    territory = layout.get_served_territory_or_404(slug)
+    layout.set_page_context(request, territory, None)
+    visitor = guard_rules.get_visitor(request)
     draft = request.POST.get("draft")  # text copied from a circle's note; it is posted to keep it out of the URL
     data = form_actions.get_post_data(request) if draft is None else None
     initial = {"text": draft or "", "commune": request.GET.get("commune", "")[:120]}
@@ -130,7 +128,7 @@ def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
 
     context = {
         "title": _("I need help"),
-        "phone": find_help_phone(territory),
+        "phone": lambda: find_help_phone(territory),  # the receipt has that of the request's commune
         "back": reverse("mutual_aid:start", args=[territory.slug]),
         "back_label": _("Between neighbours"),
     }
@@ -140,10 +138,8 @@ def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_safe
 def download_slip(request: HttpRequest, slug: str) -> HttpResponse:
     """Download a printable A5 form with which residents can request help on paper."""
-    territory = or_404(territories_queries.find_by_slug(slug))
-    # If a commune has no pages of its own, the slip shows its name and phone, but the enclosing territory's URL.
-    home = layout.enter_territory(request, territories_queries.find_nearest_open(territory).slug)
-    url = build_shared_url(request, reverse("mutual_aid:ask", args=[home.slug]))
+    territory = layout.enter_territory(request, slug)
+    url = build_shared_url(request, reverse("mutual_aid:ask", args=[territory.slug]))
     response = HttpResponse(paper.render_slip_pdf(territory, url), content_type="application/pdf")
     return downloads.as_file(response, "neighbours.pdf", inline=True)
 

@@ -71,6 +71,7 @@ class OfferForm(AddressChoiceForm, HelpForm, OfferFields, GuardedForm):
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
+        self.accept_whole_group()
         self.fields["address"].help_text = _("Only dispatchers see it: it is used to find requests near you.")
 
     def content(self) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from boucle.during.mutual_aid.enums import Sensitivity
 from boucle.during.mutual_aid.models import HelpRules
 from boucle.during.mutual_aid.policy.queries import find_rules
 from boucle.foundation.situations.models import Theme
-from boucle.foundation.territories.actions.administration import bump_revisions
+from boucle.foundation.territories.actions.administration import bump_revision
 from boucle.foundation.territories.models import Territory
 
 
@@ -17,9 +17,7 @@ def save_rules(*, territory: Territory, form_data: dict[str, Any]) -> None:
     values = {name: form_data[name] for name in (*Sensitivity.values, "phone")}
     rules, _is_new = HelpRules.objects.update_or_create(territory=territory, defaults=values)
     rules.themes.set(Theme.objects.filter(slug__in=form_data["themes"]))
-    # The phone number appears on the cached public pages of every commune inside the territory.
-    inside = Territory.objects.filter(outward__outside=territory)
-    bump_revisions(territory_ids=list(inside.values_list("pk", flat=True)))
+    bump_revision(territory_id=territory.pk)  # public pages show the phone number
 
 
 def set_help_phone(*, territory: Territory, phone: str) -> None:

@@ -60,7 +60,7 @@ def volunteer_detail(request: MemberRequest, reference: str) -> HttpResponseBase
     row, user = offer.contribution, request.user
     right = Right.DECIDE if request.method == "POST" else Right.SEE
     accounts_rules.check_right(user, right, territory_id=row.territory_id, theme_id=row.theme_id)
-    layout.set_nearest_page_context(request, row.territory)
+    layout.set_page_territory(request, row.territory)
     if request.method == "POST":
         form_actions.run_with_message(request, _("Your changes are saved."), lambda: _run_command(request, offer))
         return redirect("mutual_aid:volunteer", reference)

@@ -43,7 +43,7 @@ def list_user_actors(user: User | None) -> QuerySet[Actor]:
 
 
 def find_home_territory(contribution: Contribution) -> Territory:
-    return territories_queries.find_nearest_open(contribution.territory)
+    return territories_queries.find_group(contribution.territory)
 
 
 def find_actor_contact(actor: Actor) -> Contact | None:

@@ -33,13 +33,17 @@ def mark_public(
 
     It expires when the territory's revision changes, or when the clock reaches the next multiple of `seconds`.
     """
-    territory_id, revision = (territory.pk, territory.revision) if territory is not None else (0, 0)
-    response[CACHE_HEADER] = f"{territory_id}.{revision}.{seconds}"
+    mark_revision(response, territory, seconds)
     response["Cache-Control"] = "public, max-age=0, must-revalidate"
     patch_vary_headers(response, VARY)
     if not response.streaming:
         response["ETag"] = f'"{compute_etag(response.content)}"'
     return response
+
+
+def mark_revision(response: HttpResponse, territory: HasRevision | None, seconds: int = DEFAULT_TTL_SECONDS) -> None:
+    territory_id, revision = (territory.pk, territory.revision) if territory is not None else (0, 0)
+    response[CACHE_HEADER] = f"{territory_id}.{revision}.{seconds}"
 
 
 def mark_private(response: Response) -> Response:
@@ -63,9 +67,9 @@ def compute_etag(body: bytes) -> str:
     return hashlib.blake2b(body, digest_size=12).hexdigest()
 
 
-def is_cacheable(status: str, headers: Headers) -> bool:
+def is_cacheable(status: str, headers: Headers, *, is_blank_form: bool) -> bool:
     names = {name.lower() for name, _ in headers}
-    return status.startswith("200") and CACHE_HEADER.lower() in names and "set-cookie" not in names
+    return status.startswith("200") and CACHE_HEADER.lower() in names and (is_blank_form or "set-cookie" not in names)
 
 
 def strip_cache_header(headers: Headers) -> Headers:

@@ -30,7 +30,7 @@ def find_page(pages: Mapping[CacheKey, CachedPage], key: CacheKey, revisions: Ma
         page
         for other, page in pages.items()
         if other.path == key.path and other._replace(accepted=key.accepted) == key
-        if page.is_html and BODY_TAG.search(page.body)
+        if page.is_html and page.form is None and BODY_TAG.search(page.body)
         if page.revision >= revisions.get(page.territory, 0) or clock.now() - page.built_at < MAX_OUTDATED_AGE
     ]
     return max(usable, key=lambda page: page.built_at, default=None)

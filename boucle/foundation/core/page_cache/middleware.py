@@ -10,7 +10,7 @@ from typing import Any
 from django.conf import settings
 from django.db import DatabaseError, connection
 
-from boucle.foundation.core.page_cache import cache_control, fallback, fast_path, keys, pages
+from boucle.foundation.core.page_cache import blank_forms, cache_control, fallback, keys, pages
 from boucle.foundation.core.page_cache.cache_control import Headers, StartResponse
 from boucle.foundation.core.page_cache.keys import CacheKey
 from boucle.foundation.core.page_cache.pages import CachedPage, Environ
@@ -68,11 +68,9 @@ class PageCache:
             rendering.set()
 
     def render(self, key: CacheKey, environ: Environ, start: StartResponse) -> Iterable[bytes]:
-        page = fast_path.try_fast_path(environ, key)
+        page, response = self.call_application(key, environ, start)
         if page is None:
-            page, response = self.call_application(key, environ, start)
-            if page is None:
-                return response
+            return response
         self.store(key, page)
         return pages.serve(page, environ, start)
 
@@ -114,10 +112,11 @@ class PageCache:
 
         response = self.application(environ, capture)
         status, headers, exc_info = captured
-        if cache_control.is_cacheable(status, headers):
+        form = blank_forms.find_blank_form(environ, headers)
+        if cache_control.is_cacheable(status, headers, is_blank_form=form is not None):
             body = b"".join(response)
             _close(response)
-            return pages.build_page(headers, body), ()
+            return pages.build_page(headers, body, form), ()
         if status.startswith("503") and (last := fallback.find_page(self.copy_pages(), key, self.last_revisions)):
             _close(response)
             return None, fallback.serve(last, key, environ, start)

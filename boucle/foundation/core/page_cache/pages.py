@@ -10,15 +10,15 @@ from typing import Any
 
 from boucle.foundation.core import clock, counters
 from boucle.foundation.core.page_cache import cache_control
+from boucle.foundation.core.page_cache.blank_forms import BlankForm
 from boucle.foundation.core.page_cache.cache_control import Headers, StartResponse
 
 MIN_GZIP_BYTES = 600
 OVERHEAD_BYTES = 2000  # headers and Python objects
 VISITS_COUNTER = "visits"
-IS_RUSH = "boucle.is_rush"  # in the environ: a crowd is reading the site
 UNREAD = "boucle.unread"  # in the environ of a request that only brings its page up to date
 NOT_VISITS = ("HTTP_HX_REQUEST", "HTTP_OFFLINE_COPY", UNREAD)
-UNCACHED_HEADERS = frozenset({"etag", "content-length", cache_control.CACHE_HEADER.lower()})
+UNCACHED_HEADERS = frozenset({"etag", "content-length", "set-cookie", cache_control.CACHE_HEADER.lower()})
 
 NOT_MODIFIED_HEADERS = frozenset({"cache-control", "vary", "content-location", "expires"})
 
@@ -33,6 +33,7 @@ class CachedPage:
     territory: int  # 0: no territory
     revision: int
     expires: float  # Unix time
+    form: BlankForm | None = None
     built_at: datetime = field(default_factory=clock.now)
     checked_at: float = field(default_factory=time.monotonic)  # when it was last known to be current
 
@@ -67,15 +68,19 @@ class CachedPage:
         return [pair for pair in self.headers if pair[0].lower() in NOT_MODIFIED_HEADERS]
 
 
-def build_page(headers: Headers, body: bytes) -> CachedPage:
+def build_page(headers: Headers, body: bytes, form: BlankForm | None) -> CachedPage:
     mark = next(value for name, value in headers if name.lower() == cache_control.CACHE_HEADER.lower())
     territory, revision, seconds = (int(number) for number in mark.split("."))
     expires = (int(time.time()) // seconds + 1) * seconds
     cached_headers = [(name, value) for name, value in headers if name.lower() not in UNCACHED_HEADERS]
-    return CachedPage(cached_headers, body, cache_control.compute_etag(body), territory, revision, expires)
+    return CachedPage(cached_headers, body, cache_control.compute_etag(body), territory, revision, expires, form)
 
 
 def serve(page: CachedPage, environ: Environ, start_response: StartResponse) -> Iterable[bytes]:
+    if page.form is not None:
+        body, cookie = page.form.fill(page.body, environ)
+        start_response("200 OK", [*page.headers, ("Set-Cookie", cookie), ("Content-Length", str(len(body)))])
+        return () if environ["REQUEST_METHOD"] == "HEAD" else (body,)
     if page.territory and page.is_html and environ.keys().isdisjoint(NOT_VISITS):
         counters.increment(VISITS_COUNTER, (page.territory, clock.today()))
     use_gzip = "gzip" in environ.get("HTTP_ACCEPT_ENCODING", "") and bool(page.gzipped)

@@ -19,7 +19,12 @@ from boucle.foundation.lifecycle.actions.erase import erase
 from boucle.foundation.lifecycle.actions.propose import ProposalResult, propose
 from boucle.foundation.lifecycle.actions.relate import create_link
 from boucle.foundation.lifecycle.actions.revise import revise
-from boucle.foundation.lifecycle.actions.routing import set_assignee_and_deadline, set_first_assignee, set_next_assignee
+from boucle.foundation.lifecycle.actions.routing import (
+    move,
+    set_assignee_and_deadline,
+    set_first_assignee,
+    set_next_assignee,
+)
 
 __all__ = [
     "ContactDetails",
@@ -32,6 +37,7 @@ __all__ = [
     "erase",
     "log_contact_access",
     "merge",
+    "move",
     "propose",
     "propose_many",
     "publish",

@@ -9,6 +9,8 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import DEFAULT_DECISION_HOURS
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import queries as territories_queries
 
 URGENT_DECISION_HOURS = 1
 
@@ -37,6 +39,15 @@ def set_first_assignees(contributions: Sequence[Contribution]) -> None:
         chains = accounts_queries.map_escalation_chains(territory_id, {each.theme_id for each in group})
         for each in group:
             _assign(each, chains[each.theme_id])
+
+
+def move(*, contribution: Contribution, situation: Situation) -> None:
+    """Put a private contribution in another crisis, and in that crisis's territory if it lies outside it."""
+    if not territories_queries.is_within(contribution.territory_id, situation.territory_id):
+        contribution.territory = situation.territory
+    contribution.situation = situation
+    set_first_assignee(contribution)
+    contribution.save(update_fields=["territory", "situation", "asked_territory", "asked_theme", "asked_at", "due_at"])
 
 
 def set_next_assignee(contribution: Contribution) -> None:

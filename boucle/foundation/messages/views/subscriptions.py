@@ -14,7 +14,6 @@ from boucle.foundation.messages import actions, queries
 from boucle.foundation.messages.enums import MAX_REQUESTS_PER_HOUR, Frequency
 from boucle.foundation.messages.forms import SubscriptionForm
 from boucle.foundation.messages.models import Subscription
-from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
 
 METHODS = ["GET", "HEAD", "POST"]
@@ -23,8 +22,7 @@ METHODS = ["GET", "HEAD", "POST"]
 @require_http_methods(METHODS)
 def subscribe(request: HttpRequest, slug: str) -> HttpResponse:
     """Subscribe by email; the response does not reveal whether the address is already known."""
-    territory = layout.get_open_territory_or_404(slug)
-    layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
+    territory = layout.enter_territory(request, slug)
     data = form_actions.get_post_data(request)
     form = SubscriptionForm(data, territory=territory, initial={"theme": request.GET.get("theme", "")[:40]})
     if form.is_valid():
@@ -52,7 +50,7 @@ def _submit_subscription(form: SubscriptionForm) -> None:
 
 def subscription_pending(request: HttpRequest, slug: str) -> HttpResponse:
     """Ask the visitor to check their mailbox for the confirmation link."""
-    territory = layout.get_open_territory_or_404(slug)
+    territory = layout.get_served_territory_or_404(slug)
     layout.set_page_context(request, territory, None)
     return render(request, "messages/asked.html")
 

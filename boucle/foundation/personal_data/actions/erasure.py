@@ -105,8 +105,7 @@ def _advance(pending: PendingErasure) -> int:
         pending.keys += newer
         ready += [key for key in newer if key not in holds]
         _erase(ready, engine.Terms(**pending.terms["masked"]))
-        shown = Territory.objects.open().filter(outward__outside=pending.territory).values_list("pk", flat=True)
-        territories_actions.bump_revisions(territory_ids=sorted({pending.territory_id, *shown}))
+        territories_actions.bump_revision(territory_id=pending.territory_id)
         log_access(territory=pending.territory, user=pending.user, operation=Operation.ERASE, count=len(ready))
     pending.keys = [key for key in pending.keys if key in holds]
     if pending.keys:

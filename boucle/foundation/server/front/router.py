@@ -14,7 +14,6 @@ from boucle.foundation.core.page_cache.keys import CacheKey
 from boucle.foundation.core.page_cache.middleware import RECHECK_SECONDS
 from boucle.foundation.live import middleware as live
 from boucle.foundation.server.front import refusal
-from boucle.foundation.server.front.blank_forms import BlankForms
 from boucle.foundation.server.front.bridge import Body, Message, Receive, Response, Send, build_environ
 from boucle.foundation.server.front.pools import Pool, Scheduler
 
@@ -24,7 +23,6 @@ BUSY_RECHECK_SECONDS = 1.0  # so that a page that changes all the time is not re
 BUSY_READS_PER_SECOND = 20
 # Past these ages, a reader waits rather than get a page that may lack an alert: with no check under way, and with one.
 MAX_UNCHECKED_SECONDS, MAX_CHECKING_SECONDS = 2.0, 10.0
-FORM_RECHECK_SECONDS, MAX_FORM_SECONDS = 10.0, 30.0  # an older copy of a blank form only replaces a refusal
 # The answer to `danger.forms`'s question, in either encoding of a form.
 DECLARES_DANGER = re.compile(rb'(?:^|&)in_danger=yes|name="in_danger"\r\n\r\nyes')
 MAX_SEARCHED_BYTES = 64 * 1024
@@ -43,16 +41,12 @@ class Router:
         self.polls = Pool("polls", application, Scheduler(), 1)  # one short query each
         self.checking: dict[CacheKey, asyncio.Task[None]] = {}
         self.loading: dict[CacheKey, asyncio.Future[None]] = {}
-        self.blank_forms = BlankForms()
         self.reads = deque([-1.0], BUSY_READS_PER_SECOND)  # their times
 
     @property
-    def is_rush(self) -> bool:
-        return time.monotonic() - self.reads[0] < 1
-
-    @property
     def is_busy(self) -> bool:
-        return self.is_rush or any(pool.waiting for pool in self.scheduler.pools)
+        has_many_readers = time.monotonic() - self.reads[0] < 1
+        return has_many_readers or any(pool.waiting for pool in self.scheduler.pools)
 
     async def __call__(self, scope: Message, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
@@ -70,36 +64,18 @@ class Router:
             await asyncio.wait([loading], timeout=MAX_CHECKING_SECONDS)
         if key in self.cache.pages:
             return await self._serve_cached(key, environ, response)
-        if self._write_blank_form(key, environ, response):
-            return await response.flush()
         if key in self.loading:
             return await self._serve_in_pool(environ, receive, response)
         self.loading[key] = asyncio.get_running_loop().create_future()
         try:
-            await self._serve_in_pool(environ, receive, response)
-            return self.blank_forms.note(key, environ, response)
+            return await self._serve_in_pool(environ, receive, response)
         finally:
             self.loading.pop(key).set_result(None)
 
-    def _write_blank_form(self, key: CacheKey, environ: dict[str, Any], response: Response) -> bool:
-        form = self.blank_forms.get(key)
-        if form is None or not self.is_busy or environ["REQUEST_METHOD"] != "GET":
-            return False
-        if form.age > FORM_RECHECK_SECONDS:
-            self._check_later(key, environ)
-        if form.age > MAX_FORM_SECONDS and not _is_full(self.pages):
-            return False
-        form.write(environ, response)
-        return True
-
     def _check_later(self, key: CacheKey, environ: dict[str, Any]) -> None:
         if key not in self.checking:
-            self.checking[key] = asyncio.create_task(self._check(key, environ | {pages.UNREAD: True}))
+            self.checking[key] = asyncio.create_task(self.checks.serve(environ | {pages.UNREAD: True}, Response(None)))
             self.checking[key].add_done_callback(lambda _task: self.checking.pop(key))
-
-    async def _check(self, key: CacheKey, environ: dict[str, Any]) -> None:
-        await self.checks.serve(environ, response := Response(None))
-        self.blank_forms.note(key, environ, response)
 
     async def _serve_cached(self, key: CacheKey, environ: dict[str, Any], response: Response) -> None:
         """On a quiet site, a reader waits for the page to be checked. On a busy one, they get the last version."""
@@ -128,7 +104,7 @@ class Router:
                 return None
             if pool is self.forms and DECLARES_DANGER.search(body.peek(MAX_SEARCHED_BYTES)):
                 pool = min(self.emergencies, self.forms, key=lambda each: each.expected_wait)
-            environ["wsgi.input"], environ[pages.IS_RUSH] = io.BufferedReader(body), self.is_rush
+            environ["wsgi.input"] = io.BufferedReader(body)
             if _is_full(pool):
                 response.body += refusal.render(environ, response.start, can_read_form=not body.has_more)
                 return await response.flush()

@@ -1,6 +1,6 @@
 """Activate, update, close and reopen situations; permissions are checked in `commons.moderation.actions`.
 
-Visible changes invalidate the cached pages of the territory and its descendants.
+Visible changes invalidate the cached pages of the territory.
 """
 
 from datetime import date, timedelta
@@ -193,7 +193,6 @@ def lock_situation(situation: Situation) -> Situation:
 
 
 def invalidate_pages(situation: Situation) -> None:
-    """Invalidate the cached pages of the situation's territory and of the open territories inside it."""
-    inside = Territory.objects.open().filter(outward__outside=situation.territory_id)
-    ids = {situation.territory_id, *inside.values_list("pk", flat=True)}
-    territories_actions.bump_revisions(territory_ids=sorted(ids))
+    """Invalidate the situation's territory, and those of the crises around it, whose alerts may name its shelters."""
+    around = [each.territory_id for each in queries.list_overlapping(situation.territory)]
+    territories_actions.bump_revisions(territory_ids=[situation.territory_id, *around])

@@ -5,6 +5,7 @@ from boucle.foundation.situations.queries.situations import (
     get_chosen_theme_ids,
     get_current_situation,
     list_active_situations,
+    list_applicable_situations,
     list_due_for_reminder,
     list_due_for_review,
     list_offered_themes,
@@ -14,6 +15,7 @@ from boucle.foundation.situations.queries.situations import (
 )
 from boucle.foundation.situations.queries.templates import (
     SituationFields,
+    build_default_name,
     build_template_fields,
     find_template,
     list_templates,
@@ -31,6 +33,7 @@ from boucle.foundation.situations.queries.themes import (
 __all__ = [
     "Branch",
     "SituationFields",
+    "build_default_name",
     "build_template_fields",
     "build_theme_choices",
     "find_by_slug",
@@ -40,6 +43,7 @@ __all__ = [
     "get_theme",
     "get_theme_tree",
     "list_active_situations",
+    "list_applicable_situations",
     "list_due_for_reminder",
     "list_due_for_review",
     "list_offered_themes",

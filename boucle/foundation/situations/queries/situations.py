@@ -33,7 +33,7 @@ def list_active_situations(territory: Territory) -> list[Situation]:
 
 
 def list_overlapping(territory: Territory) -> list[Situation]:
-    """Return the open public situations in or around a territory, real crises first."""
+    """Return the open public situations that share ground with a territory, real crises first."""
     found = _list_overlapping(territory.pk)
     for situation in found:
         if situation.territory_id == territory.pk:
@@ -44,7 +44,7 @@ def list_overlapping(territory: Territory) -> list[Situation]:
 
 @fast_select.cache_sql
 def _list_overlapping(territory_id: int) -> QuerySet[Situation]:
-    overlaps = territories_queries.match_containing(territory_id) | territories_queries.match_within([territory_id])
+    overlaps = territories_queries.match_overlapping(territory_id)
     return Situation.objects.running().public().filter(overlaps).order_by("-activated_at", "-id")
 
 

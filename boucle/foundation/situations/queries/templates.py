@@ -3,7 +3,7 @@
 from datetime import timedelta
 from typing import Any, TypedDict, cast
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.situations.models import Template, Theme
 from boucle.foundation.situations.queries import situations
 from boucle.foundation.territories.models import Territory
@@ -26,6 +26,8 @@ class SituationFields(TypedDict, total=False):
 
 
 DEFAULT_FIELDS: SituationFields = {"nature": "real", "decision_hours": 48, "review_days": 30}
+MAX_NAME_LENGTH = 120
+MAX_PLACE_LENGTH = 60
 DEFAULT_END_REVIEW_DAYS = 30
 # The templates use French emergency numbers. Longer phrases are listed first, so they are replaced first.
 EMERGENCY_NUMBER_REPLACEMENTS = {
@@ -58,8 +60,14 @@ def build_template_fields(chosen: Template | None, territory: Territory) -> Situ
     ]
     fields["themes"] = situations.list_themes_by_slug(content.get("themes", ()))
     if chosen:
-        fields["name"] = str(chosen)
+        fields["name"] = build_default_name(str(chosen), territory)
     return cast(SituationFields, fields)
+
+
+def build_default_name(event: str, territory: Territory) -> str:
+    """Name a crisis so that it cannot be taken for a neighbour's, or for last year's: its event, place and day."""
+    end = f", {territory.name[:MAX_PLACE_LENGTH]}, {formatting.format_short_date(clock.today())}"
+    return event[: MAX_NAME_LENGTH - len(end)] + end
 
 
 def _localize_instruction(text: str, country: str) -> str:

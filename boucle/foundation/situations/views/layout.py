@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any, cast
 
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import render
 
 from boucle.foundation.core import page_cache
@@ -22,7 +22,6 @@ class PageRequest(HttpRequest):
     territory: Territory | None
     situation: Situation | None
     locality: Territory | None  # what the page is about, such as a commune of the territory; it selects the banner
-    home: Territory | None  # the territory that the layout's links lead to; looked up if no view set it
 
 
 @dataclass(frozen=True)
@@ -38,43 +37,59 @@ def build_tabs(request: HttpRequest, links: Sequence[tuple[Any, str]], default: 
     return [PageTab(label, url, url == current) for label, url in links]
 
 
-def get_open_territory_or_404(slug: str) -> Territory:
-    """Return the territory with this slug, provided that it is open, which means that it has its own site."""
+def find_served_territory(slug: str) -> Territory | None:
     place = territories_queries.find_by_slug(slug)
-    if place is None or not place.is_open:
-        raise Http404
-    return place
+    return place if place is not None and territories_queries.is_served(place) else None
 
 
-def find_covered_territory(slug: str) -> Territory | None:
-    """Find a territory by slug, provided that it is open or lies inside an open territory."""
-    place = territories_queries.find_by_slug(slug)
-    return place if place is not None and territories_queries.find_nearest_open(place).is_open else None
+def get_served_territory_or_404(slug: str) -> Territory:
+    return or_404(find_served_territory(slug))
+
+
+def get_group_or_404(slug: str) -> Territory:
+    """Return the territory whose pooled lists are shown under this slug. See `enter_group`."""
+    return territories_queries.find_group(get_served_territory_or_404(slug))
 
 
 def set_page_context(
     request: HttpRequest, place: Territory | None, situation: Situation | None, *, locality: Territory | None = None
 ) -> None:
     page_request = cast(PageRequest, request)
-    page_request.territory, page_request.situation, page_request.locality = place, situation, locality or place
+    page_request.territory = place
+    page_request.situation = situation
+    page_request.locality = locality or place
 
 
-def set_nearest_page_context(request: HttpRequest, place: Territory) -> Territory:
-    """Set the page's territory to the nearest open territory that contains `place`, and return that territory."""
-    nearest = territories_queries.find_nearest_open(place)
-    set_page_context(request, nearest, queries.get_current_situation(nearest), locality=place)
-    cast(PageRequest, request).home = nearest if nearest.is_open else None
-    return nearest
+def set_page_territory(request: HttpRequest, place: Territory) -> None:
+    """Give the page the name, the links and the current situation of `place`."""
+    set_page_context(request, place, queries.get_current_situation(place))
+
+
+def set_page_situation(request: HttpRequest, situation: Situation | None) -> None:
+    """Replace the page's current situation with one that the visitor chose, if any."""
+    if situation is not None:
+        cast(PageRequest, request).situation = situation
 
 
 def enter_territory(request: HttpRequest, slug: str) -> Territory:
-    """Return the open territory with this slug, or raise Http404. Also set it as the page's territory."""
-    return set_nearest_page_context(request, get_open_territory_or_404(slug))
+    """Return the served territory with this slug, or raise Http404. Also set it as the page's territory."""
+    place = get_served_territory_or_404(slug)
+    set_page_territory(request, place)
+    return place
+
+
+def enter_group(request: HttpRequest, slug: str) -> Territory:
+    """Like `enter_territory`, for what the communes of a group pool, such as their library. Return the group.
+
+    The page stays that of the commune, so its template builds links from `territory`.
+    """
+    return territories_queries.find_group(enter_territory(request, slug))
 
 
 def cache_if_anonymous(request: HttpRequest, response: HttpResponse) -> HttpResponseBase:
-    """Cache the response for anonymous visitors until its territory's revision changes."""
-    return page_cache.mark_public_if_anonymous(request, response, get_request_territory(request))
+    """Cache the response for anonymous visitors until anything changes in the group of the page's territory."""
+    group = territories_queries.find_group(get_request_territory(request))
+    return page_cache.mark_public_if_anonymous(request, response, group)
 
 
 def is_exercise_or_test(nature: str) -> bool:

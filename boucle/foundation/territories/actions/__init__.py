@@ -6,6 +6,7 @@ from boucle.foundation.territories.actions.administration import (
     bump_revisions,
     open_territory,
     save_basin,
+    set_logo,
 )
 from boucle.foundation.territories.actions.borders import import_outlines
 from boucle.foundation.territories.actions.loader import UnknownPlaceError, load_territories
@@ -19,4 +20,5 @@ __all__ = [
     "load_territories",
     "open_territory",
     "save_basin",
+    "set_logo",
 ]

@@ -8,10 +8,12 @@ from django.db.models.functions import Greatest
 from django.utils.text import slugify
 
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.images import EncodedImage
 from boucle.foundation.territories import events
 from boucle.foundation.territories.engine import names
 from boucle.foundation.territories.enums import Level
-from boucle.foundation.territories.models import PostalName, Territory, Within
+from boucle.foundation.territories.models import Logo, PostalName, Territory, Within
+from boucle.foundation.territories.queries import hierarchy
 
 MAX_CODE_LENGTH = 20
 
@@ -85,7 +87,7 @@ def _update_basin_stats(basin: Territory, members: Sequence[Territory]) -> None:
 
 @transaction.atomic
 def open_territory(*, territory: Territory) -> Territory:
-    """Open a territory, which gives it its own site."""
+    """Open a territory, which gives pages to it and to every territory inside it."""
     territory.is_open = True
     territory.save(update_fields=["is_open"])
     bump_revision(territory_id=territory.pk)
@@ -94,21 +96,29 @@ def open_territory(*, territory: Territory) -> Territory:
 
 
 @transaction.atomic
+def set_logo(*, territory: Territory, logo: EncodedImage | None) -> None:
+    """Replace a territory's logo, or remove it."""
+    Logo.objects.filter(territory=territory).delete()
+    if logo:
+        Logo.objects.create(territory=territory, image=logo.image)
+    territory.logo = logo.key if logo else ""
+    territory.save(update_fields=["logo"])
+    bump_revision(territory_id=territory.pk)
+
+
 def bump_revision(*, territory_id: int) -> None:
-    """Invalidate the cached pages of a territory and its ancestors."""
     bump_revisions(territory_ids=[territory_id])
 
 
 @transaction.atomic
 def bump_revisions(*, territory_ids: Collection[int]) -> None:
-    """Increase the revisions of several territories and their ancestors.
+    """Invalidate all that is cached for the changed territories, those inside them and those that contain any of these.
 
     Rows are locked in id order, to avoid deadlocks. A revision is at least the current time in milliseconds, so that
     restoring a backup never reuses a revision.
     """
-    outside = Within.objects.filter(inside__in=territory_ids).values("outside")
+    changed = Territory.objects.filter(pk__in=hierarchy.select_overlapping_ids(territory_ids))
     # With a stronger lock, every form of the territory would wait to check its foreign key.
-    territories = Territory.objects.select_for_update(no_key=True).filter(pk__in=outside).order_by("pk")
-    ids = list(territories.values_list("pk", flat=True))
+    list(changed.select_for_update(no_key=True).order_by("pk").values_list("pk"))
     now = int(clock.now().timestamp() * 1000)
-    Territory.objects.filter(pk__in=ids).update(revision=Greatest(F("revision") + 1, Value(now)))
+    changed.update(revision=Greatest(F("revision") + 1, Value(now)))

@@ -5,11 +5,14 @@ from boucle.foundation.territories.queries.borders import (
     get_communes_box,
     get_outlines_box,
 )
+from boucle.foundation.territories.queries.group_rows import cache_by_group
 from boucle.foundation.territories.queries.hierarchy import (
     find_by_code,
     find_by_slug,
-    find_nearest_open,
+    find_commune_in_address,
+    find_group,
     get_postal_codes,
+    is_served,
     is_within,
     list_ancestor_ids,
     list_by_national_code,
@@ -17,27 +20,31 @@ from boucle.foundation.territories.queries.hierarchy import (
     list_descendant_ids,
     list_open_territories,
     match_containing,
+    match_overlapping,
     match_within,
+    select_overlapping_ids,
 )
 from boucle.foundation.territories.queries.reverse_geocoder import contains_point, estimate_reach, find_commune_at
-from boucle.foundation.territories.queries.revision_cache import cache_by_revision, clear_revision_caches
+from boucle.foundation.territories.queries.revision_cache import cache_by_revision
 from boucle.foundation.territories.queries.search import Candidate, PlaceSearchResult, search_places
 
 __all__ = [
     "Candidate",
     "PlaceSearchResult",
     "build_outline_paths",
+    "cache_by_group",
     "cache_by_revision",
-    "clear_revision_caches",
     "contains_point",
     "estimate_reach",
     "find_by_code",
     "find_by_slug",
     "find_commune_at",
-    "find_nearest_open",
+    "find_commune_in_address",
+    "find_group",
     "get_communes_box",
     "get_outlines_box",
     "get_postal_codes",
+    "is_served",
     "is_within",
     "list_ancestor_ids",
     "list_by_national_code",
@@ -45,6 +52,8 @@ __all__ = [
     "list_descendant_ids",
     "list_open_territories",
     "match_containing",
+    "match_overlapping",
     "match_within",
     "search_places",
+    "select_overlapping_ids",
 ]

@@ -1,14 +1,17 @@
 """Territory lookups and hierarchy queries."""
 
+import re
 from collections.abc import Iterable
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.db.models.functions import Lower
 
 from boucle.foundation.core import fast_select
-from boucle.foundation.territories.engine import codes
+from boucle.foundation.territories.engine import codes, names
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import PostalName, Territory, Within
+
+COMMUNE_SEPARATOR = re.compile(r",|(?<=\s)\d{4,5}\s")
 
 
 def list_ancestor_ids(territory_id: int) -> list[int]:
@@ -19,6 +22,15 @@ def list_ancestor_ids(territory_id: int) -> list[int]:
 
 def list_descendant_ids(territory: Territory) -> QuerySet[Within, int]:
     return Within.objects.filter(outside=territory).values_list("inside_id", flat=True)
+
+
+def select_overlapping_ids(territory_ids: Iterable[int]) -> QuerySet[Within, int]:
+    """Select the territories that share ground with these: themselves, those inside, and all that contain any of them.
+
+    A basin and a group of communes overlap when they share a commune, although neither contains the other.
+    """
+    inside = Within.objects.filter(outside__in=list(territory_ids)).values("inside")
+    return Within.objects.filter(inside__in=inside).values_list("outside", flat=True)
 
 
 def match_within(outside: Iterable[int], path: str = "territory") -> Exists:
@@ -33,6 +45,11 @@ def match_within(outside: Iterable[int], path: str = "territory") -> Exists:
 def match_containing(inside: int, path: str = "territory") -> Exists:
     """Filter the rows whose territory is this one or one of its ancestors."""
     return Exists(Within.objects.filter(inside=inside, outside=OuterRef(path)))
+
+
+def match_overlapping(territory_id: int, path: str = "territory") -> Q:
+    """Match the rows whose territory shares ground with this one. See `select_overlapping_ids`."""
+    return Q(**{f"{path}__in": select_overlapping_ids([territory_id])})
 
 
 def is_within(territory_id: int, outside_id: int) -> bool:
@@ -53,6 +70,15 @@ def find_by_code(code: str) -> Territory | None:
     if not _is_printable_ascii(code):
         return None
     return fast_select.get_by_unique_field(Territory, "code", codes.resolve_current_code(code))
+
+
+def find_commune_in_address(address: str, *, inside: Territory) -> Territory | None:
+    """Return the commune that ends an address, after a comma or a postal code. "Route de Lecques" names none."""
+    _street, *parts = COMMUNE_SEPARATOR.split(address)
+    if not parts or inside.level == Level.COMMUNE:
+        return None
+    named = list(list_communes(inside).filter(postal_names__folded=names.fold(parts[-1])).distinct()[:2])
+    return named[0] if len(named) == 1 else None
 
 
 def list_by_national_code(code: str) -> list[Territory]:
@@ -77,9 +103,18 @@ def get_postal_codes(territory_ids: Iterable[int]) -> dict[int, list[str]]:
     return codes
 
 
-def find_nearest_open(place: Territory) -> Territory:
-    """Return the closest territory that contains `place` and has its own site, or `place` itself if there is none."""
+def find_group(place: Territory) -> Territory:
+    """Return the open territory through which the site serves `place`: the closest around it, or else itself."""
     if place.is_open:
         return place
-    territories = Territory.objects.open().filter(inward__inside=place.pk)
-    return territories.order_by("inward__distance", "code").first() or place
+    return next(iter(_list_nearest_open(place.pk)), place)
+
+
+def is_served(place: Territory) -> bool:
+    """Return whether a territory has its own public pages: it is open, or lies inside an open one."""
+    return find_group(place).is_open
+
+
+@fast_select.cache_sql
+def _list_nearest_open(territory_id: int) -> QuerySet[Territory]:
+    return Territory.objects.open().filter(inward__inside=territory_id).order_by("inward__distance", "code")[:1]

@@ -1,51 +1,60 @@
-"""Memoize per-territory results, such as map backgrounds, until the territory's revision changes."""
+"""Keep what is computed for a territory, such as a map's background, until the territory's revision changes."""
 
-from collections.abc import Callable
-from dataclasses import dataclass, field
-from functools import lru_cache, wraps
-from typing import TypeVar, TypeVarTuple
+import threading
+from collections import OrderedDict
+from collections.abc import Callable, Hashable
+from datetime import datetime, timedelta
+from functools import wraps
+from typing import Any, NamedTuple, TypeVar, TypeVarTuple, cast
 
+from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 
-CACHE_SIZE = 512  # per function; a map background is up to 12,000 characters
+MAX_AGE = timedelta(minutes=1)  # bounds the harm of a write that forgot to raise the revision
+MAX_ENTRIES = 2048  # the largest are receipts and maps, of about 15 kB
 
 Args = TypeVarTuple("Args")
 Result = TypeVar("Result")
 Compute = Callable[[Territory, *Args], Result]
 
 
-@dataclass(frozen=True)
-class RevisionKey:
-    """A cache key that compares territories by id and revision."""
-
-    territory_id: int
+class Entry(NamedTuple):
     revision: int
-    territory: Territory = field(compare=False)
+    computed_at: datetime
+    result: Any
+
+    @property
+    def is_expired(self) -> bool:
+        return not timedelta() <= clock.now() - self.computed_at < MAX_AGE
 
 
-cache_clearers: list[Callable[[], None]] = []
+entries: OrderedDict[Hashable, Entry] = OrderedDict()  # oldest first
+_lock = threading.Lock()
+
+
+def get_or_compute(territory: Territory, name: Hashable, compute: Callable[[], Result]) -> Result:
+    """Return the result of `compute`, which is shared and must not be modified. `name` holds all that it depends on."""
+    key = (territory.pk, name)
+    entry = entries.get(key)
+    if entry is None or entry.revision != territory.revision or entry.is_expired:
+        entry = Entry(territory.revision, clock.now(), compute())
+        _store(key, entry)
+    return cast(Result, entry.result)
 
 
 def cache_by_revision(compute: Compute[*Args, Result]) -> Compute[*Args, Result]:
-    """Memoize a function of a territory and hashable arguments.
-
-    Any write that changes the function's result must bump the territory's revision. Changes to borders and communes
-    already do.
-    """
-
-    @lru_cache(maxsize=CACHE_SIZE)
-    def cached(version: RevisionKey, *args: *Args) -> Result:
-        return compute(version.territory, *args)
+    """Decorate a function of a territory and of hashable arguments with `get_or_compute`."""
 
     @wraps(compute)
     def wrapper(territory: Territory, *args: *Args) -> Result:
-        return cached(RevisionKey(territory.pk, territory.revision, territory), *args)
+        return get_or_compute(territory, (compute, args), lambda: compute(territory, *args))
 
-    cache_clearers.append(cached.cache_clear)
     return wrapper
 
 
-def clear_revision_caches() -> None:
-    """Empty every revision cache. Tests need this, because they reuse ids and revisions."""
-    for clear in cache_clearers:
-        clear()
+def _store(key: Hashable, entry: Entry) -> None:
+    with _lock:
+        entries.pop(key, None)
+        while entries and (len(entries) >= MAX_ENTRIES or next(iter(entries.values())).is_expired):
+            entries.popitem(last=False)
+        entries[key] = entry

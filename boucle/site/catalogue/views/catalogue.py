@@ -31,7 +31,7 @@ def catalogue(request: HttpRequest, extension: str) -> HttpResponse:
     syntax, media_type = or_404(SYNTAXES.get(extension))
     territories, scope = territories_queries.list_open_territories().order_by("pk"), {}
     if slug := request.GET.get("territory"):
-        territories, scope = territories.filter(pk=layout.get_open_territory_or_404(slug).pk), {"territory": slug}
+        territories, scope = territories.filter(pk=layout.get_group_or_404(slug).pk), {"territory": slug}
     try:
         page = Paginator(territories, TERRITORIES_PER_PAGE).page(request.GET.get("page", "1"))
     except InvalidPage:

@@ -29,7 +29,7 @@ from boucle.site.catalogue.queries.shared import build_url
 @require_safe
 def dataset_list(request: HttpRequest, slug: str) -> HttpResponse:
     """List a territory's datasets, with their licence, freshness, columns and formats."""
-    territory = layout.enter_territory(request, slug)
+    territory = layout.enter_group(request, slug)
     listed = []
     for dataset in datasets.get_datasets().values():
         summary = dataset.summarize(territory)
@@ -51,7 +51,7 @@ def dataset_list(request: HttpRequest, slug: str) -> HttpResponse:
 def download_dataset(request: HttpRequest, slug: str, key: str, extension: str) -> HttpResponseBase:
     """Download a dataset as CSV, xlsx, GeoJSON or JSON."""
     # A commune inside an open territory is accepted too, so that a neighbouring site can import only its data.
-    territory, dataset = or_404(layout.find_covered_territory(slug)), or_404(datasets.get_datasets().get(key))
+    territory, dataset = layout.get_served_territory_or_404(slug), or_404(datasets.get_datasets().get(key))
     format_ = or_404(files.FORMATS.get(extension))
     if extension == "geojson" and not dataset.layers:
         raise Http404
@@ -68,7 +68,7 @@ def download_dataset(request: HttpRequest, slug: str, key: str, extension: str) 
 @require_safe
 def download_inclusion(request: HttpRequest, slug: str, table: str) -> HttpResponseBase:
     """Download a French territory's initiatives as data·inclusion structures or services."""
-    territory = layout.get_open_territory_or_404(slug)
+    territory = layout.get_group_or_404(slug)
     if territory.country != "FR":
         raise Http404
     items = or_404(inclusion.TABLES.get(table))(territory)

@@ -16,10 +16,10 @@ from boucle.commons.search.lists import parser
 from boucle.during.crisis.sources import coverage
 from boucle.during.initiatives.views import listing
 from boucle.foundation.core import page_cache
-from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
 
 View = Callable[..., HttpResponse]
 # The cast is needed because the type hints of `csp_replace` accept only views without URL arguments.
@@ -31,7 +31,7 @@ allow_framing: Callable[[View], View] = cast(Any, csp_replace({"frame-ancestors"
 @allow_framing
 def alert_banner(request: HttpRequest, slug: str) -> HttpResponse:
     """Show a territory's alerts and official warnings, for an iframe."""
-    territory = layout.set_nearest_page_context(request, or_404(layout.find_covered_territory(slug)))
+    territory = layout.get_served_territory_or_404(slug)
     layout.set_page_context(request, territory, None)
     context = {
         "coverage": coverage.get_coverage(territory),
@@ -45,10 +45,11 @@ def alert_banner(request: HttpRequest, slug: str) -> HttpResponse:
 @allow_framing
 def initiative_list(request: HttpRequest, slug: str) -> HttpResponse:
     """Show the list of initiatives and its map, for an iframe. It takes the list page's filters."""
-    territory = layout.get_open_territory_or_404(slug)
-    search_filter, warnings = parser.parse_filter(request.GET, territory, listing.KIND)
+    place = layout.get_served_territory_or_404(slug)
+    territory = territories_queries.find_group(place)
+    search_filter, warnings = parser.parse_filter(request.GET, territory, listing.KIND, near=place)
     if search_filter.situation and layout.is_exercise_or_test(search_filter.situation.nature):
         raise Http404
-    layout.set_page_context(request, territory, None)
+    layout.set_page_context(request, place, None)
     context = {**listing.build_list_context(search_filter, warnings, request.GET), "is_embedded": True}
     return page_cache.mark_public(render(request, "site/catalogue/embed_list.html", context), territory)

@@ -32,7 +32,7 @@ DOCUMENTS = {"grid": exports.build_grid, "synthesis": exports.build_synthesis}
 def survey_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show a field survey's published synthesis."""
     survey = get_object_or_404(Survey, pk=number, published_at__isnull=False)
-    situations_layout.set_nearest_page_context(request, survey.territory)
+    situations_layout.set_page_territory(request, survey.territory)
     context = {"survey": survey, "table": queries.compare_sites(survey, is_public=True)}
     return render(request, "consultations/surveys/public.html", context)
 

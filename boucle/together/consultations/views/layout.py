@@ -15,7 +15,7 @@ EXERCISE_NATURES = frozenset({Nature.EXERCISE, Nature.TEST})
 def set_page_context(request: HttpRequest, consultation: Consultation) -> Consultation:
     """Set the territory, and the banner of any exercise, for the page's layout. Return the consultation."""
     contribution = consultation.contribution
-    layout.set_nearest_page_context(request, contribution.territory)
+    layout.set_page_territory(request, contribution.territory)
     if contribution.nature in EXERCISE_NATURES and contribution.situation is not None:
         layout.set_page_context(request, layout.get_request_territory(request), contribution.situation)
     return consultation

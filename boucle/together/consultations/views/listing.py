@@ -5,7 +5,6 @@ from django.shortcuts import render
 from django.views.decorators.http import require_safe
 
 from boucle.foundation.core import page_cache
-from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
 from boucle.together.consultations.ideas import queries as ideas_queries
 from boucle.together.consultations.queries import lookups, public
@@ -17,8 +16,7 @@ MAX_LISTED = 200
 @require_safe
 def consultation_list(request: HttpRequest, slug: str) -> HttpResponse:
     """List a territory's running and closed consultations."""
-    territory = layout.get_open_territory_or_404(slug)
-    layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
+    territory = layout.enter_group(request, slug)
     consultations = public.list_with_open_rounds(lookups.list_public(territory), MAX_LISTED)
     running = [consultation for consultation in consultations if not consultation.is_over]
     over = [consultation for consultation in consultations if consultation.is_over]

@@ -6,7 +6,6 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.actors.queries import lookups
-from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -24,7 +23,7 @@ def get_visible_actor(request: HttpRequest, reference: str) -> Actor:
         actor.contribution, lifecycle_rules.Principal(user=current_user.get_member_or_none(request))
     ):
         raise Http404
-    layout.set_nearest_page_context(request, lookups.find_home_territory(actor.contribution))
+    layout.set_page_territory(request, lookups.find_home_territory(actor.contribution))
     return actor
 
 
@@ -43,7 +42,7 @@ def find_subject(request: HttpRequest) -> Contribution | None:
 
 
 def enter_coordinated_territory(request: HttpRequest, slug: str) -> Territory:
-    territory = or_404(layout.find_covered_territory(slug))
+    territory = layout.get_served_territory_or_404(slug)
     accounts_rules.check_coordinate(request.user, territory.pk)
-    layout.set_nearest_page_context(request, territory)
+    layout.set_page_territory(request, territory)
     return territory

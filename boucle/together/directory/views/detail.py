@@ -81,6 +81,6 @@ def start_meeting_request(request: HttpRequest, reference: str) -> HttpResponseB
 @require_safe
 def ties_chart(request: HttpRequest, slug: str) -> HttpResponse | HttpResponseBase:
     """Show the chart of confirmed ties in a territory."""
-    territory = layout.enter_territory(request, slug)
+    territory = layout.enter_group(request, slug)
     context = {"place": territory, "figure": charts.build_ties_figure(territory)}
     return layout.cache_if_anonymous(request, layout.render_page(request, "directory/ties_chart.html", context))

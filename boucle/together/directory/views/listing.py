@@ -24,7 +24,7 @@ EXPORT_FORMATS = (("csv", gettext_lazy("CSV (spreadsheet)")), ("json", gettext_l
 @require_safe
 def actor_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's actors. `?format=` exports those who consented to open data."""
-    territory = layout.enter_territory(request, slug)
+    territory = layout.enter_group(request, slug)
     search_filter, errors = parser.parse_filter(request.GET, territory, KIND)
     export_format = exports.parse_format(request)
     if export_format:
@@ -69,6 +69,4 @@ def _build_context(
 @require_safe
 def actor_clusters(request: HttpRequest, slug: str) -> HttpResponse:
     """Return the clustered actors of a map area. The parameters are `z` (zoom), `box` and the list's filters."""
-    return maps_views.build_clusters_response(
-        request, layout.get_open_territory_or_404(slug), KIND, MAP_ROUTES, by_commune=True
-    )
+    return maps_views.build_clusters_response(request, layout.get_group_or_404(slug), KIND, MAP_ROUTES, by_commune=True)

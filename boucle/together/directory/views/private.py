@@ -45,7 +45,7 @@ class ActorPages(ContributionPages):
             request, secret
         )
         if actor is not None:
-            layout.set_nearest_page_context(request, lookups.find_home_territory(actor.contribution))
+            layout.set_page_territory(request, lookups.find_home_territory(actor.contribution))
         return actor
 
     def find_author(self, request: HttpRequest, secret: str) -> rules.Principal:

@@ -53,7 +53,7 @@ def answer_tie(request: HttpRequest, secret: str) -> HttpResponseBase:
 def _handle_answer(
     request: HttpRequest, row: Any, template: str, *, accept: Callable[[], Any], decline: Callable[[], Any]
 ) -> HttpResponseBase:
-    layout.set_nearest_page_context(request, lookups.find_home_territory(row.asked.contribution))
+    layout.set_page_territory(request, lookups.find_home_territory(row.asked.contribution))
     status, error_message = 200, ""
     if request.method == "POST":
         try:

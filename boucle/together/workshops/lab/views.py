@@ -74,7 +74,7 @@ def own_page(request: HttpRequest, secret: str) -> HttpResponseBase:
     if command == "confirm":
         actions.confirm(member=member)
         return redirect(request.path)
-    layout.set_nearest_page_context(request, lab.territory)
+    layout.set_page_territory(request, lab.territory)
     own = set(member.activities.values_list("pk", flat=True))
     activities = queries.select_activities(lab).filter(queries.match_public() | Q(pk__in=own))
     return render(
@@ -182,7 +182,7 @@ def report_outcome(request: MemberRequest, slug: str, number: int) -> HttpRespon
 
 def _get_public_lab(request: HttpRequest, slug: str) -> Lab:
     lab = get_object_or_404(Lab.objects.select_related("territory"), territory__slug=slug)
-    layout.set_nearest_page_context(request, lab.territory)
+    layout.set_page_territory(request, lab.territory)
     return lab
 
 

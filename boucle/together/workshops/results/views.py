@@ -14,7 +14,6 @@ from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import Stage, StepType
@@ -32,8 +31,7 @@ MAX_LISTED = 200
 @require_safe
 def workshop_list(request: HttpRequest, slug: str) -> HttpResponse:
     """List a territory's workshops."""
-    territory = layout.get_open_territory_or_404(slug)
-    layout.set_page_context(request, territory, situations_queries.get_current_situation(territory))
+    territory = layout.enter_group(request, slug)
     workshops = list(queries.list_public(territory)[:MAX_LISTED])
     return page_cache.mark_public(
         render(request, "workshops/results/list.html", {"place": territory, "workshops": workshops}), territory
@@ -81,7 +79,7 @@ def _get_published_or_404(request: HttpRequest, reference: str) -> Workshop:
     workshop = queries.find_workshop(reference)
     if workshop is None or workshop.contribution.state not in (State.PUBLISHED, State.ARCHIVED):
         raise Http404
-    layout.set_nearest_page_context(request, workshop.contribution.territory)
+    layout.set_page_territory(request, workshop.contribution.territory)
     return workshop
 
 

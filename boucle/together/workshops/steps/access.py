@@ -23,7 +23,7 @@ def get_facilitated_or_404(request: HttpRequest, reference: str) -> tuple[Worksh
         raise Http404
     rules.check_facilitate(workshop, request.user)
     assert isinstance(request.user, User)
-    layout.set_nearest_page_context(request, workshop.contribution.territory)
+    layout.set_page_territory(request, workshop.contribution.territory)
     return workshop, request.user
 
 
@@ -32,7 +32,7 @@ def get_workshop_or_404(request: HttpRequest, code: str) -> Workshop:
     if workshop is None:
         raise Http404
     if not live_views.is_background_write(request):  # background writes render no page
-        layout.set_nearest_page_context(request, workshop.contribution.territory)
+        layout.set_page_territory(request, workshop.contribution.territory)
     return workshop
 
 

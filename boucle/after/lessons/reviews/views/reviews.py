@@ -71,7 +71,7 @@ TONES = {"solid": "success", "fair": "info", "thin": "warning"}
 @require_safe
 def review_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's reviews with their validity scores and the lessons they raised."""
-    place = layout.enter_territory(request, slug)
+    place = layout.enter_group(request, slug)
     can_manage = rules.can_manage(place.pk, request.user)
     page = Paginator(queries.list_reviews(place), PAGE_SIZE).get_page(request.GET.get("page"))
     raised = queries.group_lessons_by_review([review.pk for review in page], request.user)
@@ -83,7 +83,7 @@ def review_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_safe
 def review_detail(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Show a review and its lessons. Managers can create a lesson from each line of the findings."""
-    place = layout.enter_territory(request, slug)
+    place = layout.enter_group(request, slug)
     review = queries.find_review(place, number)
     if review is None:
         raise Http404
@@ -110,7 +110,6 @@ def _build_review_context(review: Review, raised: list[Lesson]) -> dict[str, Any
 def create_review(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Record a review held during or after an event."""
     place, user = base.get_managed_territory(request, slug)
-    nearest = layout.set_nearest_page_context(request, place)
     return form_actions.form_page(
         request,
         ReviewForm,
@@ -120,7 +119,7 @@ def create_review(request: MemberRequest, slug: str) -> HttpResponseBase:
         cancel_url=reverse("lessons:dashboard", args=[place.slug]),
         guards_enter=True,
         save=lambda data: _save_review(place, user, dict(data)),
-        next_url=lambda review: reverse("lessons:review", args=[nearest.slug, review.pk]),
+        next_url=lambda review: reverse("lessons:review", args=[place.slug, review.pk]),
     )
 
 

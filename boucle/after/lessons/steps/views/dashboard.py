@@ -141,7 +141,7 @@ def edit_embargo(request: MemberRequest, reference: str) -> HttpResponseBase:
         raise Http404
     place = testimony.contribution.territory
     rules.check_manage(place.pk, request.user)
-    layout.set_nearest_page_context(request, place)
+    layout.set_page_territory(request, place)
     url = reverse("lessons:testimony", args=[reference])
     return form_actions.form_page(
         request,

@@ -21,7 +21,7 @@ EXPORT_FORMATS = (("csv", _("CSV (spreadsheet)")), ("json", _("JSON (programs)")
 @require_safe
 def article_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's articles. `?format=` exports the same rows as JSON, CSV, GeoJSON or Atom."""
-    place = layout.enter_territory(request, slug)
+    place = layout.enter_group(request, slug)
     search_filter, filter_messages = parser.parse_filter(request.GET, place, KIND)
     export_format = exports.parse_format(request)
     if export_format:
@@ -44,7 +44,7 @@ def article_list(request: HttpRequest, slug: str) -> HttpResponseBase:
             (label, search_filter.to_query(format=name), exports.FORMATS[name]) for name, label in EXPORT_FORMATS
         ],
         "has_notebooks": notebooks_queries.list_notebooks(place, is_editor=False).exists(),
-        "lessons": reverse("lessons:list", args=[place.slug]),
+        "lessons": reverse("lessons:list", args=[slug]),
         "may_import": accounts_rules.can_coordinate(request.user, place.pk),
     }
     return layout.cache_if_anonymous(request, layout.render_page(request, "library/list.html", context))

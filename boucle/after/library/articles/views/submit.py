@@ -40,7 +40,7 @@ class ArticlePages(ContributionPages):
     def find(self, request: HttpRequest, secret: str) -> Article | None:
         article = lookups.find_contribution_article(lifecycle_queries.find_by_secret(secret))
         if article is not None:
-            layout.set_nearest_page_context(request, article.contribution.territory)
+            layout.set_page_territory(request, article.contribution.territory)
         return article
 
     def build_form(self, request: HttpRequest, own: Article) -> forms.ReviseForm:
@@ -103,7 +103,7 @@ def propose_for_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
     notebook = notebooks_queries.find_notebook(slug)
     if notebook is None or not notebook.is_open:
         raise Http404
-    layout.set_nearest_page_context(request, notebook.territory)
+    layout.set_page_territory(request, notebook.territory)
     context = {"title": _("Suggest an article for this notebook"), "back": reverse("library:notebook", args=[slug])}
     context["back_label"] = notebook.title
     return _serve_proposal_form(request, notebook.territory, {}, context, notebook=notebook)

@@ -39,7 +39,7 @@ def create_inventory(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create an inventory in a territory that the user coordinates."""
     place = or_404(territories_queries.find_by_slug(slug))
     accounts_rules.check_coordinate(request.user, place.pk)
-    layout.set_nearest_page_context(request, place)
+    layout.set_page_territory(request, place)
     return form_actions.form_page(
         request,
         InventoryForm,

@@ -28,8 +28,7 @@ PAGE_SIZE = 25
 @require_safe
 def inventory_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's published inventories. Coordinators also see drafts."""
-    place = layout.get_open_territory_or_404(slug)
-    layout.set_nearest_page_context(request, place)
+    place = layout.enter_territory(request, slug)
     can_manage = request.user.is_authenticated and accounts_rules.can_coordinate(request.user, place.pk)
     inventories = list(queries.list_inventories(place, drafts=can_manage)[:MAX_INVENTORIES])
     plans = power_cut_queries.list_testable_plans(place) if can_manage else []

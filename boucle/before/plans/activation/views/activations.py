@@ -26,7 +26,6 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
-from boucle.foundation.territories import queries as territories_queries
 
 
 @member_view("GET")
@@ -181,7 +180,7 @@ def get_staff_plan(request: HttpRequest, slug: str, *, must_manage: bool = False
     """Return the plan if the user is on its staff. With `must_manage`, the user must also manage the plan."""
     plan = get_object_or_404(Plan.objects.select_related("territory"), slug=slug)
     (rules.check_manage if must_manage else rules.check_staff)(plan, request.user)
-    layout.set_nearest_page_context(request, plan.territory)
+    layout.set_page_territory(request, plan.territory)
     return plan
 
 
@@ -192,9 +191,7 @@ def get_scenario_or_404(plan: Plan, number: int) -> Scenario:
 def _get_activation_or_404(request: HttpRequest, number: int) -> Activation:
     """Return the activation or raise Http404, and set the page context that marks an exercise as such."""
     activation = or_404(board.find_activation(number))
-    layout.set_page_context(
-        request, territories_queries.find_nearest_open(activation.situation.territory), activation.situation
-    )
+    layout.set_page_context(request, activation.situation.territory, activation.situation)
     return activation
 
 

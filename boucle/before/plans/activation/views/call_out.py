@@ -12,7 +12,6 @@ from boucle.before.plans.activation.actions import call_out
 from boucle.before.plans.models import Recipient
 from boucle.foundation.situations.views import layout
 from boucle.foundation.tasks import queries as tasks_queries
-from boucle.foundation.territories import queries as territories_queries
 
 DELAYS_MINUTES = (5, 15, 30, 60)
 
@@ -35,7 +34,7 @@ def answer_call_out(request: HttpRequest, token: str) -> HttpResponseBase:
     recipients = Recipient.objects.select_related("activation__situation__territory", "stands_in_for", "contact")
     recipient = get_object_or_404(recipients, pk=call_out.ANSWER_SIGNER.unsign(token) or 0)
     activation, situation = recipient.activation, recipient.activation.situation
-    layout.set_page_context(request, territories_queries.find_nearest_open(situation.territory), situation)
+    layout.set_page_context(request, situation.territory, situation)
     is_over = activation.ended_at is not None or situation.is_closed
     form = AnswerForm(request.POST)
     if not is_over and form.is_valid():

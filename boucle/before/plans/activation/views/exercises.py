@@ -177,5 +177,5 @@ def choose_exercise_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     query = f"?{request.GET.urlencode()}" if request.GET else ""
     if len(managed) == 1:
         return redirect(reverse("plans:exercise_rehearse", args=[managed[0].slug]) + query)
-    layout.set_nearest_page_context(request, place)
+    layout.set_page_territory(request, place)
     return render(request, "plans/active/rehearse_choose.html", {"place": place, "plans": managed, "query": query})

@@ -43,7 +43,7 @@ class NotePages(ContributionPages):
     def find(self, request: HttpRequest, secret: str) -> Note | None:
         note = queries.find_note_of_contribution(lifecycle_queries.find_by_secret(secret))
         if note is not None:
-            layout.set_nearest_page_context(request, note.section.plan.territory)
+            layout.set_page_territory(request, note.section.plan.territory)
         return note
 
     def get_extra_context(self, own: Note) -> dict[str, Any]:
@@ -135,7 +135,7 @@ def note_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     """Show a note and its outcome."""
     note = views.get_readable_note(request, reference)
     place = note.section.plan.territory
-    layout.set_nearest_page_context(request, place)
+    layout.set_page_territory(request, place)
     context = {
         "shown": notes_queries.build_note_display(note),
         "note": note,

@@ -40,7 +40,7 @@ def pending_note_list(request: MemberRequest, slug: str) -> HttpResponseBase:
 def _get_answerable_note(request: HttpRequest, reference: str) -> tuple[Note, User]:
     note = views.get_readable_note(request, reference)
     rules.check_write(note.section, request.user)
-    layout.set_nearest_page_context(request, note.section.plan.territory)
+    layout.set_page_territory(request, note.section.plan.territory)
     return note, current_user.get_member(request)
 
 

@@ -26,8 +26,7 @@ from boucle.foundation.situations.views import layout
 @require_safe
 def plan_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a territory's own and shared plans. Crisis staff also see those in preparation."""
-    place = layout.get_open_territory_or_404(slug)
-    layout.set_nearest_page_context(request, place)
+    place = layout.enter_territory(request, slug)
     plans = [plan for plan in summary.list_plans_with_counts(place) if rules.can_read(plan, request.user)]
     context = {"place": place, "plans": plans, "can_create": accounts_rules.can_coordinate(request.user, place.pk)}
     context["inner_plans"] = queries.list_inner_public_plans(place)

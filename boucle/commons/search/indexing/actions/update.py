@@ -8,7 +8,7 @@ PostgreSQL. This module maintains the number of documents per term.
 """
 
 import itertools
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import lru_cache
 from typing import Any, TypeVar
@@ -137,9 +137,10 @@ def _lock_contributions(ids: Collection[int]) -> set[str]:
 
 
 def _remove_from_index(ids: Collection[int]) -> set[int]:
-    """Remove these contributions from the index, and return the ids of the territories that listed them."""
+    """Remove these contributions from the index, and return the ids of the territories in which they were."""
     index_rows = IndexRow.objects.filter(contribution__in=ids).order_by()
-    places = set(index_rows.values_list("territory_id", flat=True).distinct())
+    listed = set(index_rows.values_list("contribution_id", "territory_id").distinct())
+    places = _find_narrowest(listed)
     if places:
         index_rows.delete()
     documents = list(Document.objects.filter(contribution__in=ids))
@@ -147,6 +148,19 @@ def _remove_from_index(ids: Collection[int]) -> set[int]:
         _update_term_counts(documents, -1)
         Document.objects.filter(contribution__in=ids).delete()
     return places
+
+
+def _find_narrowest(listed: set[tuple[int, int]]) -> set[int]:
+    """Return each contribution's own territory, from the (contribution, territory) pairs that list it at every level.
+
+    Taking a wider one for the place of the change would invalidate the pages of every commune inside it.
+    """
+    nestings = Within.objects.filter(inside__in={territory for _id, territory in listed}, distance__gt=0)
+    ancestors = defaultdict(list)
+    for inside, outside in nestings.values_list("inside", "outside"):
+        ancestors[inside].append(outside)
+    wider = {(id_, outside) for id_, territory in listed for outside in ancestors[territory]}
+    return {territory for _id, territory in listed - wider}
 
 
 def iter_published(ids: Collection[int], kinds: Collection[str]) -> Iterator[Contribution]:

@@ -8,12 +8,11 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from boucle.during.crisis.alerts import display, exports, queries
-from boucle.during.crisis.enums import CapMessageType
+from boucle.during.crisis.alerts import banner, exports, queries
 from boucle.during.crisis.sources import coverage
 from boucle.during.crisis.sources import queries as sources_queries
 from boucle.during.crisis.sources.presets import OFFICIAL_SITES
-from boucle.during.crisis.views import get_public_home
+from boucle.during.crisis.views import get_watched_territory
 from boucle.foundation.core import page_cache
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
@@ -23,12 +22,12 @@ from boucle.foundation.situations.views import layout
 @require_safe
 def public_alert_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List the alerts and official warnings in force in a territory."""
-    territory = layout.set_nearest_page_context(request, layout.find_covered_territory(slug) or get_public_home(slug))
-    current = queries.list_shown(territory)
+    territory = get_watched_territory(slug)
+    layout.set_page_territory(request, territory)
     context = {
         "place": territory,
-        "alerts": [display.localize_for_public(alert) for alert in current if alert.type != CapMessageType.CANCEL],
-        "ends": [display.LocalizedAlert(alert) for alert in current if alert.type == CapMessageType.CANCEL],
+        "alerts": banner.list_banner_alerts(territory),
+        "ends": banner.list_current_ends(territory),
         "official_warnings": sources_queries.list_alerts_in_force(territory),
         "coverage": coverage.get_coverage(territory),
         "official_sites": OFFICIAL_SITES.get(territory.country, []),
@@ -40,7 +39,7 @@ def public_alert_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_safe
 def alert_feed(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Serve a territory's alerts as an Atom feed that links to their CAP files."""
-    territory = get_public_home(slug)
+    territory = get_watched_territory(slug)
     title = _("Alerts, %(place)s") % {"place": territory.name}
     language = translation.get_language() or "fr"
     feed = exports.render_feed(territory, queries.list_feed_alerts(territory), title=title, language=language)

@@ -32,7 +32,7 @@ from boucle.foundation.tasks.models import Task
 
 OF_ROOM: tuple[Any, ...] = (
     *(models.FieldMember, models.Signal, models.Message, models.SimilarityKey, models.ResourceRequest),
-    *(models.Shelter, models.PublicAlert, models.Zone, models.Resource, models.Commitment),
+    *(models.Shelter, models.PublicAlert, models.Zone, models.Resource, models.Commitment, models.Transfer),
 )
 OF_SITUATION: tuple[Any, ...] = (Task, Campaign, PendingProposal, models.Proposal, models.DoorTeam, models.PartyAccess)
 

@@ -20,6 +20,8 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.danger import detector
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import match_overlapping
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -117,8 +119,13 @@ def record_counts(*, site: Party, expected: int, counts: dict[str, int], user: U
 
 
 @transaction.atomic
-def add_party(*, situation: Situation, draft: PartyDraft, report: Report, form_key: UUID) -> Party:
-    """List a party that staff or a resident describes. A form that is sent twice counts once."""
+def add_party(
+    *, situation: Situation, draft: PartyDraft, report: Report, form_key: UUID, place: Territory | None = None
+) -> Party:
+    """List a party that staff or a resident describes. A form that is sent twice counts once.
+
+    `place` is a resident's commune, or their group if they named none.
+    """
     origin = "self" if report.source == StatusSource.SELF else "staff"
     key = f"{origin}:{uuid5(form_key, f'{draft} {report.status} {report.place} {report.note}')}"
     new = _build_party(situation, draft, key)
@@ -126,12 +133,36 @@ def add_party(*, situation: Situation, draft: PartyDraft, report: Report, form_k
     if party is not new:
         return party
     # Residents do not choose a crisis. Tell each one that evacuates their address, may do so, or seems to list them.
-    for other in queries.select_overlapping(situation).order_by("pk") if origin == "self" else ():
+    others = queries.select_overlapping(situation).filter(match_overlapping((place or situation.territory).pk))
+    for other in others.order_by("pk") if origin == "self" else ():
         [twin] = listing.add_parties(situation=other, drafts=[_build_party(other, draft, key)])
         may_be_inside = not party.zone_id and addresses.select_evacuated_zones(other).exists()
         if not (twin.zone_id or may_be_inside or twin.similar_to_id or twin.status_at):
             twin.delete()
     return record(party=party, report=report)
+
+
+@transaction.atomic
+def move_party(*, party: Party, situation: Situation) -> None:
+    """Move a party that `queries.is_movable` accepts to another crisis's list, with its history."""
+    former_id = party.situation_id
+    twin = situation.parties.filter(key=party.key).first()
+    Party.objects.filter(similar_to=party).update(similar_to=None)
+    party.situation = situation
+    party.key = f"{party.key}:moved" if twin else party.key
+    party.street = ""
+    party.similar_to = party.taken_by = party.taken_until = None
+    party.zone = addresses.find_evacuated_zone(situation, party.address)
+    party.instruction = Instruction.LEAVE if party.zone else ""
+    if party.zone:
+        addresses.StreetIndex.load(situation).place(party)
+    party.save()
+    if twin:
+        listing.link(party=party, other=twin)
+    else:
+        listing.propose_links(situation, [party])
+    status.refresh([party.pk])
+    status.announce(former_id)
 
 
 def _build_party(situation: Situation, draft: PartyDraft, key: str) -> Party:

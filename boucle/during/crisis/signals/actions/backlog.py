@@ -25,7 +25,7 @@ UNTOUCHED = (
     queue.OPEN
     & queue.UNREAD
     & Q(is_sorted=False, verification_level=VerificationLevel.REPORTED, messages_count=1, messages__replies=None)
-    & Q(tasks=None, entries=None, checks=None, notices=None)
+    & Q(tasks=None, entries=None, checks=None, notices=None, transfers=None)
 )
 
 

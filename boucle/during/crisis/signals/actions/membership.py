@@ -5,11 +5,12 @@ from itertools import groupby
 from operator import attrgetter
 
 from django.db import transaction
+from django.db.models import Exists, OuterRef
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions
 from boucle.during.crisis.classification import classifier
-from boucle.during.crisis.enums import MessageCategory, Urgency, VerificationLevel
+from boucle.during.crisis.enums import CLAIM_DURATION, MessageCategory, Urgency, VerificationLevel
 from boucle.during.crisis.models import Message, Notice, Room, Signal, SimilarityKey
 from boucle.during.crisis.signals import queries, rules, similarity_index
 from boucle.during.crisis.signals.actions import attention, dispatch, quotations, source_counts
@@ -17,6 +18,8 @@ from boucle.during.crisis.signals.actions.indexing import index_signals
 from boucle.during.crisis.signals.locks import lock_signal
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.personal_data.actions import columns
@@ -50,6 +53,7 @@ def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
     absorbed.messages.update(signal=target)
     Notice.objects.filter(signal=absorbed).update(signal=target)
     absorbed.merged.update(merged_into=target)
+    absorbed.transfers.update(signal=target)
     absorbed.merged_into, absorbed.holder, absorbed.held_until = target, None, None
     absorbed.messages_count = absorbed.source_count = 0
     absorbed.save()
@@ -80,6 +84,29 @@ def _merge_unread_and_urgency(target: Signal, absorbed: Signal) -> None:
             target.reading, target.is_sorted = absorbed.reading, absorbed.is_sorted
         if target.verification_level == VerificationLevel.DENIED:
             attention.reopen_denied(target)
+
+
+@transaction.atomic
+def move_signal(*, signal: Signal, room: Room) -> None:
+    """Move a signal and its reports to another room. Both rooms must be locked.
+
+    Its tasks stay with the teams of the former room, so they must not make it look attended in the new one.
+    """
+    former = signal.room
+    known = room.messages.filter(origin=OuterRef("origin"), external_id=OuterRef("external_id"))
+    signal.messages.exclude(external_id="").filter(Exists(known)).update(external_id="")  # a source wrote to both
+    signal.messages.update(room=room)
+    SimilarityKey.objects.filter(signal=signal).update(room=room)
+    signal.merged.update(room=room)
+    for report in Contribution.objects.filter(messages__signal=signal):
+        lifecycle_actions.move(contribution=report, situation=room.situation)
+    signal.tasks.clear()
+    signal.room = room
+    signal.holder = signal.held_until = None
+    signal.attention_at = clock.now() + CLAIM_DURATION
+    signal.save(update_fields=["room", "holder", "held_until", "attention_at"])
+    for each in (former, room):
+        live_actions.broadcast(each.channel, what="signal", id=signal.pk, count=0)
 
 
 @transaction.atomic

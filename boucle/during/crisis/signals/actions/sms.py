@@ -12,11 +12,11 @@ from boucle.before.plans.models import Recipient
 from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import AlertSubscriber, Message, Reply, Signal
-from boucle.during.crisis.signals import queue, senders
+from boucle.during.crisis.signals import queue, routing, senders
 from boucle.during.crisis.signals.actions import calls
 from boucle.during.crisis.signals.actions.ingest import MessageDraft, ingest_messages
-from boucle.during.crisis.signals.reporting import actions as reporting_actions
 from boucle.during.crisis.signals.rooms import list_open_situations
+from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.during.mutual_aid.register import sms as register_sms
 from boucle.foundation.accounts.models import User
@@ -28,6 +28,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.models import IncomingSms
 from boucle.foundation.territories import queries as territories_queries
@@ -38,41 +39,29 @@ MAX_REPLY_LENGTH = 450  # three SMS
 
 
 def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
-    """Route an SMS to the crisis room of its sender's territory, or to staff review if no crisis is open.
+    """Route an SMS to the crisis room of its sender's territory, or to staff review if no crisis covers it.
 
-    The sender's territory is the last one that texted the number, or else one that has the number on file. An SMS from
-    an unknown number goes to the newest crisis. Returns False if no territory can receive the SMS.
+    An SMS from an unknown number goes to the group of the newest crisis, and is offered to every other room. Returns
+    False if no territory can receive the SMS.
     """
     text = message.text or _("An SMS without text.")
-    territory = sms_queries.find_last_territory(message) or senders.find_territory(message.number)
-    situation = situations_queries.get_current_situation(territory) if territory else list_open_situations().first()
-    if situation is not None:
-        if conversation := _find_conversation(message.number):
-            situation = conversation.room.situation
-        else:
-            place = territory or situation.territory
-            situation = reporting_actions.find_matching_situation(place, {"text": text}) or situation
-        room = actions.get_or_create_room(situation)
-        contact = calls.create_sender_contact(
-            room, name=_describe_sender(message.number, situation.territory), phone=message.number
-        )
-        draft = MessageDraft(
-            text,
-            Origin.SMS,
-            external_id=str(message.pk),
-            author=message.number,
-            contact=contact,
-            signal_id=conversation.signal_id if conversation else None,
-        )
-        [received] = ingest_messages(room=room, drafts=[draft])
-        events.sms_received.send(None, number=message.number, message=text, is_urgent=received.is_urgent)
-        _answer(message, received, territory or situation.territory)
-        return True
-    territory = territory or territories_queries.list_open_territories().first()
-    if territory is not None:
-        _submit_for_review(territories_queries.find_nearest_open(territory), message.number, text)
-        messages_actions.answer_sms(message=message, territory=territory, is_emergency=detector.may_be_in_danger(text))
-    return territory is not None
+    known = _find_sender_territory(message)
+    place = known or _find_default_group()
+    if place is None:
+        return False
+    conversation = _find_conversation(message.number)
+    situation = conversation.room.situation if conversation else _choose_situation(place, text)
+    item: Signal | Need
+    if situation is None:
+        item = _submit_for_review(place, message.number, text)
+        messages_actions.answer_sms(message=message, territory=place, is_emergency=detector.may_be_in_danger(text))
+    else:
+        received = _ingest_in_room(message, text, situation, conversation)
+        _answer(message, received, known or situation.territory)
+        item = received.signal
+    if conversation is None:
+        events.others_concerned.send(type(item), item=item, place=known)
+    return True
 
 
 @transaction.atomic
@@ -96,6 +85,45 @@ def reply_to_sender(*, message: Message, user: User, text: str, key: UUID) -> No
     Reply.objects.get_or_create(
         sms=notified.sms[0], defaults={"message": message, "text": text, "by": user, "at": clock.now()}
     )
+
+
+def _find_sender_territory(message: IncomingSms) -> Territory | None:
+    """Return the territory that last texted the number, or the one that has it on file if that is more precise."""
+    last = sms_queries.find_last_territory(message)
+    on_file = senders.find_territory(message.number)
+    if last is None or (on_file and territories_queries.is_within(on_file.pk, last.pk)):
+        return on_file
+    return last
+
+
+def _find_default_group() -> Territory | None:
+    newest = list_open_situations().first()
+    if newest is None:
+        return territories_queries.list_open_territories().first()
+    return territories_queries.find_group(newest.territory)
+
+
+def _choose_situation(place: Territory, text: str) -> Situation | None:
+    situation = routing.find_route(place, {"text": text}, situations_queries.list_overlapping(place)).situation
+    return None if situation is None or situation.is_closed else situation
+
+
+def _ingest_in_room(sms: IncomingSms, text: str, situation: Situation, conversation: Message | None) -> Message:
+    room = actions.get_or_create_room(situation)
+    contact = calls.create_sender_contact(
+        room, name=_describe_sender(sms.number, situation.territory), phone=sms.number
+    )
+    draft = MessageDraft(
+        text,
+        Origin.SMS,
+        external_id=str(sms.pk),
+        author=sms.number,
+        contact=contact,
+        signal_id=conversation.signal_id if conversation else None,
+    )
+    [received] = ingest_messages(room=room, drafts=[draft])
+    events.sms_received.send(None, number=sms.number, message=text, is_urgent=received.is_urgent)
+    return received
 
 
 def _find_conversation(number: str) -> Message | None:
@@ -136,12 +164,13 @@ def _describe_sender(number: str, territory: Territory) -> str:
     return ", ".join(filter(None, [subscriber.name[:30], subscriber.address]))[:80] if subscriber else ""
 
 
-def _submit_for_review(territory: Territory, number: str, text: str) -> None:
+def _submit_for_review(territory: Territory, number: str, text: str) -> Need:
     title = _("SMS received outside a crisis")
-    needs_actions.submit_need(
+    proposed = needs_actions.submit_need(
         territory=territory,
         content={"title": title, "text": text, "territory": territory.code},
         contact=ContactDetails(name=_describe_sender(number, territory) or _("Sender of the SMS"), phone=number),
         follow=None,
         needs_review=True,
     )
+    return proposed.contribution.need

@@ -1,25 +1,22 @@
 """Submit, correct, withdraw and erase residents' reports, and update the matching messages in the crisis room."""
 
 from collections.abc import Callable
-from datetime import timedelta
 from functools import partial
 from typing import Any
 from uuid import UUID
 
 from django.db import transaction
-from django.db.models import F, Q, QuerySet
-from django.utils.translation import gettext as _
+from django.db.models import Q, QuerySet
 
-from boucle.during.crisis import actions
+from boucle.during.crisis import actions, events
 from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Message, Observation, Room, Signal
-from boucle.during.crisis.signals import queue, similarity_index
+from boucle.during.crisis.signals import queue, routing
 from boucle.during.crisis.signals.actions import ingest, membership
-from boucle.foundation.accounts import queries as accounts_queries
-from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
-from boucle.foundation.core import clock, fast_select
+from boucle.foundation.core import clock
 from boucle.foundation.core.images import EncodedImage
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -28,17 +25,12 @@ from boucle.foundation.lifecycle.actions.contact import RETENTION_AFTER_SITUATIO
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, Transition
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.models import Territory
-
-ACCEPTED_AFTER_CLOSING = timedelta(days=2)  # for forms opened before the situation closed
 
 
 def submit_observation(
     *,
-    territory: Territory,
+    route: routing.Route,
     content: dict[str, Any],
     photo: EncodedImage | None,
     contact: lifecycle_actions.ContactDetails,
@@ -46,28 +38,27 @@ def submit_observation(
     user: User | None = None,
     form_key: UUID | None = None,
     follow: Callable[[str], str],
-    home: Territory | None = None,
-    crisis: str = "",
     is_urgent: bool = False,
 ) -> lifecycle_actions.ProposalResult:
-    """Store a report and send it to a crisis room. Raises NotAllowedError if no room can receive it.
+    """Store a report and send it to a crisis room, which `route` must have.
 
     `author` identifies a repeat author who left no phone or email. `follow` returns the path of the private page, given
-    its secret. `home` is the territory whose form was used. `crisis` is the id of the situation that the author chose.
+    its secret.
     """
-    situation = _choose_situation(territory, home or territory, content, crisis)
+    situation = route.situation
+    assert situation is not None
     classification = classifier.classify_with_danger([content["text"]])[0]
     room = actions.get_or_create_room(situation)
 
     def prepare(report: Contribution) -> Callable[[lifecycle_actions.ProposalResult], None]:
         draft = _build_draft(report, situation, contact.phone or contact.email or author, is_urgent)
         save_message = ingest.prepare_message(room=room, draft=draft, classification=classification)
-        return partial(_complete_report, photo, follow if contact.email else None, save_message)
+        return partial(_complete_report, route, photo, follow if contact.email else None, save_message)
 
     return lifecycle_actions.propose(
         kind="observation",
-        territory=territory,
-        content={**content, "topic": classification.topic},
+        territory=route.place,
+        content={**content, "territory": route.place.code, "topic": classification.topic},
         by=rules.Principal(user=user),
         situation=None if situation.is_closed else situation,
         contact=contact,
@@ -77,6 +68,7 @@ def submit_observation(
 
 
 def _complete_report(
+    route: routing.Route,
     photo: EncodedImage | None,
     follow: Callable[[str], str] | None,
     save_message: Callable[[], object],
@@ -86,73 +78,14 @@ def _complete_report(
     if follow:
         messages_actions.send_receipt(contribution=proposed.contribution, path=follow(proposed.secret))
     save_message()
+    if route.may_concern_others:
+        signal = Signal.objects.get(messages__contribution=proposed.contribution)
+        events.others_concerned.send(Signal, item=signal, place=route.place)
 
 
 def _save_photo(contribution: Contribution, photo: EncodedImage | None) -> None:
     if photo is not None:
         Observation.objects.filter(pk=contribution.pk).update(photo=photo.image)
-
-
-def _choose_situation(territory: Territory, home: Territory, content: dict[str, Any], chosen: str) -> Situation:
-    situation = find_matching_situation(territory, content, chosen) or find_receiving_situation(territory, home)
-    if situation is None:
-        raise rules.NotAllowedError(_("Nobody follows reports here at the moment. In danger, call 112."))
-    return situation
-
-
-def find_receiving_situation(territory: Territory, home: Territory) -> Situation | None:
-    """Return the situation that should receive a report about `territory`, or None.
-
-    `home` is the territory whose form was used. Try these in order:
-    - The current situation of `territory`.
-    - An open situation in a territory that encloses `territory` or lies inside `home`.
-    - A situation that has just closed in one of those territories.
-    """
-    if current := situations_queries.get_current_situation(territory):
-        return current
-    related = Situation.objects.filter(Q(territory__outward__outside=home) | Q(territory__inward__inside=territory))
-    recent = related.filter(Q(closed_at=None) | Q(closed_at__gt=clock.now() - ACCEPTED_AFTER_CLOSING))
-    ordered = recent.public().order_by(F("closed_at").desc(nulls_first=True), "-id")
-    return ordered.select_related("territory").first()
-
-
-def find_matching_situation(territory: Territory, content: dict[str, Any], chosen: str = "") -> Situation | None:
-    """Choose the situation for a report when several open situations cover the territory.
-
-    Return the situation that has the most similar messages. If no message is similar, return the situation that the
-    author selected (`chosen` is its id). Return None if there is neither, or if fewer than two situations are open.
-    """
-    running = _list_covering_situations(territory.pk)
-    if len(running) < 2:
-        return None
-    place, lat, lon = content.get("address", ""), content.get("lat"), content.get("lon")
-    features = similarity_index.extract_features(content["text"], Origin.RESIDENT, place, lat, lon, "")
-    scores = {}
-    for situation in running:
-        candidates = similarity_index.load_candidates(actions.get_or_create_room(situation), [features])
-        if match := candidates.find_match(features):
-            scores[situation] = match.score
-    default = next((each for each in running if str(each.pk) == chosen), None)
-    return max(scores, key=scores.__getitem__, default=default)
-
-
-@fast_select.cache_sql
-def _list_covering_situations(territory_id: int) -> QuerySet[Situation]:
-    return Situation.objects.running().public().filter(territory__inward__inside=territory_id)
-
-
-def is_crisis_only_elsewhere(territory: Territory, home: Territory) -> bool:
-    """Return whether a report about `territory` would go to a crisis that does not cover that territory.
-
-    Return False if no member is responsible for `territory`. In that case, only the staff of the other crisis can read
-    the report.
-    """
-    situation = None if territory == home else find_receiving_situation(territory, home)
-    if situation is None or territories_queries.is_within(territory.pk, situation.territory_id):
-        return False
-    return Scope.objects.filter(
-        accounts_queries.match_covering(territory.pk, None), can_operate=True, user__is_active=True
-    ).exists()
 
 
 def _build_draft(
@@ -213,8 +146,7 @@ def sync_after_transition(transition_id: int) -> None:
     contribution = Transition.objects.select_related("contribution__situation").get(pk=transition_id).contribution
     if contribution.state != State.WITHDRAWN:
         Observation.objects.filter(pk=contribution.pk).update(awaits_erasure=False)
-        place = contribution.territory
-        situation = contribution.situation or find_receiving_situation(place, place)
+        situation = contribution.situation or routing.find_receiving_situation(contribution.territory)
         if contribution.erased_at is None and not contribution.messages.exists() and situation is not None:
             room = actions.get_or_create_room(situation)
             ingest.ingest_messages(room=room, drafts=[_build_draft(contribution, situation)])

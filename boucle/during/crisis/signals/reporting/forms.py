@@ -15,10 +15,9 @@ from boucle.foundation.danger.forms import DangerForm
 from boucle.foundation.guard.forms import HelpRequestForm, copy_with_value
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.forms import VersionedForm
-from boucle.foundation.situations import queries as situations_queries
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.enums import Level
-from boucle.foundation.territories.forms import AddressChoiceForm, PlaceForm
+from boucle.foundation.territories.forms import AddressChoiceForm, HelpPlaceForm, PlaceForm
 from boucle.foundation.territories.models import Territory
 
 MAX_TITLE_LENGTH = 120
@@ -120,7 +119,7 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
         }
 
 
-class ReportForm(ObservationForm, HelpRequestForm):
+class ReportForm(ObservationForm, HelpPlaceForm, HelpRequestForm):
     phone = PhoneField(label=gettext_lazy("Your telephone"), required=False)
     email = EmailField(
         label=gettext_lazy("Your email address"),
@@ -129,26 +128,20 @@ class ReportForm(ObservationForm, HelpRequestForm):
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
     )
 
-    def __init__(self, *args: Any, **options: Any) -> None:
+    def __init__(self, *args: Any, running: list[Situation], **options: Any) -> None:
         super().__init__(*args, **options)
-        running = situations_queries.list_overlapping(self.home)
-        if len(running) > 1:
-            # Any value is accepted, because a crisis may close while the form is open.
-            self.fields["crisis"] = forms.CharField(
-                label=_("Which event is it about?"),
-                required=False,
-                widget=forms.RadioSelect(choices=[(str(each.pk), each.name) for each in running]),
-            )
+        self.accept_whole_group()
+        # Any value is accepted, because a crisis may close while the form is open.
+        choices = [(str(each.pk), each.located_name) for each in running]
+        self.asks_crisis = len(running) > 1
+        self.fields["crisis"] = forms.CharField(
+            label=_("Which event is it about?"), required=False, widget=forms.RadioSelect(choices=choices)
+        )
 
     def clean(self) -> dict[str, Any]:
         cleaned = super().clean()
-        if (
-            self.place == self.home
-            and self.home.level != Level.COMMUNE
-            and situations_queries.get_current_situation(self.home) is None
-            and "commune" not in self.errors
-        ):
-            self.add_error("commune", _("Enter the commune: each has its own crisis room."))
+        if "text" in cleaned:
+            cleaned["text"] = self.add_unknown_commune(cleaned["text"])
         return cleaned
 
     def contact(self) -> ContactDetails:

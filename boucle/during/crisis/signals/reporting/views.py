@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from typing import Any, cast
+from uuid import UUID
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
@@ -11,10 +12,10 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.crisis.models import Observation, Room
+from boucle.during.crisis.models import Observation
+from boucle.during.crisis.signals import routing
 from boucle.during.crisis.signals.reporting import actions, progress
 from boucle.during.crisis.signals.reporting.forms import CorrectReportForm, ReportForm
-from boucle.during.crisis.signals.rooms import list_open_situations
 from boucle.during.crisis.views import get_watched_territory
 from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.during.mutual_aid.needs.views import PAGES as NEED_PAGES
@@ -23,18 +24,16 @@ from boucle.foundation.accounts.views import current_user
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.views import accepts_help_requests
 from boucle.foundation.lifecycle import queries, rules
-from boucle.foundation.lifecycle.actions import ProposalResult
+from boucle.foundation.lifecycle.actions import ContactDetails, ProposalResult
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form, share_reads
+from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form
 from boucle.foundation.lifecycle.views.contribution_pages import ContributionPages
 from boucle.foundation.situations import queries as situations_queries
-from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.enums import Level
-from boucle.foundation.territories.models import Outline, Territory
+from boucle.foundation.territories.models import Territory
 
 PHOTO_DROPPED = gettext_lazy("Your photo could not be read. Your report was recorded without it.")
 
@@ -58,7 +57,7 @@ class ReportPages(ContributionPages):
         contribution = queries.find_by_secret(secret)
         if contribution is None or contribution.kind != "observation":
             return None
-        layout.set_nearest_page_context(request, contribution.territory)
+        layout.set_page_territory(request, contribution.territory)
         return Observation.objects.defer("photo").select_related("contribution").get(pk=contribution.pk)
 
     def get_extra_context(self, own: Observation) -> dict[str, Any]:
@@ -124,61 +123,75 @@ PAGES = ReportPages()
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 @cache_blank_form
-@share_reads(Outline, Room, Situation)
 def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Report an observation to the crisis room without an account. With no open situation, shows whom to call."""
-    requested = get_watched_territory(slug)
-    place, visitor = layout.set_nearest_page_context(request, requested), guard_rules.get_visitor(request)
+    place = get_watched_territory(slug)
+    layout.set_page_context(request, place, None)
+    visitor = guard_rules.get_visitor(request)
     context: dict[str, Any] = {
         "title": _("Report what you see"),
         "phone": lambda: find_help_phone(place),  # the receipt does not show it
-        "back": reverse("mutual_aid:start", args=[territories_queries.find_nearest_open(place).slug]),
+        "back": reverse("mutual_aid:start", args=[place.slug]),
         "back_label": _("Help one another"),
     }
-    is_open = situations_queries.get_current_situation(place) is not None or _has_situation_inside(place)
-    if not is_open and (request.method != "POST" or actions.find_receiving_situation(place, place) is None):
-        context |= {"place": place, "text": request.POST.get("text", "")}
-        return layout.render_page(request, "crisis/reporting/no_crisis.html", context)
-    initial = {"commune": requested.name} if requested != place and requested.level == Level.COMMUNE else {}
+    running = situations_queries.list_overlapping(place)
+    if request.method != "POST" and not running and not _has_crisis_in_group(place):
+        return layout.render_page(request, "crisis/reporting/no_crisis.html", {**context, "place": place})
     form = ReportForm(
-        form_actions.get_post_data(request), request.FILES or None, territory=place, visitor=visitor, initial=initial
+        form_actions.get_post_data(request), request.FILES or None, territory=place, running=running, visitor=visitor
     )
 
     def write() -> ProposalResult | HttpResponse:
         context["warning"] = str(PHOTO_DROPPED) if form.is_photo_dropped else ""
-        if actions.is_crisis_only_elsewhere(form.place, place):
-            return _submit_as_help_request(request, form, context)
+        content = form.get_content()
+        route = routing.find_route(form.place, content, running, form.cleaned_data["crisis"])
+        if route.situation is None:
+            return submit_as_help_request(
+                request,
+                context,
+                place=route.place,
+                content=content,
+                contact=replace(form.contact(), name=_("Author of the report"), street=content["address"]),
+                form_key=form.cleaned_data["key"],
+                is_urgent=form.may_be_in_danger,
+            )
         return actions.submit_observation(
-            territory=form.place,
-            content=form.get_content(),
+            route=route,
+            content=content,
             photo=form.cleaned_data["photo"],
             contact=form.contact(),
             author=visitor.network,
             user=current_user.get_member_or_none(request),
             form_key=form.cleaned_data["key"],
             follow=PAGES.build_private_path,
-            home=place,
-            crisis=form.cleaned_data.get("crisis", ""),
             is_urgent=form.may_be_in_danger,
         )
 
     return PAGES.handle_proposal(request, form, write, context)
 
 
-def _has_situation_inside(place: Territory) -> bool:
-    return list_open_situations().filter(territory__outward__outside=place).exists()
-
-
-def _submit_as_help_request(request: HttpRequest, form: ReportForm, context: dict[str, Any]) -> HttpResponse:
-    """Submit a report that no crisis room covers as a request for help, which the commune's own members will see."""
-    content = form.get_content()
+def submit_as_help_request(
+    request: HttpRequest,
+    context: dict[str, Any],
+    *,
+    place: Territory,
+    content: dict[str, Any],
+    contact: ContactDetails,
+    form_key: UUID,
+    is_urgent: bool,
+) -> HttpResponse:
+    """Store what no crisis room covers as a request for help, which the place's own members see. Return the receipt."""
     proposed = needs_actions.submit_need(
-        territory=form.place,
-        content={**content, "title": _("Report outside a crisis room"), "address": ""},
-        contact=replace(form.contact(), name=_("Author of the report"), street=content["address"]),
-        form_key=form.cleaned_data["key"],
+        territory=place,
+        content={**content, "title": _("Report outside a crisis room"), "address": "", "territory": place.code},
+        contact=contact,
+        form_key=form_key,
         follow=NEED_PAGES.build_private_path,
-        alarm=content["text"] if form.may_be_in_danger else "",
+        alarm=content["text"] if is_urgent else "",
         needs_review=True,
     )
-    return cast(HttpResponse, NEED_PAGES.render_receipt(request, proposed, {**context, "rerouted_from": form.place}))
+    return cast(HttpResponse, NEED_PAGES.render_receipt(request, proposed, {**context, "rerouted_from": place}))
+
+
+def _has_crisis_in_group(place: Territory) -> bool:
+    return bool(situations_queries.list_overlapping(territories_queries.find_group(place)))

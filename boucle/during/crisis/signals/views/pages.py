@@ -4,6 +4,7 @@ from functools import cache
 from typing import Any
 from uuid import UUID
 
+from django.contrib import messages
 from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.shortcuts import redirect, render
@@ -13,7 +14,15 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.during.crisis.enums import SHORT_CATEGORY_LABELS, MessageCategory, Origin, Topic, Urgency, VerificationLevel
+from boucle.during.crisis.enums import (
+    SHORT_CATEGORY_LABELS,
+    MessageCategory,
+    Origin,
+    Topic,
+    TransferOutcome,
+    Urgency,
+    VerificationLevel,
+)
 from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.signals import queue, suggestions
 from boucle.during.crisis.signals.actions import calls, sms, triage
@@ -21,6 +30,7 @@ from boucle.during.crisis.signals.forms import CallForm
 from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import clock, ids
+from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.params import get_seen, parse_int
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.views import form_actions
@@ -118,10 +128,21 @@ def get_signal_or_404(request: HttpRequest, ctx: RoomContext, signal: int) -> Si
     """Return the signal, with `last_seen_message` set to the id of the last message that the user's page showed."""
     found = ctx.room.signals.select_related("holder", "merged_into").filter(pk=signal).first()
     if found is None:
+        if request.method == "POST" and (message := _describe_departure(ctx, signal)):
+            raise NotAllowedError(message)
         raise Http404
     found.room = ctx.room
     found.last_seen_message = get_seen(request, "last_message")
     return found
+
+
+def _describe_departure(ctx: RoomContext, signal: int) -> str:
+    """Say where a signal went, if another room took it over from this one."""
+    departed = Signal.objects.exclude(room=ctx.room).filter(
+        pk=signal, transfers__holder=ctx.room.situation.territory_id, transfers__outcome=TransferOutcome.ACCEPTED
+    )
+    place = departed.values_list("room__situation__territory__name", flat=True).first()
+    return _("This signal was transferred to %(place)s.") % {"place": place} if place else ""
 
 
 @require_safe
@@ -129,6 +150,9 @@ def get_signal_or_404(request: HttpRequest, ctx: RoomContext, signal: int) -> Si
 def signal_detail(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """Show a signal with its messages, tasks and similar signals. A merged signal redirects to its target."""
     ctx = get_room_context(request, number)
+    if message := _describe_departure(ctx, signal):
+        messages.info(request, message)
+        return redirect("crisis:signals", number)
     found = get_signal_or_404(request, ctx, signal)
     if found.merged_into is not None:
         return redirect("crisis:signal", number, found.merged_into.pk)

@@ -23,7 +23,6 @@ from boucle.during.crisis.sources.engine import areas, cap
 from boucle.foundation.core import clock
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.models import Territory
 
 DEFAULT_DURATION = timedelta(days=1)  # CAP lets the recipient choose when an alert without an expiry time ends
 RETENTION = timedelta(days=30)  # for ended alerts that concern another place
@@ -113,7 +112,7 @@ def _save_alert(*, source: Source, alert: cap.Alert, address: str, footprint: ar
         )
     record.save()
     if record.status == CapStatus.ACTUAL and (was_here or record.is_here or any(each.is_here for each in ended)):
-        invalidate_pages([source.territory_id])
+        territories_actions.bump_revision(territory_id=source.territory_id)
         log_alert(source, record, record.sent_at)
         # The update itself is not logged, so log the end of the alert that it replaces.
         if record.severity not in LOGGED_SEVERITIES:
@@ -254,7 +253,7 @@ def withdraw_unlisted(*, source: Source, listed: Collection[str] | None) -> None
         was_over, alert.absences, alert.is_over = alert.is_over, absences, absences == MAX_ABSENCES
         alert.save(update_fields=["absences", "is_over"])
         if alert.is_over != was_over and alert.is_here and alert.status == CapStatus.ACTUAL:
-            invalidate_pages([source.territory_id])
+            territories_actions.bump_revision(territory_id=source.territory_id)
             log_alert(source, alert, clock.now())
 
 
@@ -298,7 +297,7 @@ def expire_alerts() -> int:
         count = ended.update(is_over=True)
         territory_ids |= _drop_ended_periods()
         if territory_ids:
-            invalidate_pages(territory_ids)
+            territories_actions.bump_revisions(territory_ids=territory_ids)
     return count
 
 
@@ -312,12 +311,6 @@ def _drop_ended_periods() -> set[int]:
             ExternalAlert.objects.filter(pk=alert.pk).update(periods=remaining, is_over=not remaining)
             territory_ids.add(alert.source.territory_id)
     return territory_ids
-
-
-def invalidate_pages(territory_ids: Collection[int]) -> None:
-    """Invalidate the cached pages of these territories and of those inside them, which show the same alerts."""
-    inside = Territory.objects.open().filter(outward__outside__in=territory_ids).values_list("pk", flat=True)
-    territories_actions.bump_revisions(territory_ids={*territory_ids, *inside})
 
 
 def purge_alerts() -> int:

@@ -20,6 +20,7 @@ from boucle.during.crisis.sources import footprints, presets
 from boucle.during.crisis.sources.actions import external_alerts
 from boucle.during.crisis.sources.engine import areas, awareness, ecowatt, vigicrues, vigilance, warning_zones
 from boucle.foundation.core import clock, ids
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 
 
@@ -189,4 +190,4 @@ def _replace_alerts(source: Source, alerts: Sequence[ExternalAlert], *, unchange
         alert.save()
         external_alerts.log_alert(source, alert, now)
     if has_changed or wanted:
-        external_alerts.invalidate_pages([source.territory_id])
+        territories_actions.bump_revision(territory_id=source.territory_id)

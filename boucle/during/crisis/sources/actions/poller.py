@@ -27,6 +27,7 @@ from boucle.during.crisis.sources.fetchers import FetchError, FetchResult
 from boucle.during.crisis.sources.gauges import actions as gauges_actions
 from boucle.during.crisis.sources.proposals import actions as proposals_actions
 from boucle.foundation.core import clock, ids, text
+from boucle.foundation.territories import actions as territories_actions
 
 logger = logging.getLogger("boucle.work")
 LEASE_DURATION = timedelta(minutes=5)  # after this, another worker may claim the source
@@ -248,7 +249,7 @@ def _invalidate_public_pages(source: Source, *, is_current: bool) -> None:
     `source` holds the values from before the poll. `is_current` is the state after the poll.
     """
     if source.type in WARNING_SOURCE_TYPES and coverage.is_current(source) != is_current:
-        external_alerts.invalidate_pages([source.territory_id])
+        territories_actions.bump_revision(territory_id=source.territory_id)
 
 
 def _ingest_entries(source: Source, entries: Sequence[Entry]) -> int:

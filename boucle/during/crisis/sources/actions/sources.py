@@ -8,13 +8,13 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis.enums import SourceType
 from boucle.during.crisis.models import Source
 from boucle.during.crisis.sources import error_messages, presets
-from boucle.during.crisis.sources.actions import external_alerts
 from boucle.during.crisis.sources.engine import kiwis
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 
 MAX_SOURCES = 50  # per territory
@@ -37,7 +37,7 @@ def add_source(
         return existing
     if Source.objects.filter(territory=territory).count() >= MAX_SOURCES:
         raise NotAllowedError(_("Fifty sources are watched already: remove one first."))
-    external_alerts.invalidate_pages([territory.pk])
+    territories_actions.bump_revision(territory_id=territory.pk)
     return Source.objects.create(
         territory=territory,
         type=type_,
@@ -55,7 +55,7 @@ def set_source_enabled(*, source: Source, user: User, is_on: bool) -> None:
     check_manage_sources(source.territory, user)
     source.is_on, source.next_at, source.failures, source.error_type = is_on, clock.now(), 0, ""
     source.save(update_fields=["is_on", "next_at", "failures", "error_type"])
-    external_alerts.invalidate_pages([source.territory_id])
+    territories_actions.bump_revision(territory_id=source.territory_id)
 
 
 @transaction.atomic
@@ -63,7 +63,7 @@ def delete_source(*, source: Source, user: User) -> None:
     """Delete a source and its alerts. Its messages stay in their rooms."""
     check_manage_sources(source.territory, user)
     source.delete()
-    external_alerts.invalidate_pages([source.territory_id])
+    territories_actions.bump_revision(territory_id=source.territory_id)
 
 
 @transaction.atomic

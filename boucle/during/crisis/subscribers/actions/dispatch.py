@@ -7,7 +7,6 @@ from typing import Any
 from django.conf import settings
 from django.db import transaction
 from django.db.models import Q
-from django.urls import reverse
 
 from boucle.during.crisis import events
 from boucle.during.crisis.alerts import queries as alerts_queries
@@ -107,10 +106,12 @@ def resume_alerts(sender: object, *, number: str, **kwargs: object) -> None:
 
 def _group_recipients(audience: Audience, recipients: list[Recipient]) -> list[Group]:
     prefix = sms_queries.get_reachable_prefix()
-    groups: dict[tuple[str, str], list[Recipient]] = defaultdict(list)
+    groups: dict[tuple[str, str, int], list[Recipient]] = defaultdict(list)
     for recipient in recipients:
-        groups[get_channel(recipient, prefix), recipient.language].append(recipient)
-    return [(channel, audience.get_text(language), group) for (channel, language), group in groups.items()]
+        groups[get_channel(recipient, prefix), recipient.language, recipient.territory_id].append(recipient)
+    return [
+        (channel, audience.get_text(language, place), group) for (channel, language, place), group in groups.items()
+    ]
 
 
 def _queue_recipients(alert: PublicAlert, groups: list[Group]) -> None:
@@ -120,7 +121,7 @@ def _queue_recipients(alert: PublicAlert, groups: list[Group]) -> None:
             enqueue.enqueue_many(
                 batch=queries.get_batch(alert.pk),
                 numbers=[each.destination for each in group],
-                text=text.subscriber_sms.text,
+                text=text.local_sms,
                 territory=alert.room.situation.territory,
                 expires_at=alert.expires_at,
             )
@@ -185,7 +186,7 @@ def _build_email_context(alert: PublicAlert, text: AlertText) -> dict[str, str]:
     return {
         "subject": f"[{text.speaker}] {text.headline}",
         "text": "\n".join(filter(None, lines)),
-        "path": reverse("crisis:public_alerts", args=[alert.room.situation.territory.slug]),
+        "path": text.link.removeprefix(settings.ORIGIN.rstrip("/")),
         "expires_at": alert.expires_at.isoformat(),
     }
 
@@ -193,14 +194,16 @@ def _build_email_context(alert: PublicAlert, text: AlertText) -> dict[str, str]:
 def rewrite_unsent(alert: PublicAlert, **kwargs: Any) -> None:
     """Update the text of an alert's queued SMS and emails, after a shelter that the alert names closes or reopens."""
     audience, territory = Audience(alert), alert.room.situation.territory
-    for language in AlertSubscriber.objects.order_by().values_list("language", flat=True).distinct():
-        text, subscribers = audience.get_text(language), AlertSubscriber.objects.filter(language=language)
+    concerned = AlertSubscriber.objects.filter(territory__in=audience.area.territory_ids)
+    for language, place in concerned.order_by().values_list("language", "territory").distinct():
+        text = audience.get_text(language, place)
+        subscribers = AlertSubscriber.objects.filter(language=language, territory=place)
         emails = queries.select_emails(alert.pk).filter(sent_at=None, contact__in=subscribers.values("contact"))
         emails.update(context=_build_email_context(alert, text))
         messages = OutgoingSms.objects.filter(
             batch=queries.get_batch(alert.pk), number__in=subscribers.values("destination")
         )
-        enqueue.replace_text(messages=messages, text=text.subscriber_sms.text, territory=territory)
+        enqueue.replace_text(messages=messages, text=text.local_sms, territory=territory)
 
 
 def update_call_lists() -> int:

@@ -54,12 +54,12 @@ def _send_notification(subscriber: AlertSubscriber | None, alert: PublicAlert, a
     ttl = int((alert.expires_at - clock.now()).total_seconds())
     if subscriber is None or subscriber.push_keys is None or ttl <= 0:
         return 400
-    text = audience.get_text(subscriber.language)
+    text = audience.get_text(subscriber.language, subscriber.territory_id)
     payload = {
         "title": f"{text.speaker}: {text.headline}",
         # Instructions first: a phone shows only the first lines, and the list of streets may be long.
         "body": "\n".join(filter(None, [*text.steps, text.paste_parts.streets])),
-        "url": text.address,
+        "url": text.link,
         "tag": tag,
     }
     try:

@@ -35,7 +35,7 @@ def _is_sms_blocked() -> bool:
 def sign_up(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Sign up for alerts by SMS, email or push notification."""
     territory = get_watched_territory(slug)
-    layout.set_nearest_page_context(request, territory)
+    layout.set_page_territory(request, territory)
     form = SignUpForm(form_actions.get_post_data(request), territory=territory)
     created: list[AlertSubscriber] = []
 
@@ -64,7 +64,7 @@ def confirm_subscription(request: HttpRequest, token: str) -> HttpResponseBase:
     subscriber = queries.find_subscriber(queries.PENDING_SIGNER, token)
     if subscriber is None:
         return render(request, "messages/expired.html", status=404)
-    layout.set_nearest_page_context(request, subscriber.territory)
+    layout.set_page_territory(request, subscriber.territory)
     form = CodeForm(form_actions.get_post_data(request), initial={"code": request.GET.get("code", "")[:6]})
     if form_actions.run_form_action(
         form, lambda: subscriptions.confirm_code(subscriber=subscriber, code=form.cleaned_data["code"])
@@ -87,7 +87,7 @@ def subscription_detail(request: HttpRequest, token: str) -> HttpResponseBase:
         raise Http404
     subscriber = queries.find_by_link(token)
     if subscriber is not None:
-        layout.set_nearest_page_context(request, subscriber.territory)
+        layout.set_page_territory(request, subscriber.territory)
         if "remove" in request.POST:
             for other in queries.select_other_addresses(subscriber).filter(pk=get_post_int(request, "remove")):
                 subscriptions.replace_subscriber(other, by=subscriber)

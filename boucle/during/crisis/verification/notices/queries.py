@@ -47,7 +47,7 @@ def list_confirmed(territory: Territory, limit: int) -> list[Notice]:
 
 def _select_public(territory: Territory) -> QuerySet[Notice]:
     here = Notice.objects.published().filter(
-        territories_queries.match_within([territory.pk], "contribution__territory"),
+        territories_queries.match_overlapping(territory.pk, "contribution__territory"),
         contribution__kind="notice",
         contribution__nature__in=PUBLIC_NATURES,
     )

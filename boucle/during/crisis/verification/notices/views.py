@@ -17,7 +17,7 @@ from boucle.during.crisis.enums import Topic
 from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import Notice
 from boucle.during.crisis.verification.notices import queries
-from boucle.during.crisis.views import get_public_home
+from boucle.during.crisis.views import get_watched_territory
 from boucle.foundation.core import page_cache
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import Reason, State
@@ -36,14 +36,13 @@ def notice_list(request: HttpRequest, slug: str) -> HttpResponseBase:
 
     `?situation=` selects the notices of an exercise. `?format=` returns the list as CSV, GeoJSON, JSON or Atom.
     """
-    territory = territories_queries.find_nearest_open(layout.find_covered_territory(slug) or get_public_home(slug))
+    place = get_watched_territory(slug)
+    territory = territories_queries.find_group(place)
     search_filter, warnings = parser.parse_filter(request.GET, territory, KIND)
     export_format = exports.parse_format(request)
     if export_format:
         return exports.export_response(request, search_filter, export_format)
-    layout.set_page_context(
-        request, territory, search_filter.situation or situations_queries.get_current_situation(territory)
-    )
+    layout.set_page_context(request, place, search_filter.situation or situations_queries.get_current_situation(place))
     page = pagination.get_page(search_filter)
     numbered = pagination.number_page(page, request.GET)
     is_exercise = search_filter.situation is not None and layout.is_exercise_or_test(search_filter.situation.nature)
@@ -83,7 +82,8 @@ def _list_filter_tabs(search_filter: filters.Filter) -> list[tuple[Any, str, boo
 @require_safe
 def map_clusters(request: HttpRequest, slug: str) -> HttpResponse:
     """Return the clusters and pins of notices in a map box."""
-    return maps_views.build_clusters_response(request, get_public_home(slug), KIND, MAP_ROUTES)
+    group = territories_queries.find_group(get_watched_territory(slug))
+    return maps_views.build_clusters_response(request, group, KIND, MAP_ROUTES)
 
 
 def _get_notice_or_404(reference: str) -> Notice:
@@ -106,7 +106,7 @@ def notice_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         return redirect("crisis:notice", lifecycle_queries.resolve_merged(row).reference, permanent=True)
     if row.reference != reference:
         return redirect("crisis:notice", row.reference, permanent=True)
-    territory = territories_queries.find_nearest_open(row.territory)
+    territory = row.territory
     layout.set_page_context(request, territory, row.situation or situations_queries.get_current_situation(territory))
     url = settings.ORIGIN + reverse("crisis:notice", args=[row.reference])
     is_exercise = layout.is_exercise_or_test(row.nature)
@@ -143,6 +143,4 @@ def notice_card(request: HttpRequest, reference: str) -> HttpResponse:
     if row.state != State.PUBLISHED:
         raise Http404
     context = {"row": row, "own": notice, "exercise": layout.is_exercise_or_test(row.nature)}
-    return page_cache.mark_public(
-        render(request, "crisis/notices/card.html", context), territories_queries.find_nearest_open(row.territory)
-    )
+    return page_cache.mark_public(render(request, "crisis/notices/card.html", context), row.territory)

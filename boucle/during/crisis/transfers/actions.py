@@ -1,0 +1,193 @@
+"""Offer an item to another room, and answer the offer. Only an acceptance moves anything."""
+
+from collections.abc import Iterable
+from datetime import timedelta
+from typing import Any
+
+from django.db import transaction
+from django.db.models import QuerySet
+from django.utils.translation import gettext as _
+
+from boucle.during.crisis import actions, rules
+from boucle.during.crisis.enums import TransferOutcome
+from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.models import Party, Room, Signal, Transfer
+from boucle.during.crisis.models.transfers import Item
+from boucle.during.crisis.people.actions import reports
+from boucle.during.crisis.signals import queue
+from boucle.during.crisis.signals.actions import membership
+from boucle.during.crisis.transfers import queries
+from boucle.during.mutual_aid.models import Need
+from boucle.during.mutual_aid.needs import actions as needs_actions
+from boucle.during.mutual_aid.queries.needs import select_open_needs
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core.errors import NotAllowedError
+from boucle.foundation.core.languages import site_language
+from boucle.foundation.live import actions as live_actions
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
+
+OFFERED_TO_NEW_ROOMS = timedelta(hours=12)  # the age up to which an untouched item is offered to a room that opens
+
+
+@transaction.atomic
+def pass_on(*, item: Item, to: Situation, user: User) -> None:
+    """Offer an item to one room, in place of any earlier offer."""
+    held = _check_holder(item, user)
+    if not queries.select_destinations(held).filter(pk=to.pk).exists():
+        raise NotAllowedError(_("This can no longer be passed to that crisis room."))
+    _end(queries.select_waiting().filter(queries.match_item(item)), TransferOutcome.WITHDRAWN, user)
+    _offer(item, held.territory, [to], user)
+    with site_language():
+        text = _("%(item)s: passed to %(place)s, which has not answered yet.")
+        _log(held.situation, text % {"item": queries.describe(item).reference, "place": to.territory.name}, user)
+
+
+@transaction.atomic
+def withdraw(*, item: Item, user: User) -> None:
+    _check_holder(item, user)
+    _end(queries.select_waiting().filter(queries.match_item(item)), TransferOutcome.WITHDRAWN, user)
+
+
+@transaction.atomic
+def accept(*, transfer: Transfer, user: User) -> Item:
+    """Move the item to the transfer's room, and return it. Of two rooms that accept at once, the second is refused."""
+    item = _lock_waiting(transfer, user)
+    situation = transfer.room.situation
+    with site_language():
+        held = queries.describe(item)
+        if not held.is_movable:
+            raise NotAllowedError(_("This can no longer be passed to that crisis room."))
+        values = {"item": held.reference, "holder": held.territory.name, "place": situation.territory.name}
+        text = _("%(item)s: transferred from %(holder)s to %(place)s.") % values
+    _end(Transfer.objects.filter(pk=transfer.pk), TransferOutcome.ACCEPTED, user)
+    _end(Transfer.objects.filter(queries.match_item(item), ended_at=None), TransferOutcome.WITHDRAWN, user)
+    _move(item, transfer.room)
+    _log(held.situation, text, user)
+    _log(situation, text, user)
+    return _load(item)
+
+
+@transaction.atomic
+def decline(*, transfer: Transfer, user: User) -> None:
+    """Refuse an offer. If a member made it, their room is reminded of the item."""
+    item = _lock_waiting(transfer, user)
+    _end(Transfer.objects.filter(pk=transfer.pk), TransferOutcome.DECLINED, user)
+    if transfer.offered_by_id is None:
+        return
+    if isinstance(item, Signal | Need):  # a party in difficulty is never set aside
+        item.attention_at = clock.now()
+        item.save(update_fields=["attention_at"])
+    with site_language():
+        held = queries.describe(item)
+        text = _("%(item)s: %(place)s has declined it. It is still ours.")
+        _log(held.situation, text % {"item": held.reference, "place": transfer.room.situation.territory.name}, user)
+
+
+@transaction.atomic
+def offer_to_concerned(*, item: Item, place: Territory | None, **kwargs: Any) -> None:
+    """Offer a new item to the rooms inside `place`, or to all the site's. This receives `others_concerned`."""
+    rooms = Situation.objects.running().public()
+    if place is not None:
+        rooms = rooms.filter(territories_queries.match_within([place.pk]))
+    if isinstance(item, Party):  # a room that evacuates its address already lists it
+        rooms = rooms.exclude(parties__key=item.key)
+    held = queries.describe(item)
+    _offer(item, held.territory, rooms.exclude(territory=held.territory), None)
+
+
+def offer_new_need(*, instance: Need, created: bool, **kwargs: Any) -> None:
+    """Offer a request that names no commune to the rooms of its group. This receives `post_save`."""
+    row = instance.contribution
+    if created and row.territory.level != Level.COMMUNE and row.nature in PUBLIC_NATURES:
+        offer_to_concerned(item=instance, place=row.territory)
+
+
+def offer_to_new_room(*, instance: Room, created: bool, raw: bool, **kwargs: Any) -> None:
+    """Offer a new room what arrived without a commune and is still untouched. This receives `post_save`."""
+    if raw or not created or instance.situation.is_closed or instance.situation.nature not in PUBLIC_NATURES:
+        return
+    situation = instance.situation
+    groups = territories_queries.list_ancestor_ids(situation.territory_id)[1:]
+    since = clock.now() - OFFERED_TO_NEW_ROOMS
+    signals = Signal.objects.filter(
+        queue.OPEN,
+        unread_since__gt=since,
+        messages__contribution__territory__in=groups,
+        room__situation__nature__in=PUBLIC_NATURES,
+    )
+    needs = select_open_needs().filter(
+        contribution__territory__in=groups,
+        contribution__created_at__gt=since,
+        contribution__nature__in=PUBLIC_NATURES,
+        owner=None,
+    )
+    items: list[Item] = [*signals.distinct(), *needs]
+    for item in items:
+        _offer(item, queries.describe(item).territory, [situation], None)
+
+
+def _check_holder(item: Item, user: User) -> queries.Description:
+    held = queries.describe(_load(item, is_locked=True))
+    accounts_rules.check_right(user, Right.OPERATE, territory_id=held.territory.pk, theme_id=None)
+    return held
+
+
+def _lock_waiting(transfer: Transfer, user: User) -> Item:
+    rules.check_operate(transfer.room, user)
+    # Rooms are locked before their rows, and in id order, as when two crises merge.
+    former = queries.describe(transfer.item).situation
+    for room in Room.objects.filter(pk__in=[transfer.room_id, former.pk if former else 0]).order_by("pk"):
+        actions.lock_room(room)
+    item = _load(transfer.item, is_locked=True)
+    if not queries.select_waiting().filter(pk=transfer.pk).exists():
+        raise NotAllowedError(_("This transfer no longer waits for an answer."))
+    return item
+
+
+def _load(item: Item, *, is_locked: bool = False) -> Item:
+    rows = type(item).objects.filter(pk=item.pk)
+    found: Item = (rows.select_for_update(no_key=True) if is_locked else rows).get()
+    return found
+
+
+def _offer(item: Item, holder: Territory, situations: Iterable[Situation], user: User | None) -> None:
+    for situation in situations:
+        room = actions.get_or_create_room(situation)
+        fields = {queries.get_kind(item): item, "room": room, "ended_at": None}
+        if not Transfer.objects.filter(**fields).exists():
+            Transfer.objects.create(**fields, holder=holder, offered_at=clock.now(), offered_by=user)
+            _refresh(room)
+
+
+def _end(transfers: QuerySet[Transfer], outcome: TransferOutcome, user: User) -> None:
+    for room in Room.objects.filter(pk__in=transfers.values("room")):
+        _refresh(room)
+    transfers.update(outcome=outcome, ended_at=clock.now(), ended_by=user)
+
+
+def _refresh(room: Room) -> None:
+    """After the commit, so that a resident's form never waits for the channels of several rooms."""
+    transaction.on_commit(lambda: live_actions.broadcast(room.channel, what="overview"), robust=True)
+
+
+def _move(item: Item, room: Room) -> None:
+    if isinstance(item, Signal):
+        membership.move_signal(signal=item, room=room)
+    elif isinstance(item, Need):
+        needs_actions.move_need(need=item, situation=room.situation)
+    else:
+        reports.move_party(party=item, situation=room.situation)
+
+
+def _log(situation: Situation | None, text: str, user: User) -> None:
+    """The member may belong to the other room, so they are named as the sender."""
+    if situation is not None and not situation.is_closed:
+        draft = entries.EntryDraft(text, sender=str(user), is_follow_up=True)
+        entries.create_entry(room=actions.get_or_create_room(situation), draft=draft)

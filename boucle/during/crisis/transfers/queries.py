@@ -1,0 +1,177 @@
+"""What can be passed on, to which rooms, and the transfers that wait for an answer."""
+
+from dataclasses import dataclass
+from datetime import timedelta
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.urls import reverse
+from django.utils.text import Truncator, capfirst
+from django.utils.translation import gettext as _
+
+from boucle.during.crisis.enums import Urgency
+from boucle.during.crisis.models import Party, Signal, Transfer
+from boucle.during.crisis.models.transfers import Item
+from boucle.during.crisis.people import engine as people_engine
+from boucle.during.crisis.people import queries as people_queries
+from boucle.during.crisis.signals import queue
+from boucle.during.mutual_aid.matching.identity import find_author_contact
+from boucle.during.mutual_aid.models import Need
+from boucle.during.mutual_aid.queries.needs import select_open_needs
+from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+
+MODELS: dict[str, type[Item]] = {"signal": Signal, "need": Need, "party": Party}  # by field of `Transfer`
+ANSWER_WITHIN = timedelta(minutes=15)
+MAX_TITLE_LENGTH = 200
+MAX_TEXTS = 5
+IS_URGENT = (
+    Q(signal__urgency=Urgency.HIGH)
+    | Q(need__urgent_since__isnull=False)
+    | Q(party__status__in=people_engine.EMERGENCIES)
+)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Description:
+    """An item as another room sees it: enough to tell whose it is, without the name or the number of its author."""
+
+    reference: str  # for the log, so it quotes nobody
+    title: str
+    address: str
+    url: str  # its page, for the staff who hold it
+    territory: Territory
+    situation: Situation | None
+    is_urgent: bool
+    is_movable: bool
+
+
+def find_item(kind: str, pk: int) -> Item | None:
+    return MODELS[kind].objects.filter(pk=pk).first() if kind in MODELS else None
+
+
+def get_kind(item: Item) -> str:
+    return next(kind for kind, model in MODELS.items() if isinstance(item, model))
+
+
+def describe(item: Item) -> Description:
+    if isinstance(item, Signal):
+        return _describe_signal(item)
+    if isinstance(item, Need):
+        return _describe_need(item)
+    return _describe_party(item)
+
+
+def list_texts(item: Item) -> list[str]:
+    """Return the latest words about an item."""
+    if isinstance(item, Signal):
+        return list(item.messages.values_list("text", flat=True)[:MAX_TEXTS])
+    if isinstance(item, Need):
+        return [item.contribution.text]
+    return list(people_queries.select_history(item).exclude(note="").values_list("note", flat=True)[:MAX_TEXTS])
+
+
+def select_destinations(held: Description) -> QuerySet[Situation]:
+    """Select the crises that may take over an item. Nothing passes to or from an exercise."""
+    others = Situation.objects.running().public().select_related("territory").order_by("territory__name", "pk")
+    if not held.is_movable or (held.situation and held.situation.nature not in PUBLIC_NATURES):
+        return others.none()
+    return others.exclude(pk=held.situation.pk) if held.situation else others
+
+
+def select_waiting() -> QuerySet[Transfer]:
+    """Select the unanswered transfers. One lapses when its item is dealt with or its room closes."""
+    is_item_open = (
+        Q(Exists(Signal.objects.filter(queue.OPEN, pk=OuterRef("signal"))))
+        | Q(Exists(select_open_needs().filter(pk=OuterRef("need"))))
+        | Q(party__isnull=False, party__merged_into=None)
+    )
+    return Transfer.objects.filter(is_item_open, ended_at=None, room__situation__closed_at=None)
+
+
+def match_item(item: Item) -> Q:
+    return Q(**{get_kind(item): item.pk})
+
+
+def list_item_sources() -> list[ItemSource]:
+    rows = select_waiting().select_related(
+        "room__situation",
+        "holder",
+        "signal__room__situation__territory",
+        "need__contribution__territory",
+        "party__situation__territory",
+    )
+    source = ItemSource(
+        kind="transfer",
+        label=_("Transfers to accept"),
+        rows=rows.alias(is_urgent=IS_URGENT & Q(pk__isnull=False)).order_by("-is_urgent", "pk"),
+        build=_build_open_item,
+        territory_field="room__situation__territory",
+        situation_field="room__situation",
+        urgent=IS_URGENT,
+        unattended=IS_URGENT | Q(offered_by__isnull=False),
+        holder_field="holder",
+    )
+    return [source]
+
+
+def _build_open_item(transfer: Any) -> OpenItem:
+    held = describe(transfer.item)
+    title = Truncator(held.title).chars(MAX_TITLE_LENGTH)
+    due_at = transfer.offered_at + ANSWER_WITHIN if transfer.offered_by_id else None
+    status = _("passed on by %(place)s") % {"place": transfer.holder.name}
+    return OpenItem(
+        key=f"transfer:{transfer.pk}",
+        title=f"{title} ({held.address})" if held.address else title,
+        status=status if transfer.offered_by_id else _("may concern your commune"),
+        url=reverse("crisis:transfer", args=[transfer.room_id, transfer.pk]),
+        territory_id=transfer.room.situation.territory_id,
+        situation_id=transfer.room_id,
+        since=transfer.offered_at,
+        due_at=None if held.is_urgent else due_at,
+        is_urgent=held.is_urgent,
+        unattended_since=transfer.offered_at if held.is_urgent else if_past(due_at),
+    )
+
+
+def _describe_signal(signal: Signal) -> Description:
+    return Description(
+        reference=f"{_('Signal')} n° {signal.pk}",
+        title=signal.title,
+        address=signal.place,
+        url=reverse("crisis:signal", args=[signal.room_id, signal.pk]),
+        territory=signal.room.situation.territory,
+        situation=signal.room.situation,
+        is_urgent=signal.urgency == Urgency.HIGH,
+        is_movable=signal.is_open,
+    )
+
+
+def _describe_need(need: Need) -> Description:
+    row = need.contribution
+    contact = find_author_contact(row)
+    return Description(
+        reference=f"{_('Request for help')} {row.reference}",
+        title=row.text or row.title,
+        address=contact.street if contact else "",
+        url=reverse("mutual_aid:dispatch", args=[row.reference]),
+        territory=row.territory,
+        situation=row.situation,
+        is_urgent=need.is_urgent,
+        is_movable=need.is_unresolved,
+    )
+
+
+def _describe_party(party: Party) -> Description:
+    return Description(
+        reference=_("Entry no. %(number)s") % {"number": party.pk},
+        title=str(capfirst(party.get_status_display())),
+        address=party.address,
+        url=reverse("crisis:party", args=[party.situation_id, party.pk]),
+        territory=party.situation.territory,
+        situation=party.situation,
+        is_urgent=party.status in people_engine.EMERGENCIES,
+        is_movable=people_queries.is_movable(party),
+    )

@@ -1,0 +1,89 @@
+"""What must hold after each step. A failure is a sentence about the town."""
+
+from unittest.mock import patch
+
+from django.test import Client
+from lxml import html
+
+from boucle.during.crisis.models import Party, Signal, Transfer
+from boucle.during.crisis.open_items.queries import list_groups, list_sources_with_items
+from boucle.during.crisis.transfers import queries as transfers_queries
+from boucle.during.mutual_aid.models import Need
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import revision_cache
+from tests.town.world import Call, Town
+
+PUBLIC_PAGES = ("", "alerts/", "alerts.atom", "embed/alerts/", "checked/")
+ALL_ITEMS = 500
+
+
+def check_calls_reach_their_commune(town: Town, calls: list[Call]) -> None:
+    """Everybody who was named to Boucle is found by their own commune, and is given to no other."""
+    listed = {place: _list_open_urls(place) for place in town.places} if calls else {}
+    for call in calls:
+        items = find_items(call.word)
+        assert items, f"{call.word} is lost."
+        holders = {transfers_queries.describe(item).territory for item in items}
+        if call.owner == town.group:
+            _check_offered_everywhere(town, call, items)
+        else:
+            assert holders <= {call.owner, town.group}, f"{call.word}, of {call.owner}, went to {holders}."
+        finder = call.owner if call.owner in holders or call.owner in town.crises else town.group
+        urls = listed[finder] & {url for item in items for url in _list_urls(item)}
+        pages = [town.secretaries[finder].get(url) for url in urls]
+        was_declined = any(_select_transfers(item, finder).exclude(ended_at=None).exists() for item in items)
+        assert was_declined or any(call.word in page.text for page in pages), f"{finder} does not find {call.word}."
+
+
+def check_pages_match_their_uncached_version(town: Town) -> None:
+    """Each public page is the same with and without caches."""
+    visitor = town.front.open()
+    for url in [f"/t/{place.slug}/{page}" for place in town.places for page in PUBLIC_PAGES]:
+        cached = visitor.get(url)
+        with patch.object(revision_cache, "_store"), patch.object(revision_cache, "entries", {}):
+            fresh = Client().get(url)
+        assert (cached.status_code, fresh.status_code) == (200, 200), url
+        assert _list_words(cached) == _list_words(fresh), f"{url} is not the same without caches."
+
+
+def find_items(word: str) -> list:
+    return [
+        *Signal.objects.filter(messages__text__contains=word),
+        *Need.objects.filter(contribution__text__contains=word),
+        *Party.objects.filter(updates__note__contains=word).distinct(),
+    ]
+
+
+def read_text(page) -> str:
+    return " ".join(html.fromstring(page.text).find(".//main").text_content().split())
+
+
+def find_value(page, name: str) -> str:
+    return next(filter(None, html.fromstring(page.text).xpath("//*[@name=$name]/@value", name=name)))
+
+
+def _check_offered_everywhere(town: Town, call: Call, items: list) -> None:
+    """A room that was open when a call came without a commune has been offered it."""
+    for place, situation in town.crises.items():
+        if place != town.group and situation.pk in call.open_crises:
+            is_offered = any(_select_transfers(item, place).exists() for item in items)
+            is_listed = any(transfers_queries.describe(item).situation == situation for item in items)
+            assert is_offered or is_listed, f"{call.word} has no commune, and {place} was not offered it."
+
+
+def _select_transfers(item, place: Territory):
+    return Transfer.objects.filter(transfers_queries.match_item(item), room__situation__territory=place)
+
+
+def _list_open_urls(place: Territory) -> set[str]:
+    groups = list_groups(list_sources_with_items(), None, [place.pk], limit=ALL_ITEMS)
+    return {item.url for group in groups for item in group.items}
+
+
+def _list_urls(item) -> list[str]:
+    offers = transfers_queries.select_waiting().filter(transfers_queries.match_item(item))
+    return [transfers_queries.describe(item).url, *(f"/room/{each.room_id}/transfers/{each.pk}/" for each in offers)]
+
+
+def _list_words(page) -> list[str]:
+    return page.text.replace(">", "> ").replace("<", " <").split()

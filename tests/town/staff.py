@@ -1,0 +1,126 @@
+"""What secretaries and mayors do, on their own pages."""
+
+from django.urls import reverse
+
+from boucle.during.crisis.alerts import queries as alerts_queries
+from boucle.during.crisis.models import PublicAlert, Shelter, Transfer
+from boucle.during.crisis.transfers import queries as transfers_queries
+from boucle.foundation.lifecycle import jobs
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+from tests.town import checks
+from tests.town.world import Town
+
+SHELTERS = ("Gymnase Nord", "Salle des Fêtes")
+
+
+def start_crisis(town: Town, place: Territory, **answers) -> Situation:
+    town.note(f"{place} starts a crisis.")
+    secretary = town.secretaries[place]
+    answers = {"nature": "real", "event": "inondation", **answers}
+    page = secretary.submit(secretary.get(f"/t/{place.slug}/crisis/new/"), "nature", **answers)
+    if page.status_code == 409:  # a crisis around it may be the same
+        [same] = Situation.objects.filter(pk=checks.find_value(page, "distinct_from"))
+        secretary.submit(page, "nature", **answers, distinct_from=same.pk)
+    town.crises[place] = Situation.objects.running().get(territory=place)
+    return town.crises[place]
+
+
+def send_alert(town: Town, place: Territory, query: str = "", **answers) -> PublicAlert:
+    """The secretary writes it, and the mayor approves it."""
+    town.note(f"{place} sends an alert {query}: {answers}.")
+    secretary, mayor = town.secretaries[place], town.mayors[place]
+    form = secretary.get(f"/room/{town.crises[place].pk}/alerts/new/{query}")
+    draft = secretary.submit(form, "expires_at", **answers)
+    assert draft.status_code == 200, checks.read_text(draft)
+    mayor.submit(mayor.get(draft.path), "approve", approve="")
+    return PublicAlert.objects.exclude(sent_at=None).get(pk=draft.path.split("/")[-2])
+
+
+def lift_alert(town: Town, alert: PublicAlert) -> PublicAlert:
+    return send_alert(town, alert.room.situation.territory, f"?after={alert.pk}&end=1")
+
+
+def open_shelter(town: Town, place: Territory, name: str) -> Shelter:
+    town.note(f"{place} opens the shelter {name}.")
+    url = f"/room/{town.crises[place].pk}/shelters/"
+    town.secretaries[place].submit(town.secretaries[place].get(url), "name", name=name)
+    return Shelter.objects.filter(name=name).latest("pk")
+
+
+def close_shelter(town: Town, shelter: Shelter) -> None:
+    place = shelter.room.situation.territory
+    town.note(f"{place} closes the shelter {shelter.name}.")
+    town.secretaries[place].press(f"/room/{shelter.room_id}/shelters/{shelter.pk}/settings/", departing=0)
+    assert Shelter.objects.get(pk=shelter.pk).closed_at
+
+
+def close_road(town: Town, place: Territory) -> None:
+    town.note(f"{place} closes a road.")
+    form = town.secretaries[place].get(f"/room/{town.crises[place].pk}/map/")
+    town.secretaries[place].submit(form, "streets", kind="road", streets="rue du Pont", publish="1")
+
+
+def close_crisis(town: Town, place: Territory) -> None:
+    town.note(f"{place} closes its crisis.")
+    situation = town.crises.pop(place)
+    url = reverse("moderation:situation_close", args=[place.slug, situation.slug])
+    secretary = town.secretaries[place]
+    preview = secretary.submit(secretary.get(url), "step", step="preview")
+    secretary.submit(preview, "step", step="close")
+    assert Situation.objects.get(pk=situation.pk).is_closed
+
+
+def pass_on(town: Town, holder: Territory, item, to: Territory):
+    town.note(f"{holder} passes {transfers_queries.describe(item).reference} to {to}.")
+    url = reverse("crisis:pass_on", args=[transfers_queries.get_kind(item), item.pk])
+    return town.secretaries[holder].submit(town.secretaries[holder].get(url), "to", to=town.crises[to].pk)
+
+
+def answer(town: Town, transfer: Transfer, outcome: str):
+    place = transfer.room.situation.territory
+    town.note(f"{place} has {outcome} {transfers_queries.describe(transfer.item).reference}.")
+    return town.secretaries[place].press(f"/room/{transfer.room_id}/transfers/{transfer.pk}/", do=outcome)
+
+
+def act(town: Town) -> None:
+    """Do one of the things that the state of the town allows."""
+    place = town.rng.choice(town.places)
+    if place not in town.crises:
+        start_crisis(town, place)
+    else:
+        town.rng.choice(_list_choices(town, place))()
+    jobs.process_outbox(100)
+
+
+def _list_choices(town: Town, place: Territory) -> list:
+    room = town.crises[place].room
+    shelter = town.rng.choice(SHELTERS)
+    communes = [town.rng.choice(town.communes).code] * town.rng.randrange(2) if place == town.group else []
+    alert = {"event": town.rng.choice(["flood", "storm"]), "steps": f"Rejoignez : {shelter}.", "communes": communes}
+    choices = [
+        lambda: send_alert(town, place, **alert),
+        lambda: send_alert(town, place, **alert, ready=["leave"]),
+        lambda: open_shelter(town, place, shelter),
+        lambda: close_road(town, place),
+        lambda: close_crisis(town, place),
+    ]
+    for each in filter(alerts_queries.is_in_force, alerts_queries.list_room_alerts(room)):
+        choices += [lambda each=each: lift_alert(town, each)] * 2
+    for each in room.shelters.filter(closed_at=None):
+        choices += [lambda each=each: close_shelter(town, each)] * 2
+    for each in transfers_queries.select_waiting().filter(room=room):
+        choices += [lambda each=each: _sort_out(town, each)] * 3
+    return choices
+
+
+def _sort_out(town: Town, transfer: Transfer) -> None:
+    """The secretary knows their own residents, and accepts only what is about one of them."""
+    place = transfer.room.situation.territory
+    words = " ".join(transfers_queries.list_texts(transfer.item))
+    calls = [call for call in town.calls if call.word in words]
+    is_ours = all(call.household.commune == place for call in calls)
+    answer(town, transfer, "accepted" if is_ours else "declined")
+    for call in calls:
+        if is_ours:
+            call.owner = place

@@ -1,0 +1,185 @@
+"""What residents send reaches their own commune, and rooms pass on what is not theirs."""
+
+import pytest
+
+from boucle.during.crisis.models import AlertSubscriber, LogEntry, Signal, Transfer
+from boucle.during.crisis.open_items.actions import escalation
+from boucle.during.crisis.subscribers.actions import dispatch
+from boucle.during.crisis.transfers import queries as transfers_queries
+from boucle.foundation.core import clock
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.sms.models import OutgoingSms
+from tests.town import checks, residents, staff
+from tests.town.checks import read_text
+
+TRAPPED = {"text": "Mon voisin est coincé dans sa cave", "address": "5 rue du Pont", "in_danger": "yes"}
+
+
+@pytest.fixture
+def night(town):
+    """Lecques, then Salinelles, start a flood. The group has no crisis."""
+    for commune in town.communes[:2]:
+        staff.start_crisis(town, commune)
+    return town
+
+
+def read_board(town, place) -> str:
+    return read_text(town.mayors[place].get(f"/room/{town.crises[place].pk}/"))
+
+
+def list_holders(town) -> list[str]:
+    return [transfers_queries.describe(each).territory.name for each in checks.find_items(town.calls[-1].word)]
+
+
+def list_offered() -> list[str]:
+    return sorted(each.room.situation.territory.name for each in transfers_queries.select_waiting())
+
+
+def test_a_crisis_is_named_after_its_commune(night):
+    assert [each.name.split(", ")[:2] for each in night.crises.values()] == [
+        ["Inondation", "Lecques"],
+        ["Inondation", "Salinelles"],
+    ]
+
+
+@pytest.mark.parametrize("commune", ["Lecques", "", "30250", "Trifouillis", "x" * 500])
+def test_a_report_from_a_village_s_page_reaches_that_village_whatever_the_commune_field(night, commune):
+    lecques, salinelles, _villevieille = night.communes
+    visitor = night.front.open()
+    form = visitor.click(visitor.get("/t/lecques/"), "Signaler un problème")
+    assert visitor.submit(form, "text", **TRAPPED, commune=commune).status_code == 200
+    assert TRAPPED["text"] in read_board(night, lecques)
+    assert TRAPPED["text"] not in read_board(night, salinelles)
+
+
+@pytest.mark.parametrize("form", [residents.report, residents.ask_for_help, residents.ask_for_transport])
+@pytest.mark.parametrize(
+    "answers",
+    [
+        {"page": "group", "address": "5 rue du Pont, Lecques"},
+        {"page": "group", "address": "5 rue du Pont 30250 LECQUES"},
+        {"page": "group", "commune": "lecques"},
+    ],
+    ids=["comma", "postal code", "field"],
+)
+def test_a_commune_named_on_the_group_s_page_counts(night, form, answers):
+    form(night, night.households[3], **answers)
+    assert (list_holders(night), list_offered()) == (["Lecques"], [])
+
+
+def test_a_street_named_after_a_commune_is_not_in_it(night):
+    residents.report(night, night.households[3], address="12 route de Salinelles")
+    assert list_holders(night) == ["Lecques"]
+
+
+def test_the_ticked_event_counts(night):
+    lecques, salinelles, _villevieille = night.communes
+    residents.report(night, night.households[3], page="group", crisis=night.crises[lecques].pk)
+    assert (list_holders(night), list_offered()) == (["Lecques"], [])
+    residents.report(night, night.households[3], page="group", commune="Lecques", crisis=night.crises[salinelles].pk)
+    assert (list_holders(night), list_offered()) == (["Salinelles"], ["Lecques"])
+
+
+def test_a_report_from_a_village_without_a_crisis_goes_to_its_own_staff(night):
+    villevieille = night.communes[2]
+    receipt = residents.report(night, night.households[45], in_danger="yes")
+    assert "Aucune" in read_text(receipt) and (list_holders(night), list_offered()) == (["Villevieille"], [])
+    assert night.calls[-1].word in read_text(night.secretaries[villevieille].get("/open-items/"))
+
+
+@pytest.mark.parametrize("form", [residents.report, residents.ask_for_help, residents.ask_for_transport])
+def test_without_a_commune_it_goes_to_the_group_and_the_first_room_to_accept_gets_it(night, form):
+    lecques, salinelles, _villevieille = night.communes
+    household = night.households[3]
+    form(night, household, page="group", commune="Trifouillis")
+    assert (list_holders(night), list_offered()) == ([night.group.name], ["Lecques", "Salinelles"])
+    first, second = Transfer.objects.order_by("room_id")
+    offer = read_text(night.secretaries[salinelles].get(f"/room/{second.room_id}/transfers/{second.pk}/"))
+    assert household.address in offer and "Trifouillis" in offer and household.phone not in offer.replace(" ", "")
+    assert night.calls[-1].word in read_board(night, lecques)
+    assert night.calls[-1].word in read_text(staff.answer(night, first, "accepted"))
+    late = staff.answer(night, second, "accepted")
+    assert late.status_code >= 400 and night.calls[-1].word not in late.text
+    assert (list_holders(night), list_offered()) == (["Lecques"], [])
+
+
+def test_an_emergency_without_a_commune_wakes_every_room_and_counts_once_for_the_group(night):
+    residents.report(night, night.households[3], page="group", in_danger="yes")
+    escalation.escalate_emergencies()
+    woken = OutgoingEmail.objects.filter(dedupe__startswith=escalation.DANGER_KEY)
+    assert {email.user.scopes.get().territory for email in woken} == {night.group, *night.communes[:2]}
+    assert read_text(night.secretaries[night.group].get("/open-items/")).count(night.calls[-1].word) == 1
+
+
+def test_a_room_that_opens_later_is_offered_what_still_has_no_commune(town):
+    staff.start_crisis(town, town.group)
+    residents.report(town, town.households[3], page="group")
+    residents.ask_for_help(town, town.households[4], page="group")
+    residents.report(town, town.households[25], page="group", commune="Salinelles", text="Le pont est fermé")
+    staff.start_crisis(town, town.communes[0])
+    assert list_offered() == ["Lecques", "Lecques"]
+
+
+def test_an_sms_from_an_unknown_number_is_offered_to_every_room(night):
+    residents.send_sms(night, night.households[3])
+    assert (list_holders(night), list_offered()) == ([night.group.name], ["Lecques", "Salinelles"])
+
+
+@pytest.mark.parametrize("form", [residents.report, residents.ask_for_help, residents.ask_for_transport])
+def test_an_item_that_is_passed_on_stays_with_its_room_until_the_other_accepts(night, form):
+    lecques, salinelles, _villevieille = night.communes
+    form(night, night.households[25])
+    word = night.calls[-1].word
+    [item] = checks.find_items(word)
+    assert "Vous en gardez la charge" in read_text(staff.pass_on(night, salinelles, item, lecques))
+    assert list_holders(night) == ["Salinelles"]
+    staff.answer(night, Transfer.objects.get(), "declined")
+    assert "Transfert refusé par Lecques" in read_text(
+        night.mayors[salinelles].get(transfers_queries.describe(item).url)
+    )
+    staff.pass_on(night, salinelles, item, lecques)
+    assert word in read_text(staff.answer(night, Transfer.objects.last(), "accepted"))
+    assert list_holders(night) == ["Lecques"]
+    [moved] = checks.find_items(word)
+    assert night.mayors[salinelles].get(transfers_queries.describe(moved).url).status_code == 403
+    assert LogEntry.objects.filter(text__contains="pris en charge par Lecques").count() == 2
+
+
+def test_a_transfer_that_nobody_answers_is_reminded_and_can_be_taken_back(night):
+    lecques, salinelles, villevieille = night.communes
+    residents.report(night, night.households[25], in_danger="no", text="Le lampadaire est éteint")
+    signal = Signal.objects.get()
+    url = f"/rooms/pass-on/signal/{signal.pk}/"
+    assert night.secretaries[villevieille].get(url).status_code == 403
+    staff.pass_on(night, salinelles, signal, lecques)
+    with clock.freeze(clock.now() + transfers_queries.ANSWER_WITHIN):
+        escalation.escalate_items()
+    assert lecques in {email.user.scopes.get().territory for email in OutgoingEmail.objects.exclude(user=None)}
+    night.secretaries[salinelles].press(url, to="keep")
+    assert list_offered() == []
+
+
+def test_the_former_room_is_told_where_its_signal_went(night):
+    lecques, salinelles, _villevieille = night.communes
+    residents.report(night, night.households[25])
+    former = transfers_queries.describe(Signal.objects.get()).url
+    staff.pass_on(night, salinelles, Signal.objects.get(), lecques)
+    staff.answer(night, Transfer.objects.get(), "accepted")
+    assert "transféré à une autre cellule\xa0: Lecques" in night.mayors[salinelles].get(former).text
+
+
+def test_a_group_s_alert_links_each_subscriber_to_their_commune_and_their_answer_goes_there(night, gateway):
+    staff.start_crisis(night, night.group)
+    household = night.households[3]
+    number = f"+33{household.phone[1:]}"
+    visitor = night.front.open()
+    form = visitor.get("/t/lecques/alerts/sign-up/")
+    for destination in (number, "roux@example.org"):
+        visitor.submit(form, "destination", destination=destination)
+    AlertSubscriber.objects.update(confirmed_at=clock.now())
+    staff.send_alert(night, night.group, event="storm", steps="Restez chez vous.")
+    dispatch.queue_next_chunks()
+    assert "/t/lecques/alerts/" in OutgoingSms.objects.filter(number=number).last().text
+    assert OutgoingEmail.objects.filter(is_bulk=True).get().context["path"] == "/t/lecques/alerts/"
+    residents.send_sms(night, household)
+    assert (list_holders(night), list_offered()) == (["Lecques"], [])

@@ -1,0 +1,68 @@
+"""Play the model town, and show that its checks can fail."""
+
+from datetime import timedelta
+
+import pytest
+from django.db.models import F
+
+from boucle.during.crisis.signals import routing
+from boucle.foundation.core import clock
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories.models import Territory
+from tests.town import checks, residents, staff, world
+
+STEPS = 20
+STEP = timedelta(seconds=2)  # the whole night fits in one minute, so no cache entry expires by age
+QUICK_SEEDS = 2
+ALL_SEEDS = 100
+
+
+def play(town: world.Town, steps: int = STEPS) -> None:
+    start = clock.now()
+    try:
+        for step in range(steps):
+            with clock.freeze(start + step * STEP):
+                if town.rng.random() < 0.5:
+                    staff.act(town)
+                    checks.check_pages_match_their_uncached_version(town)
+                else:
+                    residents.act(town)
+                checks.check_calls_reach_their_commune(town, town.calls[-1:])
+        checks.check_calls_reach_their_commune(town, town.calls)
+    except AssertionError as error:
+        error.add_note("\n".join(f"{number}. {sentence}" for number, sentence in enumerate(town.story, 1)))
+        raise
+
+
+@pytest.mark.parametrize(
+    "seed",
+    [
+        *range(QUICK_SEEDS),
+        *(pytest.param(seed, marks=pytest.mark.exhaustive) for seed in range(QUICK_SEEDS, ALL_SEEDS)),
+    ],
+)
+def test_the_town_holds_its_checks(front, now, seed):
+    play(world.build_town(front, seed))
+
+
+def test_the_first_check_fails_if_reports_go_to_the_newest_crisis(town, monkeypatch):
+    lecques, salinelles, _villevieille = town.communes
+    staff.start_crisis(town, lecques)
+    staff.start_crisis(town, salinelles)
+    monkeypatch.setattr(routing, "find_route", lambda place, *_: routing.Route(place, Situation.objects.latest("pk")))
+    residents.report(town, town.households[3])
+    with pytest.raises(AssertionError, match=r"of Lecques, went to .*Salinelles"):
+        checks.check_calls_reach_their_commune(town, town.calls)
+
+
+def test_the_fourth_check_fails_if_a_change_does_not_reach_the_communes_inside(town, monkeypatch):
+    def bump_only(*, territory_ids):
+        Territory.objects.filter(pk__in=territory_ids).update(revision=F("revision") + 1)
+
+    staff.start_crisis(town, town.group)
+    checks.check_pages_match_their_uncached_version(town)
+    monkeypatch.setattr(territories_actions, "bump_revisions", bump_only)
+    staff.send_alert(town, town.group, event="storm", steps="Restez chez vous.")
+    with pytest.raises(AssertionError, match="lecques/ is not the same without caches"):
+        checks.check_pages_match_their_uncached_version(town)
