@@ -44,7 +44,8 @@ def test_the_crisis_and_the_alert_of_a_commune_are_on_the_home_of_its_basin(basi
         page = client.get(url).text
         assert "Crue du Thier" in page and test_alerts.LOUD in page and "Coupez le gaz." not in page
         assert "Nuit noire" not in page
-    assert "Crue du Thier" not in client.get("/t/oullins/").text
+    own, neighbours = client.get("/t/oullins/").text.split('id="neighbours"')
+    assert "Crue du Thier" not in own and "Crue du Thier" in neighbours
     assert client.get("/t/oullins/alerts/").status_code == 200
 
 

@@ -49,7 +49,7 @@ def check_pages_match_their_uncached_version(town: Town) -> None:
 def find_items(word: str) -> list:
     return [
         *Signal.objects.filter(messages__text__contains=word),
-        *Need.objects.filter(contribution__text__contains=word),
+        *Need.objects.filter(contribution__text__contains=word).exclude(declaration__isnull=False, stage="referred"),
         *Party.objects.filter(updates__note__contains=word).distinct(),
     ]
 

@@ -19,9 +19,8 @@ def start_crisis(town: Town, place: Territory, **answers) -> Situation:
     secretary = town.secretaries[place]
     answers = {"nature": "real", "event": "inondation", **answers}
     page = secretary.submit(secretary.get(f"/t/{place.slug}/crisis/new/"), "nature", **answers)
-    if page.status_code == 409:  # a crisis around it may be the same
-        [same] = Situation.objects.filter(pk=checks.find_value(page, "distinct_from"))
-        secretary.submit(page, "nature", **answers, distinct_from=same.pk)
+    if page.status_code == 409:  # the group is asked whether a village's crisis is the same
+        secretary.submit(page, "nature", **answers, distinct_from=checks.find_value(page, "distinct_from"))
     town.crises[place] = Situation.objects.running().get(territory=place)
     return town.crises[place]
 
@@ -59,6 +58,12 @@ def close_road(town: Town, place: Territory) -> None:
     town.note(f"{place} closes a road.")
     form = town.secretaries[place].get(f"/room/{town.crises[place].pk}/map/")
     town.secretaries[place].submit(form, "streets", kind="road", streets="rue du Pont", publish="1")
+
+
+def evacuate(town: Town, place: Territory) -> None:
+    town.note(f"{place} evacuates the rue du Pont.")
+    form = town.secretaries[place].get(f"/room/{town.crises[place].pk}/map/")
+    town.secretaries[place].submit(form, "streets", kind="evacuated", streets="rue du Pont", publish="1")
 
 
 def close_crisis(town: Town, place: Territory) -> None:
@@ -103,6 +108,7 @@ def _list_choices(town: Town, place: Territory) -> list:
         lambda: send_alert(town, place, **alert, ready=["leave"]),
         lambda: open_shelter(town, place, shelter),
         lambda: close_road(town, place),
+        lambda: evacuate(town, place),
         lambda: close_crisis(town, place),
     ]
     for each in filter(alerts_queries.is_in_force, alerts_queries.list_room_alerts(room)):

@@ -191,3 +191,38 @@ def test_a_listing_in_one_commune_leaves_its_neighbour_s_revision_alone(town):
     before = Territory.objects.get(pk=salinelles.pk).revision
     index_contributions(ids=[row.pk])
     assert Territory.objects.get(pk=salinelles.pk).revision == before
+
+
+def test_the_group_s_pages_name_the_village_of_each_order_zone_and_shelter(town):
+    lecques, salinelles, _villevieille = town.communes
+    for commune in (lecques, salinelles):
+        staff.start_crisis(town, commune)
+        staff.evacuate(town, commune)
+    staff.open_shelter(town, salinelles, "Salle des Oliviers")
+    staff.send_alert(town, lecques, event="flood", ready=["leave"], to="streets", streets="rue du Pont")
+    home = read_home(town, town.group.slug)
+    assert re.search(r"Alerte · Lecques.*rue du Pont \(Salinelles\).*Salle des Oliviers.*Salinelles", home)
+    for path in ("alerts/", "alerts.atom", "list/"):
+        assert re.search(r"rue du Pont(\s|<[^>]*>)*\(Lecques\)", read(town, f"/t/{town.group.slug}/{path}")), path
+
+
+def test_the_feed_corrects_a_closed_shelter_and_a_listing_keeps_its_visitor_s_commune(town):
+    lecques = town.communes[0]
+    staff.start_crisis(town, lecques)
+    shelter = staff.open_shelter(town, lecques, "Foyer du Vidourle")
+    staff.send_alert(town, lecques, event="flood", steps="Rejoignez le Foyer du Vidourle.")
+    visitor = town.front.open()
+    listing = visitor.click(visitor.get("/t/lecques/"), "Foyer du Vidourle")
+    assert html.fromstring(listing.text).xpath("//a[@class='brand']/@href") == ["/t/lecques/"]
+    staff.close_shelter(town, shelter)
+    assert re.search(
+        "<summary>N’EST PLUS VALABLE, fermeture de Foyer du Vidourle", read(town, "/t/lecques/alerts.atom")
+    )
+
+
+def test_an_all_clear_does_not_tell_an_evacuated_street_to_resume(town):
+    lecques = town.communes[0]
+    staff.start_crisis(town, lecques)
+    alert = staff.send_alert(town, lecques, **STORM)
+    staff.evacuate(town, lecques)
+    assert staff.lift_alert(town, alert).texts[0]["steps"] == []

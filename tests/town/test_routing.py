@@ -1,11 +1,14 @@
 """What residents send reaches their own commune, and rooms pass on what is not theirs."""
 
+from uuid import uuid4
+
 import pytest
 
-from boucle.during.crisis.models import AlertSubscriber, LogEntry, Signal, Transfer
+from boucle.during.crisis.models import AlertSubscriber, LogEntry, Party, Signal, Transfer
 from boucle.during.crisis.open_items.actions import escalation
 from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.during.crisis.transfers import queries as transfers_queries
+from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms.models import OutgoingSms
@@ -183,3 +186,67 @@ def test_a_group_s_alert_links_each_subscriber_to_their_commune_and_their_answer
     assert OutgoingEmail.objects.filter(is_bulk=True).get().context["path"] == "/t/lecques/alerts/"
     residents.send_sms(night, household)
     assert (list_holders(night), list_offered()) == (["Lecques"], [])
+
+
+def test_a_household_without_a_commune_is_listed_once_by_the_room_that_accepts_it(night):
+    residents.ask_for_transport(night, night.households[3], page="group")
+    staff.answer(night, Transfer.objects.order_by("room_id").first(), "accepted")
+    party = Party.objects.get()
+    assert (party.situation.territory.name, party.name, party.headcount, party.status) == (
+        "Lecques",
+        "Nguyen",
+        4,
+        "transport",
+    )
+    assert not Need.objects.get().is_unresolved
+
+
+def test_in_the_group_s_room_a_household_has_its_commune_or_is_offered_and_is_never_copied(night):
+    staff.start_crisis(night, night.group)
+    for commune in night.communes[:2]:
+        staff.evacuate(night, commune)
+    residents.ask_for_transport(night, night.households[44])
+    residents.ask_for_transport(night, night.households[4], page="group")
+    assert [each.address for each in Party.objects.exclude(name="")] == ["5 rue du Pont, Villevieille", "5 rue du Pont"]
+    assert list_offered() == ["Lecques", "Salinelles"]
+
+
+def test_a_room_that_opens_is_offered_what_its_group_took_in_for_it(town):
+    staff.start_crisis(town, town.group)
+    for household in (town.households[3], town.households[25]):
+        residents.report(town, household, text=f"Toit effondré, {household.commune}", address=household.address)
+        residents.ask_for_transport(town, household)
+    staff.start_crisis(town, town.communes[0])
+    offered = [transfers_queries.describe(each.item).address for each in transfers_queries.select_waiting()]
+    assert offered == ["4 impasse des Vignes, Lecques"] * 2
+
+
+def test_once_the_rooms_are_closed_a_village_s_call_goes_to_the_village(town):
+    lecques = town.communes[0]
+    for place in (lecques, town.group):
+        staff.start_crisis(town, place)
+    staff.evacuate(town, lecques)
+    staff.close_crisis(town, lecques)
+    residents.ask_for_transport(town, town.households[4])
+    assert list_holders(town) == ["Lecques"]
+    staff.close_crisis(town, town.group)
+    for household in (town.households[3], town.households[25]):
+        visitor = town.front.open()
+        visitor.post(f"/t/{household.commune.slug}/report/", {**TRAPPED, "text": town.make_word(), "key": uuid4()})
+    assert [each.room.situation.territory.name for each in Signal.objects.all()] == ["Lecques"]
+    assert [each.contribution.territory.name for each in Need.objects.all()] == ["Salinelles"]
+
+
+def test_a_room_that_closes_gives_back_what_it_has_not_answered(night):
+    lecques, salinelles, _villevieille = night.communes
+    residents.report(night, night.households[25])
+    staff.pass_on(night, salinelles, Signal.objects.get(), lecques)
+    staff.close_crisis(night, lecques)
+    assert LogEntry.objects.get(text__contains="refusé par Lecques").room.situation.territory == salinelles
+
+
+def test_an_address_in_another_commune_signs_up_for_that_commune_s_alerts(town):
+    visitor = town.front.open()
+    form = visitor.get("/t/lecques/alerts/sign-up/")
+    visitor.submit(form, "destination", destination="roux@example.org", address="7 rue du Pont, Salinelles")
+    assert AlertSubscriber.objects.get().territory.name == "Salinelles"

@@ -64,5 +64,5 @@ def test_the_fourth_check_fails_if_a_change_does_not_reach_the_communes_inside(t
     checks.check_pages_match_their_uncached_version(town)
     monkeypatch.setattr(territories_actions, "bump_revisions", bump_only)
     staff.send_alert(town, town.group, event="storm", steps="Restez chez vous.")
-    with pytest.raises(AssertionError, match="lecques/ is not the same without caches"):
+    with pytest.raises(AssertionError, match="lecques/alerts/ is not the same without caches"):
         checks.check_pages_match_their_uncached_version(town)

@@ -74,3 +74,10 @@ def list_stems(value: str) -> list[str]:
     lowered = unicodedata.normalize("NFC", value.lower().replace("œ", "oe").replace("æ", "ae"))
     tokens = re.findall(r"[^\W_]+", lowered)
     return [stem(word) for word in tokens if fold(word) not in STOP_WORDS]
+
+
+def join_address(street: str, commune: str) -> str:
+    """Add a commune to an address that does not already end with it."""
+    if "," in street and fold(street).endswith(fold(commune)):
+        return street
+    return ", ".join(filter(None, [street, commune]))

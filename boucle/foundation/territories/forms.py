@@ -20,6 +20,7 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 MAX_COMMUNE_LENGTH = 120
+MAX_LISTED_COMMUNES = 100
 NO_MATCH_CHOICE = "-"  # "none of these"
 
 
@@ -77,20 +78,26 @@ class PlaceForm(GeocodingMixin, forms.Form):
     place: Territory  # the resolved territory
     candidates: tuple[queries.Candidate, ...] = ()  # when the commune's name is ambiguous
     page_commune: Territory | None = None  # the place, unless another commune is named
+    reads_commune_in_address = False
 
-    def accept_whole_group(self) -> None:
+    def accept_whole_group(self, *, lists_communes: bool = True) -> None:
         """On a commune's public page, offer that commune, and accept any other of its group."""
+        self.reads_commune_in_address = True
         if self.home.level == Level.COMMUNE and not self.home.is_open:
             self.page_commune = self.home
             self.home = queries.find_group(self.home)
             self.initial["commune"] = self.initial.get("commune") or self.page_commune.name
+        if lists_communes:
+            offer_communes(self.fields["commune"], self.home)
 
     def resolve_place(self) -> tuple[float | None, float | None]:
         """Set `self.place` to the entered commune and return the latitude and longitude. Errors go on their fields."""
         entered = self.cleaned_data
         point = self.resolve_point(entered)
         commune = self.resolve_commune(entered.get("territory") or "", entered.get("commune") or "", point)
-        commune = commune or self.page_commune
+        if self.reads_commune_in_address and commune in (None, self.page_commune):
+            named = queries.find_commune_in_address(entered.get("address", ""), inside=self.home)
+            commune = named or self.page_commune
         if entered.get("address") and not self.errors and (point is None or self.has_stale_point(entered)):
             address = self.geocode_address(
                 "address", entered["address"], commune or self.home, entered.get("spot") or ""
@@ -172,6 +179,19 @@ class PlaceForm(GeocodingMixin, forms.Form):
         }
 
 
+def offer_communes(field: forms.Field, group: Territory) -> None:
+    """Turn a commune field into a list, in a group small enough to scroll through. It still accepts any text."""
+    names = _list_commune_names(group) if group.level != Level.COMMUNE else []
+    if 1 < len(names) <= MAX_LISTED_COMMUNES:
+        field.widget = forms.Select(choices=[("", "—"), *((name, name) for name in names)])
+        field.help_text = ""
+
+
+@queries.cache_by_revision
+def _list_commune_names(group: Territory) -> list[str]:
+    return list(queries.list_communes(group).values_list("name", flat=True)[: MAX_LISTED_COMMUNES + 1])
+
+
 def _find_inside(home: Territory, code: str) -> Territory | None:
     found = queries.find_by_code(code)
     return found if found is not None and queries.is_within(found.pk, home.pk) else None
@@ -190,8 +210,6 @@ class HelpPlaceForm(PlaceForm):
         if self.errors.pop("commune", None):
             self.unknown_commune = text.clean_line(str(self.data.get("commune") or ""))[:MAX_COMMUNE_LENGTH]
             self.candidates = ()
-        if commune in (None, self.page_commune):
-            return queries.find_commune_in_address(self.cleaned_data.get("address", ""), inside=self.home) or commune
         return commune
 
     def add_unknown_commune(self, message: str) -> str:

@@ -81,8 +81,11 @@ def build_links(entries: Iterable[Entry], territory: Territory | None, package: 
 
 def build_site_url(route: str, territory: Territory | None, *args: str) -> str:
     """Return the URL of a page of the whole site, which keeps the commune from which it is reached."""
-    query = {"commune": territory.slug} if territory and not territory.is_open else None
-    return reverse(route, args=args, query=query)
+    return reverse(route, args=args) + build_commune_query(territory)
+
+
+def build_commune_query(territory: Territory | None) -> str:
+    return f"?commune={territory.slug}" if territory and not territory.is_open else ""
 
 
 def _build_entry_url(entry: Entry, territory: Territory | None) -> str:

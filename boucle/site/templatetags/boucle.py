@@ -40,6 +40,12 @@ def site_url(context: Context, route: str, *args: str) -> str:
 
 
 @register.simple_tag(takes_context=True)
+def commune_query(context: Context) -> str:
+    """Return the query string with which a link to a shared page keeps the visitor's commune."""
+    return navigation.build_commune_query(context.get("home_territory"))
+
+
+@register.simple_tag(takes_context=True)
 def main_menu_links(context: Context) -> list[NavLink]:
     """Return the main menu's links. A view may set `menu_package` in its context to choose the current link."""
     request = context.get("request")

@@ -40,7 +40,7 @@ REASON_EXPLANATIONS = {
 
 
 def _render_static_page(request: HttpRequest, template: str, context: dict[str, object]) -> HttpResponse:
-    place = layout.find_served_territory(request.GET.get("commune", "")) or queries.get_only_territory()
+    place = layout.find_visitor_commune(request) or queries.get_only_territory()
     layout.set_page_context(request, place, None)
     return page_cache.mark_public(render(request, template, context), place)
 

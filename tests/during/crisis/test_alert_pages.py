@@ -19,6 +19,7 @@ from boucle.during.crisis.closure.actions import situation as closure_situation
 from boucle.during.crisis.models import ExternalAlert, PublicAlert, Source
 from boucle.during.crisis.subscribers.audience import Audience
 from boucle.foundation.core import clock
+from boucle.foundation.live import summaries
 from tests import scenes
 from tests.during.crisis.test_alerts import LOUD, send
 from tests.factories import plan_entries, plans, rooms
@@ -26,7 +27,7 @@ from tests.factories.rooms import Crew
 
 CAP = "{urn:oasis:names:tc:emergency:cap:1.2}"
 ATOM = "{http://www.w3.org/2005/Atom}"
-PUBLIC_QUERIES, ROOM_QUERIES = 8, 16
+PUBLIC_QUERIES, ROOM_QUERIES = 9, 16
 
 
 @scenes.scene
@@ -201,6 +202,7 @@ def test_query_count_does_not_grow_with_alerts(
         for _ in range(number):
             send(crew, communes=[place])
         client.get(room)
+        summaries.get_slot.cache_clear()
         with django_assert_num_queries(PUBLIC_QUERIES):
             Client().get(public)
         with django_assert_num_queries(ROOM_QUERIES):

@@ -183,6 +183,7 @@ def test_a_shelter_outlives_its_crisis_and_closes_only_when_its_people_are_accou
     mayor.post(f"{first}settings/", {"to": Shelter.objects.last().pk})
     assert occupancies() == [0, 3]
     mayor.post(f"{second}settings/", {"departing": 3})
+    situation.territory.refresh_from_db()
     assert not list_public_shelters(situation.territory) and not Shelter.objects.last().fiche.is_public
     mayor.post(f"{second}settings/", {"reopen": 1})
     mayor.post(f"{second}settings/", {"name": "École Curie", "point": "45.7, 4.9", "phone": "04 65 71 00 00"})

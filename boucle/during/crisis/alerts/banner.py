@@ -51,8 +51,13 @@ def list_unannounced_evacuations(territory: Territory, alerts: list[display.Loca
     """Return the names of the evacuated zones that no alert orders to leave, and that the first does not leave out."""
     shown = [each.alert for each in alerts]
     zones = (zone for zone in evacuations.list_public_zones(territory) if not _is_announced(zone))
-    areas = map(evacuations.describe_zone, zones)
-    return [area["name"] for area in areas if not any(area in each.exclusions for each in shown[:1])]
+    names = []
+    for zone in zones:
+        area = evacuations.describe_zone(zone)
+        owner = zone.room.situation.territory
+        if not any(area in each.exclusions for each in shown[:1]):
+            names.append(area["name"] if owner == territory else f"{area['name']} ({owner.name})")
+    return names
 
 
 def list_banner_warnings(territory: Territory | None) -> list[sources_queries.LocalizedAlert]:

@@ -126,6 +126,10 @@ class LocalizedAlert:
         return format_area(self.alert)
 
     @property
+    def communes(self) -> str:
+        return format_communes(self.alert)
+
+    @property
     def page_slug(self) -> str:
         """The slug of the alert's only commune, or "" if it is for several."""
         place = get_page_territory(self.alert)
@@ -260,15 +264,17 @@ def format_area(alert: PublicAlert) -> str:
     return ". ".join([_format_covered_area(alert), *_list_exclusions(alert, (translation.get_language() or "fr")[:2])])
 
 
-def _format_covered_area(alert: PublicAlert) -> str:
+def format_communes(alert: PublicAlert) -> str:
     names = [commune.name for commune in alert.communes.all()]
     place = alert.room.situation.territory.name
-    if len(names) > MAX_NAMED_COMMUNES:
-        count = len(names)
-        where = ngettext("%(count)s commune of %(place)s", "%(count)s communes of %(place)s", count)
-        listed = where % {"count": count, "place": place}
-    else:
-        listed = ", ".join(names) or place
+    if len(names) <= MAX_NAMED_COMMUNES:
+        return ", ".join(names) or place
+    where = ngettext("%(count)s commune of %(place)s", "%(count)s communes of %(place)s", len(names))
+    return where % {"count": len(names), "place": place}
+
+
+def _format_covered_area(alert: PublicAlert) -> str:
+    listed = format_communes(alert)
     if places := list_places(alert, (translation.get_language() or "fr")[:2]):
         return f"{', '.join(places)} ({listed})"
     if alert.polygon:

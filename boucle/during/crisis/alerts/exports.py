@@ -128,18 +128,19 @@ def render_feed(territory: Territory, alerts: Sequence[PublicAlert], *, title: s
 
 def _add_feed_entry(root: Xml.Element, alert: PublicAlert, url: str) -> None:
     assert alert.sent_at is not None
-    first = alert.texts[0]
+    first = display.build_alert_texts(alert)[0]
+    communes = display.format_communes(alert)
     entry = atom.add_element(root, "entry")
     atom.add_element(entry, "id", alert.uid.urn)
-    atom.add_element(entry, "title", first["headline"])
+    atom.add_element(entry, "title", first.headline if communes in first.headline else f"{first.headline} ({communes})")
     atom.add_element(entry, "published", atom.format_atom_date(alert.sent_at))
     atom.add_element(entry, "updated", atom.format_atom_date(alert.sent_at))
     atom.add_element(entry, "link", rel="alternate", type=CAP_CONTENT_TYPE, href=url)
-    atom.add_element(entry, "summary", "\n".join(first["steps"]) or first["headline"])
+    atom.add_element(entry, "summary", "\n".join(first.steps) or first.headline)
     cap_fields = {
         "status": alert.status,
         "msgType": alert.type,
-        "event": first["event"],
+        "event": first.event,
         "urgency": alert.urgency,
         "severity": alert.severity,
         "certainty": alert.certainty,

@@ -68,7 +68,10 @@ def with_open_shelters(room: Room, initial: dict[str, Any]) -> dict[str, Any]:
     Shelter instructions copied from an earlier alert are removed first.
     """
     shelters = shelters_queries.list_available(room)
-    names = [", ".join(filter(None, [each.name, each.address])) for each in shelters[:MAX_SHELTERS]]
+    addresses = {
+        each: shelters_queries.format_address(each, room.situation.territory) for each in shelters[:MAX_SHELTERS]
+    }
+    names = [", ".join(filter(None, [each.name, address])) for each, address in addresses.items()]
     main = phrases.list_languages(room.situation.territory.country)[0][0]
     fields = {"steps": main} | {f"steps_{code}": code for code in initial.get("languages", ()) if code != main}
     result = dict(initial)

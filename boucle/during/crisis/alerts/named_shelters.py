@@ -26,7 +26,7 @@ def find_replacement(territory: Territory, steps: Iterable[str] = ()) -> str:
     if not available or any(each and not any(map(is_unavailable, each)) for each in named):
         return ""
     shelter = min(available, key=lambda each: each.territory_id != territory.pk)
-    return ", ".join(filter(None, [shelter.name, shelter.address]))
+    return ", ".join(filter(None, [shelter.name, shelters_queries.format_address(shelter, territory)]))
 
 
 def list_named(alert: PublicAlert) -> list[Shelter]:

@@ -182,7 +182,7 @@ def _match_possibly_outdated() -> Q:
 def has_other_danger(end: PublicAlert) -> bool:
     """Return whether any danger remains after the cancellation `end`.
 
-    Look for another alert, another real crisis, or an official warning that is more than minor.
+    Look for another alert, another real crisis, an evacuated zone, or an official warning that is more than minor.
     """
     territory = end.room.situation.territory
     alerts = [each for each in list_shown(territory) if each.pk != end.follows_id]
@@ -190,6 +190,7 @@ def has_other_danger(end: PublicAlert) -> bool:
     return (
         any(each.type != CapMessageType.CANCEL for each in alerts)
         or any(each.nature == Nature.REAL for each in crises)
+        or end.room.zones.filter(kind=ZoneKind.EVACUATED, ended_at=None).exists()
         or any(each.severity != CapSeverity.MINOR for each in list_warnings(territory))
     )
 

@@ -29,6 +29,7 @@ class Inventory:
     notices: list[Notice]
     shelters: list[Shelter]
     orders: list[MunicipalOrder]  # in force
+    transfer_count: int  # closing declines them
     activation: Activation | None  # still running
 
     @property
@@ -57,7 +58,8 @@ def load_open_inventory(room: Room) -> Inventory:
     situation = room.situation
     groups = list_open_items(situation=situation)
     return Inventory(
-        staying=[group for group in groups if group.kind not in (*FROZEN_KINDS, "task")],
+        staying=[group for group in groups if group.kind not in (*FROZEN_KINDS, "task", "transfer")],
+        transfer_count=sum(group.count for group in groups if group.kind == "transfer"),
         frozen=[group for group in groups if group.kind in FROZEN_KINDS],
         task_groups=[group for group in groups if group.kind == "task"],
         tasks=list(tasks_queries.list_situation_tasks(situation).open()),

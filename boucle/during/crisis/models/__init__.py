@@ -4,7 +4,7 @@ from boucle.during.crisis.models.escalation import Escalation
 from boucle.during.crisis.models.log import LogEntry, LogFile, Strike, Tick
 from boucle.during.crisis.models.neighbour_sites import NeighbourSite, RequestStep, ResourceRequest
 from boucle.during.crisis.models.orders import MunicipalOrder
-from boucle.during.crisis.models.people import DoorTeam, Party, PartyAccess, StatusUpdate
+from boucle.during.crisis.models.people import Declaration, DoorTeam, Party, PartyAccess, StatusUpdate
 from boucle.during.crisis.models.publications import PublicAlert, Reader, SituationReport
 from boucle.during.crisis.models.resources import Commitment, Resource
 from boucle.during.crisis.models.room import FieldMember, Room, Seat
@@ -29,6 +29,7 @@ __all__ = [
     "AlertSubscriber",
     "Check",
     "Commitment",
+    "Declaration",
     "DoorTeam",
     "Escalation",
     "ExternalAlert",

@@ -98,6 +98,17 @@ class StatusUpdate(models.Model):
         return str(self.pk)
 
 
+class Declaration(models.Model):
+    """An answer to an evacuation that no list could take. It waits as a request for help, until a room accepts it."""
+
+    need = models.OneToOneField(Need, models.CASCADE, primary_key=True, related_name="declaration")
+    status = models.CharField(max_length=9, choices=PartyStatus.choices)
+    size = models.PositiveIntegerField()
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
 class DoorTeam(models.Model):
     situation = models.ForeignKey(Situation, models.CASCADE, related_name="door_teams")
     name = models.CharField(max_length=60)

@@ -4,7 +4,7 @@ import re
 from collections import defaultdict
 from collections.abc import Iterable
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import streets
@@ -53,9 +53,14 @@ def find_evacuated_zone(situation: Situation, address: str) -> Zone | None:
 
 
 def find_evacuating_situation(place: Territory, address: str) -> Situation | None:
-    """Of the real crises that cover a place, return the one that evacuates this address, or else any address."""
+    """Of the real crises that cover a place, return the one that evacuates this address, or else any address.
+
+    The place's own crisis comes first. Once closed, it still counts for the addresses that it has not let return.
+    """
     zones = Zone.objects.filter(kind=ZoneKind.EVACUATED, ended_at=None).values("room")
-    covering = Situation.objects.running().public().filter(match_containing(place.pk))
-    found = list(covering.filter(pk__in=zones).order_by("-pk"))
-    holders = (each for each in found if found[1:] and find_evacuated_zone(each, address))
-    return next(holders, found[0] if found else None)
+    covering = Situation.objects.public().filter(match_containing(place.pk), Q(closed_at=None) | Q(territory=place))
+    found = sorted(
+        covering.filter(pk__in=zones).order_by("-pk"), key=lambda each: (each.territory_id != place.pk, each.is_closed)
+    )
+    holders = (each for each in found if find_evacuated_zone(each, address))
+    return next(holders, None) or next((each for each in found if not each.is_closed), None)

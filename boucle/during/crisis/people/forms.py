@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from django import forms
+from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
@@ -18,9 +19,11 @@ from boucle.foundation.core.fields import LineField, TextField, UncheckedPhoneFi
 from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.forms import offer_communes
 from boucle.foundation.territories.models import Territory
 
 MAX_PEOPLE = 100_000
+MAX_STREET_LENGTH = 150  # leaves room for the commune
 MAX_HOUSEHOLD = 50
 MAX_NOTE_LENGTH = 2000
 STAFF_SOURCES = (StatusSource.CALL, StatusSource.DOOR, StatusSource.STAFF)
@@ -194,6 +197,7 @@ class DeclarationForm(HelpRequestForm):
         if self.group.level != Level.COMMUNE:
             initial = territory.name if territory.level == Level.COMMUNE else ""
             self.fields["commune"] = LineField(label=_("Commune"), required=False, initial=initial)
+            offer_communes(self.fields["commune"], self.group)
 
     def find_place(self) -> Territory:
         """Return the commune that was typed or that ends the address, or else the page's territory."""
@@ -206,9 +210,11 @@ class DeclarationForm(HelpRequestForm):
 
     def describe(self) -> str:
         """Return the answers as a text, for staff who have no list of people. It leaves out the contact details."""
-        answers = self.cleaned_data | {"status": PartyStatus(self.build_report().status).label}
-        names = ("status", "commune", "size", "place", "note")
-        return "\n".join(f"{self.fields[name].label} — {answers[name]}" for name in names if answers.get(name))
+        answers = self.cleaned_data
+        status = str(PartyStatus(self.build_report().status).label)
+        names = ("commune", "size", "place", "note")
+        lines = [f"{self.fields[name].label} — {answers[name]}" for name in names if answers.get(name)]
+        return "\n".join([capfirst(status), *lines])
 
     def clean(self) -> dict[str, Any]:
         data = super().clean()
@@ -227,7 +233,7 @@ class DeclarationForm(HelpRequestForm):
             name=data["name"],
             size=min(max(size, 1), MAX_HOUSEHOLD),
             phone=data["phone"][:60],
-            address=data["address"][:200],
+            address=data["address"][:MAX_STREET_LENGTH],
         )
 
     def build_report(self) -> Report:

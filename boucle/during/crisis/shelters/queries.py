@@ -33,6 +33,7 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import cache_by_group, match_overlapping
 
@@ -71,7 +72,7 @@ def list_public_shelters(territory: Territory) -> list[PublicShelter]:
     return [
         PublicShelter(
             name=each.name,
-            address=each.address,
+            address=format_address(each, territory),
             point=(each.lat, each.lon) if each.lat is not None and each.lon is not None else None,
             phone=each.phone,
             occupancy=each.occupancy,
@@ -83,13 +84,19 @@ def list_public_shelters(territory: Territory) -> list[PublicShelter]:
     ]
 
 
+def format_address(shelter: Shelter, reader: Territory) -> str:
+    """Name the shelter's commune to those of another: every village has its place de la Mairie."""
+    is_elsewhere = shelter.territory_id != reader.pk and shelter.territory.level == Level.COMMUNE
+    return text.join_address(shelter.address, shelter.territory.name) if is_elsewhere else shelter.address
+
+
 def _get_shelter_area(shelter: Shelter) -> list[int]:
     return [shelter.room.situation.territory_id]
 
 
 @cache_by_group(_get_shelter_area)
 def list_real_shelters(territory: Territory) -> QuerySet[Shelter]:
-    return with_evacuation(select_real_shelters(territory)).select_related("fiche", "room__situation")
+    return with_evacuation(select_real_shelters(territory)).select_related("fiche", "room__situation", "territory")
 
 
 def select_shelters(room: Room) -> QuerySet[Shelter]:

@@ -48,7 +48,7 @@ def find_route(place: Territory, content: dict[str, Any], running: list[Situatio
 
 
 def find_receiving_situation(place: Territory) -> Situation | None:
-    """Return the nearest crisis that covers a place, even if it has just closed.
+    """Return the nearest crisis that covers a place, or else the place's own if it has just closed.
 
     A neighbour's crisis is the last resort, for a place where no member would read a request for help.
     """
@@ -56,8 +56,8 @@ def find_receiving_situation(place: Territory) -> Situation | None:
 
 
 def _find_just_closed(place: Territory) -> Situation | None:
-    covering = situations_queries.list_applicable_situations(place).public()
-    return covering.filter(closed_at__gt=clock.now() - ACCEPTED_AFTER_CLOSING).order_by("-closed_at").first()
+    own = Situation.objects.public().filter(territory=place).select_related("territory")
+    return own.filter(closed_at__gt=clock.now() - ACCEPTED_AFTER_CLOSING).order_by("-closed_at").first()
 
 
 def _find_last_resort(place: Territory) -> Situation | None:

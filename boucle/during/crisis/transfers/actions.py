@@ -1,7 +1,6 @@
 """Offer an item to another room, and answer the offer. Only an acceptance moves anything."""
 
 from collections.abc import Iterable
-from datetime import timedelta
 from typing import Any
 
 from django.db import transaction
@@ -11,15 +10,13 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.enums import TransferOutcome
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import Party, Room, Signal, Transfer
+from boucle.during.crisis.models import Declaration, Party, Room, Signal, Transfer
 from boucle.during.crisis.models.transfers import Item
 from boucle.during.crisis.people.actions import reports
-from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions import membership
 from boucle.during.crisis.transfers import queries
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.needs import actions as needs_actions
-from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
@@ -32,8 +29,6 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
-
-OFFERED_TO_NEW_ROOMS = timedelta(hours=12)  # the age up to which an untouched item is offered to a room that opens
 
 
 @transaction.atomic
@@ -68,10 +63,10 @@ def accept(*, transfer: Transfer, user: User) -> Item:
         text = _("%(item)s: transferred from %(holder)s to %(place)s.") % values
     _end(Transfer.objects.filter(pk=transfer.pk), TransferOutcome.ACCEPTED, user)
     _end(Transfer.objects.filter(queries.match_item(item), ended_at=None), TransferOutcome.WITHDRAWN, user)
-    _move(item, transfer.room)
+    moved = _move(item, transfer.room, user)
     _log(held.situation, text, user)
     _log(situation, text, user)
-    return _load(item)
+    return _load(moved)
 
 
 @transaction.atomic
@@ -88,6 +83,12 @@ def decline(*, transfer: Transfer, user: User) -> None:
         held = queries.describe(item)
         text = _("%(item)s: %(place)s has declined it. It is still ours.")
         _log(held.situation, text % {"item": held.reference, "place": transfer.room.situation.territory.name}, user)
+
+
+def decline_all(*, room: Room, user: User) -> None:
+    """Give back what a room has not answered, before it closes."""
+    for transfer in queries.select_waiting().filter(room=room):
+        decline(transfer=transfer, user=user)
 
 
 @transaction.atomic
@@ -110,27 +111,11 @@ def offer_new_need(*, instance: Need, created: bool, **kwargs: Any) -> None:
 
 
 def offer_to_new_room(*, instance: Room, created: bool, raw: bool, **kwargs: Any) -> None:
-    """Offer a new room what arrived without a commune and is still untouched. This receives `post_save`."""
+    """Offer a new room what its group holds and may be its own. This receives `post_save`."""
     if raw or not created or instance.situation.is_closed or instance.situation.nature not in PUBLIC_NATURES:
         return
-    situation = instance.situation
-    groups = territories_queries.list_ancestor_ids(situation.territory_id)[1:]
-    since = clock.now() - OFFERED_TO_NEW_ROOMS
-    signals = Signal.objects.filter(
-        queue.OPEN,
-        unread_since__gt=since,
-        messages__contribution__territory__in=groups,
-        room__situation__nature__in=PUBLIC_NATURES,
-    )
-    needs = select_open_needs().filter(
-        contribution__territory__in=groups,
-        contribution__created_at__gt=since,
-        contribution__nature__in=PUBLIC_NATURES,
-        owner=None,
-    )
-    items: list[Item] = [*signals.distinct(), *needs]
-    for item in items:
-        _offer(item, queries.describe(item).territory, [situation], None)
+    for item in queries.list_held_by_group(instance.situation.territory):
+        _offer(item, queries.describe(item).territory, [instance.situation], None)
 
 
 def _check_holder(item: Item, user: User) -> queries.Description:
@@ -177,13 +162,16 @@ def _refresh(room: Room) -> None:
     transaction.on_commit(lambda: live_actions.broadcast(room.channel, what="overview"), robust=True)
 
 
-def _move(item: Item, room: Room) -> None:
+def _move(item: Item, room: Room, user: User) -> Item:
     if isinstance(item, Signal):
         membership.move_signal(signal=item, room=room)
-    elif isinstance(item, Need):
-        needs_actions.move_need(need=item, situation=room.situation)
-    else:
+    elif isinstance(item, Party):
         reports.move_party(party=item, situation=room.situation)
+    else:
+        needs_actions.move_need(need=item, situation=room.situation, user=user)
+        if declaration := Declaration.objects.filter(need=item).first():
+            return reports.list_declaration(declaration=declaration, situation=room.situation, user=user)
+    return item
 
 
 def _log(situation: Situation | None, text: str, user: User) -> None:

@@ -18,13 +18,16 @@ from boucle.during.crisis.signals import queue
 from boucle.during.mutual_aid.matching.identity import find_author_contact
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.needs import select_open_needs
+from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 MODELS: dict[str, type[Item]] = {"signal": Signal, "need": Need, "party": Party}  # by field of `Transfer`
 ANSWER_WITHIN = timedelta(minutes=15)
+UNTOUCHED_FOR = timedelta(hours=12)  # past this age, an item without a commune is not offered to a new room
 MAX_TITLE_LENGTH = 200
 MAX_TEXTS = 5
 IS_URGENT = (
@@ -91,6 +94,30 @@ def select_waiting() -> QuerySet[Transfer]:
     return Transfer.objects.filter(is_item_open, ended_at=None, room__situation__closed_at=None)
 
 
+def list_held_by_group(place: Territory) -> list[Item]:
+    """Return what the groups around a place hold that is about it, or has no commune and is recent and untouched."""
+    groups = territories_queries.list_ancestor_ids(place.pk)[1:]
+    since = clock.now() - UNTOUCHED_FOR
+    has_no_commune = Q(messages__contribution__territory__in=groups, unread_since__gt=since)
+    signals = Signal.objects.filter(
+        queue.OPEN,
+        has_no_commune | Q(messages__contribution__territory=place),
+        room__situation__in=Situation.objects.public().filter(territory__in=groups),
+    )
+    needs = select_open_needs().filter(
+        contribution__territory__in=groups,
+        contribution__created_at__gt=since,
+        contribution__nature__in=PUBLIC_NATURES,
+        owner=None,
+    )
+    parties = Party.objects.filter(
+        situation__in=Situation.objects.running().public().filter(territory__in=groups),
+        key__startswith="self:",
+        status__in=people_engine.GRAVE,
+    )
+    return [*signals.distinct(), *needs, *(each for each in parties if _may_live_in(each, place))]
+
+
 def match_item(item: Item) -> Q:
     return Q(**{get_kind(item): item.pk})
 
@@ -134,6 +161,11 @@ def _build_open_item(transfer: Any) -> OpenItem:
         is_urgent=held.is_urgent,
         unattended_since=transfer.offered_at if held.is_urgent else if_past(due_at),
     )
+
+
+def _may_live_in(party: Party, place: Territory) -> bool:
+    commune = territories_queries.find_commune_in_address(party.address, inside=party.situation.territory)
+    return commune in (None, place) and people_queries.is_movable(party)
 
 
 def _describe_signal(signal: Signal) -> Description:

@@ -13,6 +13,8 @@ from boucle.before.plans.models import Scenario
 from boucle.commons.moderation.actions import situation as moderation_situation
 from boucle.during.crisis.workspace import queries
 from boucle.during.mutual_aid.policy.actions import set_help_phone
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
@@ -55,7 +57,7 @@ def start_crisis(*, territory: Territory, user: User, draft: CrisisDraft) -> Sit
     if replay := Situation.objects.filter(form_key=draft.form_key).first():
         return replay
     same = queries.find_same_crisis(place, draft.nature, draft.scenario)
-    if same is not None and same.pk != draft.distinct_from:
+    if same is not None and same.pk != draft.distinct_from and can_join(user, same):
         raise SameCrisisError(same)
     template = (draft.scenario and draft.scenario.template) or draft.template
     hazard = draft.scenario.hazard if draft.scenario else ""
@@ -78,3 +80,8 @@ def start_crisis(*, territory: Territory, user: User, draft: CrisisDraft) -> Sit
         situation=situation, scenario=draft.scenario, user=user, start=draft.starts_at or clock.now(), plays_alone=True
     )
     return situation
+
+
+def can_join(user: User, situation: Situation) -> bool:
+    """A village's staff cannot enter their group's room, so they need one of their own."""
+    return accounts_rules.can(user, Right.SEE, territory_id=situation.territory_id, theme_id=None)

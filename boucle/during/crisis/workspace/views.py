@@ -31,10 +31,12 @@ def start_crisis(request: HttpRequest, slug: str) -> HttpResponseBase:
             same, status = error.situation, form_actions.STATUS_CONFLICT
         else:
             return redirect("crisis:board", situation.pk)
+    running = list(queries.select_running(territory))
     context = {
         "form": form,
         "same": same,
-        "running": list(queries.select_running(territory)),
+        "running": running,
+        "joinable": [each for each in running if actions.can_join(user, each)],
         "has_sms_gateway": sms_queries.has_gateway(),
     }
     return render(request, "crisis/workspace/start.html", context, status=status)

@@ -33,7 +33,7 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.accept_whole_group()
+        self.accept_whole_group(lists_communes=False)
         self.fields["phone"].widget.attrs["autocomplete"] = "tel"
         self.fields["consent"].error_messages["required"] = _("Tick this box: nothing is sent without your consent.")
 

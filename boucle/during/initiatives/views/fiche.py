@@ -25,6 +25,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
+from boucle.foundation.territories import queries as territories_queries
 
 PHOTO_MAX_AGE_SECONDS = 365 * 24 * 60 * 60
 
@@ -49,7 +50,7 @@ def fiche_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
         _build_context(contribution) | {"closed_at": fiche.find_closure_report_time(contribution)},
     )
     return (
-        page_cache.mark_public(response, layout.get_request_territory(request))
+        page_cache.mark_public(response, fiche.get_home_territory(contribution))
         if is_public
         else page_cache.mark_private(response)
     )
@@ -105,12 +106,16 @@ def _render_gone(request: HttpRequest, contribution: Contribution) -> HttpRespon
 def set_page_context(request: HttpRequest, contribution: Contribution) -> None:
     """Set the layout's territory and situation for a fiche's page.
 
-    The territory is the nearest one that is open to the public. The situation is the fiche's own, or else the
+    The territory is the visitor's commune, or else the fiche's group. The situation is the fiche's own, or else the
     territory's current situation.
     """
     place = fiche.get_home_territory(contribution)
     situation = contribution.situation or situations_queries.get_current_situation(place)
-    layout.set_page_context(request, place, situation, locality=contribution.territory)
+    commune = layout.find_visitor_commune(request)
+    if commune is not None and territories_queries.find_group(commune) == place:
+        layout.set_page_context(request, commune, situation)
+    else:
+        layout.set_page_context(request, place, situation, locality=contribution.territory)
 
 
 def _build_context(contribution: Contribution) -> dict[str, Any]:

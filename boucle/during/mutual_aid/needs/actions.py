@@ -150,15 +150,15 @@ def review_sensitivities(*, need: Need, sensitivities: list[str], user: User) ->
 
 
 @transaction.atomic
-def move_need(*, need: Need, situation: Situation) -> None:
-    """Hand a need to the staff of another crisis. It changes territory unless that crisis already covers it."""
+def move_need(*, need: Need, situation: Situation, user: User) -> None:
+    """Hand a need to a member of another crisis. It changes territory unless that crisis already covers it."""
     need = lock_need(need)
     row = need.contribution
     former = row.territory
     lifecycle_actions.move(contribution=row, situation=situation)
     row.title = row.title.replace(former.name, row.territory.name)[:MAX_TITLE_LENGTH]
     row.save(update_fields=["title"])
-    save_need_fields(need, owner=None, attention_at=clock.now())
+    claim_need(need=need, user=user)
 
 
 @transaction.atomic

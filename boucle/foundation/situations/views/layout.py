@@ -42,6 +42,11 @@ def find_served_territory(slug: str) -> Territory | None:
     return place if place is not None and territories_queries.is_served(place) else None
 
 
+def find_visitor_commune(request: HttpRequest) -> Territory | None:
+    """Return the commune from whose pages a visitor reached one that the whole group shares, such as a listing."""
+    return find_served_territory(request.GET.get("commune", ""))
+
+
 def get_served_territory_or_404(slug: str) -> Territory:
     return or_404(find_served_territory(slug))
 

@@ -17,6 +17,7 @@ from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.people.actions import occupants
 from boucle.during.crisis.shelters.actions import opening
+from boucle.during.crisis.transfers import actions as transfers_actions
 from boucle.during.crisis.verification.notices import actions as notices_actions
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.accounts import rules as accounts_rules
@@ -45,6 +46,7 @@ def close_situation(*, situation: Situation, user: User, choices: ClosingChoices
     if room.situation.is_closed:
         return room.situation
     _end_chosen_items(room, user, choices)
+    transfers_actions.decline_all(room=room, user=user)
     entries.create_entry(
         room=room, draft=entries.EntryDraft(_format_closing_entry(queries.load_open_inventory(room))), user=user
     )

@@ -10,18 +10,22 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis import actions
 from boucle.during.crisis.enums import Instruction, PartyKind, PartyStatus, StatusSource
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import Household, Party, StatusUpdate
+from boucle.during.crisis.models import Declaration, Household, Party, StatusUpdate
 from boucle.during.crisis.people import addresses, engine, queries
 from boucle.during.crisis.people.actions import calls, listing, status
 from boucle.during.crisis.shelters.actions import register
+from boucle.during.mutual_aid.enums import Stage
+from boucle.during.mutual_aid.matching.actions import workflow
+from boucle.during.mutual_aid.matching.identity import find_author_contact
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.danger import detector
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import match_overlapping
+from boucle.foundation.territories.queries import match_containing
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -133,13 +137,33 @@ def add_party(
     if party is not new:
         return party
     # Residents do not choose a crisis. Tell each one that evacuates their address, may do so, or seems to list them.
-    others = queries.select_overlapping(situation).filter(match_overlapping((place or situation.territory).pk))
+    others = queries.select_overlapping(situation).filter(match_containing((place or situation.territory).pk))
     for other in others.order_by("pk") if origin == "self" else ():
         [twin] = listing.add_parties(situation=other, drafts=[_build_party(other, draft, key)])
         may_be_inside = not party.zone_id and addresses.select_evacuated_zones(other).exists()
         if not (twin.zone_id or may_be_inside or twin.similar_to_id or twin.status_at):
             twin.delete()
     return record(party=party, report=report)
+
+
+def save_declaration(need: Need, *, draft: PartyDraft, report: Report) -> None:
+    Declaration.objects.get_or_create(need=need, defaults={"status": report.status, "size": draft.size})
+
+
+@transaction.atomic
+def list_declaration(*, declaration: Declaration, situation: Situation, user: User) -> Party:
+    """Put a waiting answer on a crisis's list, and close the request that stood for it."""
+    need = declaration.need
+    row = need.contribution
+    contact = find_author_contact(row) or Contact()
+    draft = PartyDraft(
+        kind=PartyKind.HOUSEHOLD, name=contact.name, size=declaration.size, phone=contact.phone, address=contact.street
+    )
+    report = Report(source=StatusSource.SELF, status=declaration.status, note=row.text, need=need)
+    with clock.backdate(row.created_at):  # later news about the household must not look older than this
+        party = add_party(situation=situation, draft=draft, report=report, form_key=row.uid)
+    workflow.close_need(need, Stage.REFERRED, service=situation.located_name, user=user)
+    return party
 
 
 @transaction.atomic

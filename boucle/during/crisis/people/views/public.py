@@ -1,5 +1,7 @@
 """The form on which residents say that they have left, or need transport."""
 
+from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from django.http import HttpRequest, HttpResponseBase
@@ -17,6 +19,7 @@ from boucle.during.crisis.signals.reporting.views import submit_as_help_request
 from boucle.during.crisis.views import get_watched_territory
 from boucle.during.mutual_aid.needs.emergency import TRUNCATED_FIELDS
 from boucle.during.mutual_aid.policy.queries import find_help_phone
+from boucle.foundation.core import text
 from boucle.foundation.guard import actions as guard_actions
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.views import accepts_help_requests
@@ -24,6 +27,7 @@ from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
+from boucle.foundation.territories.enums import Level
 
 
 @accepts_help_requests
@@ -57,6 +61,7 @@ def _save_declaration(request: HttpRequest, form: DeclarationForm, context: dict
     report = form.build_report()
     situation = addresses.find_evacuating_situation(place, draft.address) or routing.find_receiving_situation(place)
     if situation is None:
+        declare = partial(reports.save_declaration, draft=draft, report=report)
         return submit_as_help_request(
             request,
             context,
@@ -69,7 +74,10 @@ def _save_declaration(request: HttpRequest, form: DeclarationForm, context: dict
             ),
             form_key=form.cleaned_data["key"],
             is_urgent=report.status in engine.EMERGENCIES,
+            on_saved=declare,
         )
+    if place.level == Level.COMMUNE and place != situation.territory:
+        draft = replace(draft, address=text.join_address(draft.address, place.name))
     party = reports.add_party(
         situation=situation, draft=draft, report=report, form_key=form.cleaned_data["key"], place=place
     )

@@ -1,5 +1,6 @@
 """The public report form, and the private page where its author follows the outcome."""
 
+from collections.abc import Callable
 from dataclasses import replace
 from typing import Any, cast
 from uuid import UUID
@@ -17,6 +18,7 @@ from boucle.during.crisis.signals import routing
 from boucle.during.crisis.signals.reporting import actions, progress
 from boucle.during.crisis.signals.reporting.forms import CorrectReportForm, ReportForm
 from boucle.during.crisis.views import get_watched_territory
+from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.during.mutual_aid.needs.views import PAGES as NEED_PAGES
 from boucle.during.mutual_aid.policy.queries import find_help_phone
@@ -146,15 +148,7 @@ def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
         content = form.get_content()
         route = routing.find_route(form.place, content, running, form.cleaned_data["crisis"])
         if route.situation is None:
-            return submit_as_help_request(
-                request,
-                context,
-                place=route.place,
-                content=content,
-                contact=replace(form.contact(), name=_("Author of the report"), street=content["address"]),
-                form_key=form.cleaned_data["key"],
-                is_urgent=form.may_be_in_danger,
-            )
+            return _submit_without_room(request, context, form, route.place)
         return actions.submit_observation(
             route=route,
             content=content,
@@ -170,6 +164,21 @@ def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
     return PAGES.handle_proposal(request, form, write, context)
 
 
+def _submit_without_room(
+    request: HttpRequest, context: dict[str, Any], form: ReportForm, place: Territory
+) -> HttpResponse:
+    content = form.get_content()
+    return submit_as_help_request(
+        request,
+        context,
+        place=place,
+        content=content,
+        contact=replace(form.contact(), name=_("Author of the report"), street=content["address"]),
+        form_key=form.cleaned_data["key"],
+        is_urgent=form.may_be_in_danger,
+    )
+
+
 def submit_as_help_request(
     request: HttpRequest,
     context: dict[str, Any],
@@ -179,6 +188,7 @@ def submit_as_help_request(
     contact: ContactDetails,
     form_key: UUID,
     is_urgent: bool,
+    on_saved: Callable[[Need], None] | None = None,
 ) -> HttpResponse:
     """Store what no crisis room covers as a request for help, which the place's own members see. Return the receipt."""
     proposed = needs_actions.submit_need(
@@ -190,6 +200,8 @@ def submit_as_help_request(
         alarm=content["text"] if is_urgent else "",
         needs_review=True,
     )
+    if on_saved:
+        on_saved(proposed.contribution.need)
     return cast(HttpResponse, NEED_PAGES.render_receipt(request, proposed, {**context, "rerouted_from": place}))
 
 
