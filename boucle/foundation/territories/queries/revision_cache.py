@@ -4,7 +4,7 @@ import threading
 from collections import OrderedDict
 from collections.abc import Callable, Hashable
 from datetime import datetime, timedelta
-from functools import wraps
+from functools import lru_cache, wraps
 from typing import Any, NamedTuple, TypeVar, TypeVarTuple, cast
 
 from boucle.foundation.core import clock
@@ -35,10 +35,10 @@ _lock = threading.Lock()
 def get_or_compute(territory: Territory, name: Hashable, compute: Callable[[], Result]) -> Result:
     """Return the result of `compute`, which is shared and must not be modified. `name` holds all that it depends on."""
     key = (territory.pk, name)
-    entry = entries.get(key)
-    if entry is None or entry.revision != territory.revision or entry.is_expired:
-        entry = Entry(territory.revision, clock.now(), compute())
-        _store(key, entry)
+    entry = _find_current(key, territory)
+    if entry is None:
+        with _get_key_lock(key):  # after a change, every thread asks at once
+            entry = _find_current(key, territory) or _store(key, Entry(territory.revision, clock.now(), compute()))
     return cast(Result, entry.result)
 
 
@@ -52,9 +52,20 @@ def cache_by_revision(compute: Compute[*Args, Result]) -> Compute[*Args, Result]
     return wrapper
 
 
-def _store(key: Hashable, entry: Entry) -> None:
+def _find_current(key: Hashable, territory: Territory) -> Entry | None:
+    entry = entries.get(key)
+    return entry if entry and entry.revision == territory.revision and not entry.is_expired else None
+
+
+@lru_cache(maxsize=MAX_ENTRIES)
+def _get_key_lock(key: Hashable) -> "threading.RLock":
+    return threading.RLock()
+
+
+def _store(key: Hashable, entry: Entry) -> Entry:
     with _lock:
         entries.pop(key, None)
         while entries and (len(entries) >= MAX_ENTRIES or next(iter(entries.values())).is_expired):
             entries.popitem(last=False)
         entries[key] = entry
+    return entry
