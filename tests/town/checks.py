@@ -40,7 +40,10 @@ def check_pages_match_their_uncached_version(town: Town) -> None:
     visitor = town.front.open()
     for url in [f"/t/{place.slug}/{page}" for place in town.places for page in PUBLIC_PAGES]:
         cached = visitor.get(url)
-        with patch.object(revision_cache, "_store"), patch.object(revision_cache, "entries", {}):
+        with (
+            patch.object(revision_cache, "_store", lambda key, entry: entry),
+            patch.object(revision_cache, "entries", {}),
+        ):
             fresh = Client().get(url)
         assert (cached.status_code, fresh.status_code) == (200, 200), url
         assert _list_words(cached) == _list_words(fresh), f"{url} is not the same without caches."
