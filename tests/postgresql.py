@@ -16,6 +16,7 @@ from pathlib import Path
 POSTGRES_USER_IDS = ("postgres", "nobody")  # the server's user when the tests run as root
 # Tests kill our own processes, never the server, so unsynced writes are safe.
 WITHOUT_DISK = ("fsync=off", "full_page_writes=off", "synchronous_commit=off")
+LIMITS = ("max_connections=80", "max_locks_per_transaction=256")  # two tests may each restore every table at once
 
 
 def binaries() -> Path:
@@ -69,7 +70,7 @@ def server(*options: str, data_from: Path | None = None, keep_data_in: Path | No
         else:
             shutil.copytree(data_from, data)
             data.chmod(0o700)
-        settings = ("listen_addresses=''", f"unix_socket_directories={folder}", "max_connections=80", *options)
+        settings = ("listen_addresses=''", f"unix_socket_directories={folder}", *LIMITS, *options)
         control = [str(programs / "pg_ctl"), "-D", str(data), "-w"]
         run([*control, "-l", str(folder / "log"), "-o", " ".join(f"-c {each}" for each in settings), "start"], folder)
         try:

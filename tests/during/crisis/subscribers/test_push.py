@@ -11,6 +11,7 @@ import jwt
 import pytest
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
+from django.db.backends.signals import connection_created
 
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertPush, AlertSubscriber, PublicAlert
@@ -76,6 +77,18 @@ def test_an_alert_arrives_encrypted_and_signed(reachable):
     push.send_due_pushes()
     [payload] = reachable.received
     assert (payload["title"], payload["body"], AlertPush.objects.get().status) == (f"Bron: {LOUD}", "Montez.", "sent")
+
+
+def test_the_sending_threads_open_no_database_connection(reachable):
+    opened = []
+
+    def record(connection, **kwargs):
+        opened.append(connection)
+
+    connection_created.connect(record)
+    push.send_due_pushes()
+    connection_created.disconnect(record)
+    assert (len(reachable.received), opened) == (1, [])
 
 
 def test_a_long_list_of_streets_neither_hides_the_instruction_nor_exceeds_the_size_limit(reachable):

@@ -1,8 +1,10 @@
 """Send queued push notifications, several at a time."""
 
 import logging
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
+from functools import partial
 
 from django.db import transaction
 from django.db.models import F
@@ -35,25 +37,25 @@ def send_due_pushes() -> int:
     audiences = {pk: Audience(alert) for pk, alert in alerts.items()}
     # Updates share the topic of the original alert, so that a phone that is switched off gets only the latest.
     tags = {pk: [alert, *alerts_queries.list_predecessors(alert)][-1].uid.hex for pk, alert in alerts.items()}
+    # Texts are built here, because a thread that queried the database would leave its connection open.
+    sendings = [
+        _prepare_sending(each.subscriber, alerts[each.alert_id], audiences[each.alert_id], tags[each.alert_id])
+        for each in pushes
+    ]
     with ThreadPoolExecutor(THREADS) as pool:
-        statuses = list(
-            pool.map(
-                lambda each: _send_notification(
-                    each.subscriber, alerts[each.alert_id], audiences[each.alert_id], tags[each.alert_id]
-                ),
-                pushes,
-            )
-        )
+        statuses = list(pool.map(_send, sendings))
     with transaction.atomic():
         for push, status in zip(pushes, statuses, strict=True):
             _record_status(push, status)
     return len(pushes)
 
 
-def _send_notification(subscriber: AlertSubscriber | None, alert: PublicAlert, audience: Audience, tag: str) -> int:
+def _prepare_sending(
+    subscriber: AlertSubscriber | None, alert: PublicAlert, audience: Audience, tag: str
+) -> Callable[[], int] | None:
     ttl = int((alert.expires_at - clock.now()).total_seconds())
     if subscriber is None or subscriber.push_keys is None or ttl <= 0:
-        return 400
+        return None
     text = audience.get_text(subscriber.language, subscriber.territory_id)
     payload = {
         "title": f"{text.speaker}: {text.headline}",
@@ -62,8 +64,12 @@ def _send_notification(subscriber: AlertSubscriber | None, alert: PublicAlert, a
         "url": text.link,
         "tag": tag,
     }
+    return partial(web_push.send_push, subscriber.destination, subscriber.push_keys, payload, ttl=ttl)
+
+
+def _send(sending: Callable[[], int] | None) -> int:
     try:
-        return web_push.send_push(subscriber.destination, subscriber.push_keys, payload, ttl=ttl)
+        return sending() if sending else 400
     except FetchError as error:
         return 400 if error.reason in ("address", "inner") else NO_ANSWER
     except Exception:  # one subscription must not hold up the others
