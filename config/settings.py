@@ -86,6 +86,7 @@ MIDDLEWARE = [
     "boucle.site.middleware.maintenance",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "boucle.site.middleware.LanguageMiddleware",
+    "boucle.site.middleware.remember_menu",
     "django.middleware.common.CommonMiddleware",
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",

@@ -1,4 +1,4 @@
-"""Middleware for the language, maintenance mode and secure cookies."""
+"""Middleware for the language, the menu, maintenance mode and secure cookies."""
 
 from collections.abc import Callable
 from pathlib import Path
@@ -8,6 +8,7 @@ from django.http import HttpRequest, HttpResponseBase
 from django.middleware.locale import LocaleMiddleware
 from django.utils.cache import patch_vary_headers
 
+from boucle.during.crisis.workspace.menu import CRISIS_MENU, MAIN_MENU, MENU_CHOICE
 from boucle.site.views import errors
 
 GetResponse = Callable[[HttpRequest], HttpResponseBase]
@@ -32,6 +33,19 @@ def maintenance(get_response: GetResponse) -> GetResponse:
         if request.path != "/health" and (settings.BOUCLE["IN_MAINTENANCE"] or flag_file.exists()):
             return errors.service_unavailable(request, is_maintenance=True)
         return get_response(request)
+
+    return middleware
+
+
+def remember_menu(get_response: GetResponse) -> GetResponse:
+    """Remember from which menu a member opened a page that is in both, so that its own links keep that menu."""
+
+    def middleware(request: HttpRequest) -> HttpResponseBase:
+        response = get_response(request)
+        choice = request.GET.get(MENU_CHOICE)
+        if choice in (MAIN_MENU, CRISIS_MENU) and "no-store" in response.get("Cache-Control", ""):
+            response.set_cookie(MENU_CHOICE, choice, httponly=True, samesite="Lax")
+        return response
 
     return middleware
 

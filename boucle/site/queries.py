@@ -3,11 +3,15 @@
 import math
 from collections import defaultdict
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from django.db.models import Q, prefetch_related_objects
 
+from boucle.after.library.models import Notebook
+from boucle.before.plans import queries as plans_queries
 from boucle.before.plans.models import Risk
 from boucle.during.crisis.alerts import banner
+from boucle.foundation.core.counts import exist_together
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
@@ -113,3 +117,18 @@ def list_risks(territory: Territory) -> list[Risk]:
     risks = Risk.objects.filter(is_here, is_open=True, section__contribution__state=State.PUBLISHED)
     public = risks.exclude(section__plan__opened_at=None).select_related("section__contribution")
     return list({risk.label: risk for risk in public.order_by("position", "id")[:MAX_RISK_ROWS]}.values())[:MAX_RISKS]
+
+
+class PublicContent(NamedTuple):
+    has_plan: bool
+    notebooks: dict[str, str]  # slugs, by preset
+
+
+@territories_queries.cache_by_revision
+def get_public_content(place: Territory) -> PublicContent:
+    """Return what residents' menus may offer. A commune without its own kit gets its group's."""
+    own_plans = plans_queries.list_territory_plans(place).exclude(opened_at=None)
+    has_plan = any(exist_together([own_plans, plans_queries.list_inner_public_plans(place)]))
+    notebooks = Notebook.objects.filter(territory__inward__inside=place, is_open=True).exclude(preset="")
+    nearest_last = notebooks.order_by("-territory__inward__distance")
+    return PublicContent(has_plan, dict(nearest_last.values_list("preset", "slug")))

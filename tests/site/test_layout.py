@@ -2,22 +2,18 @@
 
 import re
 
-import pytest
 from django import forms
-from django.contrib.auth.models import AnonymousUser
 from django.template import engines
-from django.test import Client, RequestFactory
-from django.urls import resolve, reverse
+from django.test import Client
 from django.utils import translation
 
-from boucle.foundation.accounts.models import User
 from boucle.foundation.core import icons
 from boucle.foundation.situations.models import Theme
-from boucle.site.registry import navigation, staff_menu
+from boucle.site.registry import navigation
 from boucle.site.templatetags import boucle, components
 from config import translations
 from tests import whitespace
-from tests.factories import accounts, contributions, library
+from tests.factories import contributions, library
 
 
 class Soup(forms.Form):
@@ -124,58 +120,3 @@ def test_a_navigation_item_is_current_where_its_contributions_are_followed(db: N
     made = contributions.proposed(library.place(), kind="sheet")
     html = client.get(f"/sheet/{made.secret}/", headers={"accept-language": "en"}).content.decode()
     assert set(re.findall(r'aria-current="true">([^<]+)', html)) == {"Learn"}
-
-
-def list_menu_items(user: User | AnonymousUser) -> list[str]:
-    request = RequestFactory().get("/")
-    request.user = user
-    with translation.override("en"):
-        return [str(item.label) for group in staff_menu.build_staff_menu(request) for item in group.children or [group]]
-
-
-def test_a_stranger_has_no_staff_menu_item(db: None) -> None:
-    assert list_menu_items(accounts.stranger()) == []
-    assert list_menu_items(AnonymousUser()) == []
-
-
-def test_a_referent_decides(db: None) -> None:
-    found = list_menu_items(accounts.referent(contributions.commune("Bron"), contributions.theme()))
-    assert found == ["My tasks", "My space", "Reports and claims"]
-
-
-def test_a_coordinator_has_the_full_staff_menu(db: None) -> None:
-    found = list_menu_items(accounts.coordinator(contributions.commune("Bron")))
-    assert {"My tasks", "Dashboard", "Situations", "Members"} <= set(found)
-
-
-@pytest.mark.parametrize(
-    ("route", "argument", "label"),
-    [
-        ("plans:change", "plan", "Plans"),
-        ("plans:staff_text", "ABC", "Plans"),
-        ("plans:answer", "ABC", "Plans"),
-        ("consultations:groups", "ABC", "Consultations"),
-        ("consultations:reasons", "ABC", "Consultations"),
-        ("lessons:analyse", "ABC", "Lessons"),
-        ("dominos:new", "bron", "Domino effects"),
-    ],
-)
-def test_an_entry_is_current_on_every_page_of_its_work(db: None, route: str, argument: str, label: str) -> None:
-    place = contributions.commune("Bron")
-    place.is_open = True
-    place.save()
-    path = reverse(route, args=[argument])
-    request = RequestFactory().get(path)
-    request.user, request.resolver_match = accounts.coordinator(place), resolve(path)
-    with translation.override("en"):
-        menu = staff_menu.build_staff_menu(request)
-        current = [item for group in menu for item in (group, *group.children) if item.is_current]
-        assert str(current[-1].label) == label and len(current) <= 2
-    assert len(menu) == 8
-
-
-def test_no_entry_is_current_on_a_page_that_everybody_reads(db: None) -> None:
-    path = reverse("plans:plan", args=["plan"])
-    request = RequestFactory().get(path)
-    request.user, request.resolver_match = accounts.coordinator(contributions.commune("Bron")), resolve(path)
-    assert not any(item.is_current for item in staff_menu.build_staff_menu(request))

@@ -17,12 +17,14 @@ from django.views.decorators.http import require_safe
 
 from boucle.during.crisis import actions, queries, rules
 from boucle.during.crisis.models import Room, Seat
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Access, Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import fast_select
+from boucle.foundation.core import clock, fast_select
 from boucle.foundation.live import queries as live_queries
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
@@ -123,11 +125,20 @@ def build_page_context(ctx: RoomContext) -> dict[str, Any]:
 @require_safe
 @room_view
 def room_list(request: HttpRequest) -> HttpResponseBase:
-    """List the crisis rooms of the user's territories and of those inside them."""
+    """List the crises and exercises of the user's territories, of those inside them, and of their group."""
     territories = queries.list_visible_territories(request.user)
     if not territories:
         raise PermissionDenied(accounts_rules.DENIED_MESSAGES[Right.SEE])
     layout.set_page_context(request, territories[0], None)
     situations = queries.list_situations(territories)
-    watched = dict.fromkeys([*territories, *(each.territory for each in situations if not each.is_closed)])
-    return render(request, "crisis/rooms.html", {"places": list(watched), "situations": situations})
+    running = [each for each in situations if not each.is_closed]
+    watched = dict.fromkeys([*territories, *(each.territory for each in running)])
+    context = {
+        "places": list(watched),
+        "running": running,
+        "closed": [each for each in situations if each.is_closed],
+        "enclosing": [each for each in situations_queries.list_overlapping(territories[0]) if each not in running],
+        "coordinated": set(accounts_queries.list_coordinated_territories(request.user).values_list("pk", flat=True)),
+        "today": clock.today(),
+    }
+    return render(request, "crisis/rooms.html", context)

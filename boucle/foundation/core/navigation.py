@@ -15,3 +15,4 @@ class NavLink:
     icon: str = ""  # a name at lucide.dev
     short_label: Any = ""  # for the tab bar of a phone
     is_urgent: bool = False  # some of the waiting items are about danger to people
+    is_footer: bool = False  # at the foot of the sidebar

@@ -11,6 +11,15 @@ from boucle.foundation.core import clock
 
 
 @dataclass(frozen=True, kw_only=True)
+class Person:
+    """Whom an item is about. A page shows this only once it has logged who reads `record`."""
+
+    title: str  # replaces the item's title
+    phone: str
+    record: Any
+
+
+@dataclass(frozen=True, kw_only=True)
 class OpenItem:
     """One unresolved thing, such as a signal (a group of messages about one event), a request for help or a task."""
 
@@ -27,6 +36,8 @@ class OpenItem:
     author_id: int | None = None  # the member who raised it, and so needs no notification
     summary: str = ""  # Replaces the crisis name and item kind in an urgent SMS. It must hold no personal data.
     owner: str = ""  # empty: unassigned
+    is_assignable: bool = True  # False: whoever reads it does it
+    person: Person | None = None
     # When escalation starts; None while somebody is handling the item on time. A later value restarts the escalation,
     # so it must come from stored data and never from the current time.
     unattended_since: datetime | None = None
@@ -59,6 +70,7 @@ class ItemSource:
     attention_field: str = ""
     # For rows that repeat an item: the path to the territory that holds it. Whoever sees the original is spared them.
     holder_field: str = ""
+    is_routine: bool = False  # work of ordinary times, which a crisis's own pages leave out
 
 
 def if_past(at: datetime | None) -> datetime | None:

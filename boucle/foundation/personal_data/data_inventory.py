@@ -30,7 +30,7 @@ declare(
 declare_impersonal("personal_data", PendingErasure="keys watched")
 declare_impersonal(
     "territories",
-    Territory="code slug name country logo",
+    Territory="code slug name country logo tools",
     Logo="image",
     PostalName="postal_code folded",
     Outline="geometry",

@@ -30,6 +30,7 @@ class Territory(models.Model):
     radius = models.FloatField(null=True, blank=True)  # metres, of the circle of equal area
     is_open = models.BooleanField(default=False)  # the site serves it, and every territory inside it
     logo = models.CharField(max_length=64, blank=True, default="", db_default="")  # the key of its `Logo`
+    tools = models.CharField(max_length=300, blank=True, default="", db_default="")  # keys, separated by spaces
     # See `bump_revisions`. ETags, caches and static copies depend on it.
     revision = models.PositiveBigIntegerField(default=0)
 

@@ -3,7 +3,7 @@
 Routes are referenced by name, so that this module imports no views.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -11,7 +11,9 @@ from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
+from boucle.after.library.enums import NotebookPreset
 from boucle.foundation.core.navigation import NavLink
+from boucle.foundation.server.queries import mail_server
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from boucle.site.registry.accessibility import MENTION
@@ -23,6 +25,7 @@ class Entry:
     route: str
     package: str = ""  # dotted path; the entry is current when the page's view is in this package
     in_territory: bool = True  # its route takes the territory's slug
+    needs_email: bool = False
 
 
 MAIN_MENU = (
@@ -31,6 +34,7 @@ MAIN_MENU = (
     Entry(_("Learn"), "lessons:list", "boucle.after"),
     Entry(_("Take part"), "consultations:list", "boucle.together"),
 )
+NOTEBOOK_LABELS: dict[str, Any] = {NotebookPreset.KIT: _("Emergency kit"), NotebookPreset.PARENTS: _("Parents")}
 OPEN_DATA_LINKS = (
     Entry(_("Datasets and map layers"), "catalogue:page"),
     Entry(_("Follow with Atom"), "opendata:feed"),
@@ -44,7 +48,7 @@ ABOUT_LINKS = (
     Entry(MENTION, "site:accessibility", in_territory=False),
 )
 READING_LINKS = (
-    Entry(_("Follow by email"), "messages:subscribe"),
+    Entry(_("Follow by email"), "messages:subscribe", needs_email=True),
     Entry(_("Alerts"), "crisis:public_alerts"),
     Entry(_("Get alerts on your phone"), "crisis:sign_up"),
     Entry(_("Search everywhere"), "search:global"),
@@ -64,6 +68,17 @@ def find_home_territory(territory: Territory | None) -> Territory | None:
 
 def build_home_url(territory: Territory | None) -> str:
     return reverse("site:territory", args=[territory.slug]) if territory else reverse("site:home")
+
+
+def build_main_menu(
+    territory: Territory, package: str, path: str, *, has_plan: bool, notebooks: Mapping[str, str]
+) -> list[NavLink]:
+    """Build the residents' menu. `notebooks` has the slugs of the public kit and parents' space, by preset."""
+    entries = [entry for entry in MAIN_MENU if has_plan or entry.route != "plans:list"]
+    urls = {preset: reverse("library:notebook", args=[slug]) for preset, slug in notebooks.items()}
+    extra = [NavLink(NOTEBOOK_LABELS[preset], urls[preset], path.startswith(urls[preset])) for preset in sorted(urls)]
+    is_in_notebook = any(link.is_current for link in extra)
+    return [*build_links(entries, territory, "" if is_in_notebook else package), *extra]
 
 
 def build_links(entries: Iterable[Entry], territory: Territory | None, package: str = "") -> list[NavLink]:
@@ -89,6 +104,8 @@ def build_commune_query(territory: Territory | None) -> str:
 
 
 def _build_entry_url(entry: Entry, territory: Territory | None) -> str:
+    if entry.needs_email and mail_server.is_unconfigured():
+        return ""
     if not entry.in_territory:
         return build_site_url(entry.route, territory) if entry.route.startswith("site:") else reverse(entry.route)
     return reverse(entry.route, args=[territory.slug]) if territory else ""

@@ -1,4 +1,4 @@
-"""The staff menu. Each member sees only the items that their scopes (posts and rights) allow."""
+"""The staff menu. A member sees what their scopes allow, without the tools that their territory does not use."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
@@ -11,6 +11,7 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext_lazy as _
 
 from boucle.commons.moderation.queries import queue
+from boucle.during.crisis.workspace.menu import KEEP_MAIN_MENU
 from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules
@@ -23,7 +24,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_within
-from boucle.site.registry import navigation
+from boucle.site.registry import navigation, tools
 
 Scopes = Sequence[Scope]
 MODERATION_PAGES = "boucle.commons.moderation.urls.queue_patterns"
@@ -62,10 +63,16 @@ class StaffMenuItem:
     in_territory: bool = False  # the route takes the coordinated territory's slug
     is_public: bool = False  # True for a public page, which exists only if the site serves the territory
     pages: str = ""  # dotted path of a list of URL patterns; the item is highlighted on those pages
+    tool: tools.Tool | None = None  # None: the item is always there
+    query: str = ""
 
 
-def _build_coordinator_item(label: Any, route: str, pages: str = "", *, is_public: bool = False) -> StaffMenuItem:
-    return StaffMenuItem(label, route, _is_coordinator, in_territory=True, is_public=is_public, pages=pages)
+def _build_coordinator_item(label: Any, route: str, pages: str = "", **options: Any) -> StaffMenuItem:
+    return StaffMenuItem(label, route, _is_coordinator, in_territory=True, pages=pages, **options)
+
+
+def _build_tool_item(tool: tools.Tool, pages: str = "", **options: Any) -> StaffMenuItem:
+    return _build_coordinator_item(tool.label, tool.route, pages, tool=tool, **options)
 
 
 @dataclass(frozen=True)
@@ -73,6 +80,8 @@ class StaffMenuGroup:
     label: Any  # lazy translation
     icon: str
     items: Sequence[StaffMenuItem]
+    short_label: Any = ""  # for the tab bar of a phone
+    is_footer: bool = False
 
 
 STAFF_MENU = (
@@ -82,95 +91,87 @@ STAFF_MENU = (
         (
             StaffMenuItem(_("Home"), "moderation:queue", _is_member),
             StaffMenuItem(_("My tasks"), "tasks:mine", _is_member),
-            StaffMenuItem(_("My space"), "accounts:account", _is_member),
-        ),
-    ),
-    StaffMenuGroup(
-        _("To moderate"),
-        "inbox",
-        (
             StaffMenuItem(_("To moderate"), "moderation:pending", _is_member, pages=MODERATION_PAGES),
-            StaffMenuItem(_("Reports and claims"), "initiatives:waiting", _can_decide),
         ),
     ),
     StaffMenuGroup(
-        _("Crises"),
+        _("Emergency plan"),
+        "book-open",
+        (
+            _build_coordinator_item(
+                _("Emergency plan"), "plans:managed_plans", "boucle.before.plans.urls.work_patterns"
+            ),
+            StaffMenuItem(_("Emergency plan"), "plans:list", _is_observer, in_territory=True, is_public=True),
+            _build_tool_item(tools.DOMINOS, "boucle.before.dominos.urls.urlpatterns", is_public=True),
+            _build_tool_item(tools.KIT),
+            _build_tool_item(tools.ACTORS),
+        ),
+        short_label=_("Plan"),
+    ),
+    StaffMenuGroup(
+        _("Crises and exercises"),
         "siren",
         (
             StaffMenuItem(
-                _("Crisis room"), "crisis:rooms", _can_see_all_themes, pages="boucle.during.crisis.urls.patterns"
+                _("Crises and exercises"),
+                "crisis:rooms",
+                _can_see_all_themes,
+                pages="boucle.during.crisis.urls.patterns",
             ),
-            _build_coordinator_item(_("Situations"), "moderation:situations"),
             _build_coordinator_item(_("Alert subscribers"), "crisis:subscribers"),
+        ),
+        short_label=_("Crises"),
+    ),
+    StaffMenuGroup(
+        _("Lessons"),
+        "lightbulb",
+        (
+            _build_coordinator_item(_("Lessons"), "lessons:dashboard", "boucle.after.lessons.urls.staff_patterns"),
+            _build_tool_item(tools.SESSIONS, "boucle.after.library.urls.session_patterns"),
         ),
     ),
     StaffMenuGroup(
         _("Mutual aid"),
         "heart-handshake",
         (
-            _build_coordinator_item(
-                _("Requests for help"), "mutual_aid:board", "boucle.during.mutual_aid.urls.dispatcher_patterns"
+            _build_tool_item(
+                tools.MUTUAL_AID, "boucle.during.mutual_aid.urls.dispatcher_patterns", query=KEEP_MAIN_MENU
             ),
-            _build_coordinator_item(_("Volunteers"), "mutual_aid:volunteers"),
-            _build_coordinator_item(_("Welfare calls"), "mutual_aid:campaigns"),
-            _build_coordinator_item(_("Parents’ space"), "library:parents"),
-            _build_coordinator_item(_("Dashboard"), "moderation:dashboard"),
-        ),
-    ),
-    StaffMenuGroup(
-        _("Plans"),
-        "book-open",
-        (
-            _build_coordinator_item(_("Plans"), "plans:managed_plans", "boucle.before.plans.urls.work_patterns"),
-            StaffMenuItem(_("Plans"), "plans:list", _is_observer, in_territory=True, is_public=True),
             _build_coordinator_item(
-                _("Domino effects"), "dominos:list", "boucle.before.dominos.urls.urlpatterns", is_public=True
+                _("Volunteers"), "mutual_aid:volunteers", tool=tools.MUTUAL_AID, query=KEEP_MAIN_MENU
             ),
-            _build_coordinator_item(_("Before, during and after kit"), "library:kit"),
-            _build_coordinator_item(_("Map of actors"), "directory:map"),
+            _build_tool_item(tools.WELFARE_CALLS, query=KEEP_MAIN_MENU),
+            _build_tool_item(tools.DIRECTORY),
+            StaffMenuItem(_("Reports and requests"), "initiatives:waiting", _can_decide, tool=tools.DIRECTORY),
+            _build_coordinator_item(_("Import listings"), "opendata:import", tool=tools.DIRECTORY),
+            _build_tool_item(tools.PARENTS),
         ),
     ),
     StaffMenuGroup(
         _("Participation"),
         "messages-square",
         (
-            _build_coordinator_item(
-                _("Consultations"), "consultations:prepared", "boucle.together.consultations.urls.facilitator_patterns"
-            ),
-            _build_coordinator_item(
-                _("Workshops"), "workshops:prepared", "boucle.together.workshops.urls.facilitator_patterns"
-            ),
-            _build_coordinator_item(
-                _("Research sessions"), "library:sessions", "boucle.after.library.urls.session_patterns"
-            ),
-            _build_coordinator_item(
-                _("Participatory budgets"),
-                "consultations:budgets",
-                "boucle.together.consultations.urls.budget_patterns",
-            ),
-            _build_coordinator_item(
-                _("Field surveys"), "consultations:surveys", "boucle.together.consultations.urls.survey_patterns"
-            ),
-            _build_coordinator_item(_("Standing panel"), "workshops:lab_dashboard"),
+            _build_tool_item(tools.CONSULTATIONS, "boucle.together.consultations.urls.facilitator_patterns"),
+            _build_tool_item(tools.WORKSHOPS, "boucle.together.workshops.urls.facilitator_patterns"),
+            _build_tool_item(tools.BUDGETS, "boucle.together.consultations.urls.budget_patterns"),
+            _build_tool_item(tools.SURVEYS, "boucle.together.consultations.urls.survey_patterns"),
+            _build_tool_item(tools.PANEL),
         ),
     ),
+    StaffMenuGroup(_("Other tools"), "plus", (_build_coordinator_item(_("Other tools"), "site:tools"),)),
     StaffMenuGroup(
-        _("Lessons"),
-        "lightbulb",
-        (_build_coordinator_item(_("The loop"), "lessons:dashboard", "boucle.after.lessons.urls.staff_patterns"),),
-    ),
-    StaffMenuGroup(
-        _("Administration"),
+        _("Settings"),
         "settings",
         (
+            StaffMenuItem(_("My space"), "accounts:account", _is_member),
             StaffMenuItem(_("Site set-up"), "site:setup", lambda scopes: True, is_for_administrators=True),
             StaffMenuItem(_("Members"), "accounts:people", _is_coordinator),
             _build_coordinator_item(_("Logo"), "site:territory_logo", is_public=True),
             _build_coordinator_item(_("Personal data"), "site:person_data"),
-            _build_coordinator_item(_("Import"), "opendata:import"),
             StaffMenuItem(_("State of this site"), "server:state", _is_coordinator),
             StaffMenuItem(_("Export"), "moderation:export", _can_export),
         ),
+        is_footer=True,
     ),
 )
 
@@ -187,19 +188,36 @@ def build_staff_menu(request: HttpRequest) -> list[NavLink]:
     items = [item for item in items if getattr(request.user, "is_staff", False) or not item.is_for_administrators]
     urls = {item: url for item in items if (url := _build_item_url(item, home if item.is_public else place))}
     here = max((url for item, url in urls.items() if _is_current(item, url, request)), key=len, default="")
+    unused = _find_unused_tools(list(urls), scopes, place)
+    unused -= {item.tool for item in urls if urls[item] == here}
     counts = _count_waiting(request, scopes) if urls else {}
-    menu = []
-    for group in STAFF_MENU:
-        links = [
-            NavLink(item.label, urls[item], urls[item] == here, counts.get(item.route, 0))
-            for item in group.items
-            if item in urls
-        ]
-        if links:
-            is_current, count = any(link.is_current for link in links), sum(link.count for link in links)
-            children = [link for link in links if link.label != group.label] if links[1:] else []
-            menu.append(NavLink(group.label, links[0].url, is_current, count, children, group.icon))
-    return menu
+    links = {
+        item: NavLink(item.label, url + item.query, url == here, counts.get(item.route, 0))
+        for item, url in urls.items()
+        if item.tool not in unused
+    }
+    groups = [(group, [links[item] for item in group.items if item in links]) for group in STAFF_MENU]
+    return [_build_group_link(group, found) for group, found in groups if found]
+
+
+def _build_group_link(group: StaffMenuGroup, links: list[NavLink]) -> NavLink:
+    return NavLink(
+        group.label,
+        links[0].url,
+        is_current=any(link.is_current for link in links),
+        count=sum(link.count for link in links),
+        children=[link for link in links if link.label != group.label],
+        icon=group.icon,
+        short_label=group.short_label,
+        is_footer=group.is_footer,
+    )
+
+
+def _find_unused_tools(items: list[StaffMenuItem], scopes: Scopes, place: Territory | None) -> set[tools.Tool]:
+    territories = [scope.territory for scope in scopes] + ([place] if place else [])
+    switched_on = {key for each in territories for key in each.tools.split()}
+    candidates = {item.tool for item in items if item.tool and item.tool.key not in switched_on}
+    return candidates - tools.find_holding_data(candidates, [each.pk for each in territories])
 
 
 def _count_waiting(request: HttpRequest, scopes: Scopes) -> dict[str, int]:

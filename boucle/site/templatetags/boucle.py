@@ -13,6 +13,7 @@ from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
+from boucle.site import queries
 from boucle.site.registry import navigation
 from boucle.site.templatetags import components
 
@@ -50,7 +51,11 @@ def main_menu_links(context: Context) -> list[NavLink]:
     """Return the main menu's links. A view may set `menu_package` in its context to choose the current link."""
     request = context.get("request")
     package = context.get("menu_package") or (navigation.get_view_module(request) if request else "")
-    return navigation.build_links(navigation.MAIN_MENU, context.get("home_territory"), package)
+    if not (territory := context.get("home_territory")):
+        return []
+    has_plan, notebooks = queries.get_public_content(territory)
+    path = request.path if request else ""
+    return navigation.build_main_menu(territory, package, path, has_plan=has_plan, notebooks=notebooks)
 
 
 @register.simple_tag(takes_context=True)

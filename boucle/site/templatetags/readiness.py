@@ -13,8 +13,8 @@ from django.utils.translation import ngettext
 from boucle.after.lessons.queries import lookups
 from boucle.before.plans import queries as plans_queries
 from boucle.before.plans.enums import MilestoneType
-from boucle.before.plans.law import coverage
-from boucle.before.plans.law.engine import Verdict
+from boucle.before.plans.law import coverage, deadlines
+from boucle.before.plans.law.engine import Status, Verdict
 from boucle.before.plans.models import Milestone, Plan
 from boucle.during.crisis.subscribers import queries as subscribers_queries
 from boucle.foundation.accounts import queries as accounts_queries
@@ -65,6 +65,9 @@ def _describe_plan(place: Territory) -> Figure:
     left = total - sum(each.counts.get(Verdict.COVERED, 0) + each.done_count for each in checklists)
     note = ngettext("%(count)s to complete", "%(count)s to complete", left) % {"count": left} if left else ""
     url, tone = plans_queries.build_law_url(plan), "warning" if left else "success"
+    if late := sum(each.status == Status.LATE for each in deadlines.list_legal_deadlines(plan, is_staff=True)):
+        note = ngettext("%(count)s deadline missed", "%(count)s deadlines missed", late) % {"count": late}
+        tone = "warning"
     return Figure(_("Legal points of the plan"), total - left, url, f"/ {total}", note, tone)
 
 

@@ -133,6 +133,7 @@ def _build_resident_context(place: Territory, group: Territory, situation: Situa
         "confirmed": confirmed,
         "communes": _list_commune_choices(place),
         "all_clears": banner.list_all_clears(place),
+        "has_plan": queries.get_public_content(place).has_plan,
         "town_phone": find_help_phone(place),
         "shelters": list_public_shelters(place),
         "notebooks": _list_notebooks(group),

@@ -8,6 +8,7 @@ from xml.etree import ElementTree as Xml
 import pytest
 from django.test import Client
 from django.urls import reverse
+from lxml import html
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.before.plans.enums import Content
@@ -164,7 +165,10 @@ def test_every_public_page_shows_an_active_alert(crew: Crew, client: Client) -> 
     place = crew.room.situation.territory
     home, other = f"/t/{place.slug}/", f"/t/{place.slug}/list/"
     assert "alerts-now" not in client.get(other).content.decode()
+    assert len(html.fromstring(client.get(other).text).xpath("//aside[not(ancestor::main)]")) == 1
     alert = send(crew)
+    [banner] = html.fromstring(client.get(other).text).xpath("//aside[not(ancestor::main)]")
+    assert banner.get("id") == "alerts-now"
     address = reverse("crisis:public_alerts", args=[place.slug])
     assert address in client.get(other).content.decode()
     assert "Montez." in client.get(home).content.decode()

@@ -9,6 +9,7 @@ from django.utils.translation import gettext
 from boucle.during.crisis.board import debrief, key_figures
 from boucle.during.crisis.enums import Urgency
 from boucle.during.crisis.handover.queries import load_handover
+from boucle.during.crisis.open_items.scope import ScopedCount
 from boucle.during.crisis.reports import figures, privacy
 from boucle.during.crisis.signals.actions import triage
 from boucle.during.mutual_aid.calls import actions as calls_actions
@@ -103,3 +104,11 @@ def test_the_default_title_of_a_task_has_none_of_the_residents_words(crew):
     page = client_for(crew.mayor).get(f"/room/{crew.room.pk}/signals/{signal.pk}/").text
     field = page.partition('id="t-title"')[2].partition(">")[0]
     assert f"Intervenir sur le signalement {signal.pk} (" in field and "4521B" not in field
+
+
+@pytest.mark.parametrize(
+    ("own", "other", "text"),
+    [(0, 0, "0"), (2, 0, "2"), (0, 6, "6 d’autres crises"), (2, 1, "2, et 1 d’une autre crise")],
+)
+def test_a_zero_is_left_out_before_the_count_of_other_crises(own, other, text):
+    assert str(ScopedCount(own, other)) == figures.format_value(own, "", other) == text

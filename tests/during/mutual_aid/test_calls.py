@@ -5,16 +5,18 @@ from datetime import timedelta
 
 import pytest
 from django.test import Client
+from django.urls import reverse
 
 from boucle.during.mutual_aid.calls import actions
 from boucle.during.mutual_aid.enums import Outcome
-from boucle.during.mutual_aid.models import Callee, Campaign, RegisteredPerson
+from boucle.during.mutual_aid.models import Callee, Campaign, RegisterAccess, RegisteredPerson
 from boucle.during.mutual_aid.queries.callees import URGENT_CALLEE
 from boucle.during.mutual_aid.register.actions import purge_register
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
 from tests.factories import accounts, mutual_aid, rooms
+from tests.roles import read_main
 
 LIST = """NOM;Prénom;Téléphone;Adresse;Remarques
 Dupont;Odile;465710001;7 rue des Canaris;clé chez la voisine
@@ -174,3 +176,16 @@ def test_an_earlier_emergency_or_visit_is_closed_only_by_a_caller_who_saw_it(cal
     seen_at = page.context["party"].status_at.isoformat()
     caller.post(page.request["PATH_INFO"], {"status": "well", "seen_at": seen_at})
     assert len(mutual_aid.items("welfare_call")) == 2
+
+
+def test_open_items_name_whom_to_call_and_log_each_reader_once(crew, caller):
+    logged = RegisterAccess.objects.filter(contact=find("Marie").contact)
+    observer = Client()
+    observer.force_login(accounts.observer(crew.room.situation.territory))
+    board = reverse("crisis:board", args=[crew.room.pk])
+    page = observer.get(board).text
+    assert "Personne vulnérable à appeler (Grand froid)" in page and "Peeters" not in page and not logged.exists()
+    for path in (board, board, reverse("moderation:queue")):
+        row = read_main(caller.get(path)).get("listitem", "Personne vulnérable à appeler · Marie Peeters · Rue Haute 3")
+        assert row.get("link", "04 65 71 00 02")["href"].startswith("tel:")
+    assert [each.user for each in logged] == [crew.mayor]

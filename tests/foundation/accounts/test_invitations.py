@@ -202,6 +202,8 @@ def test_an_invitation_that_cannot_be_emailed_gives_its_sender_a_link(
     invite(client, phone="06 39 98 00 01")
     assert list_links() == []  # pending
     jobs.send_due()
+    assert list_links() == [] and "que sur cet ordinateur" in client.get("/account/people/").text
+    settings.ORIGIN = "http://testserver"
     [old] = list_links()
     assert "tel:0639980001" in client.get("/account/people/").text
     assert list_links(signed_in(accounts.coordinator(bron))) == []

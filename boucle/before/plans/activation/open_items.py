@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.models import Recipient
 from boucle.before.plans.models.recipient import ANSWER_WITHIN
 from boucle.foundation.core import clock
-from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.core.open_items import ItemSource, OpenItem, Person
 from boucle.foundation.messages.models import MAX_PENDING
 from boucle.foundation.sms.enums import Status
 from boucle.foundation.sms.models import OutgoingSms
@@ -34,7 +34,7 @@ def list_item_sources() -> list[ItemSource]:
         ItemSource(
             kind="recipient",
             label=_("Calls to make to the crisis team"),
-            rows=rows.annotate(was_texted=has_sms).select_related("activation__situation", "user"),
+            rows=rows.annotate(was_texted=has_sms).select_related("activation__situation", "user", "contact"),
             build=_build_recipient_item,
             territory_field="activation__situation__territory",
             situation_field="activation__situation",
@@ -48,7 +48,9 @@ def _build_recipient_item(recipient: Recipient) -> OpenItem:
     due_at = activation.started_at + CALL_WITHIN
     return OpenItem(
         key=f"recipient:{recipient.pk}",
-        title=str(recipient),
+        title=_("Call %(who)s") % {"who": recipient},
+        person=_build_person(recipient),
+        is_assignable=False,
         status=_format_status(recipient),
         url=f"{reverse('plans:board', args=[activation.pk])}#recipient-{recipient.pk}",
         territory_id=activation.situation.territory_id,
@@ -59,7 +61,14 @@ def _build_recipient_item(recipient: Recipient) -> OpenItem:
     )
 
 
+def _build_person(recipient: Recipient) -> Person:
+    name = str(recipient.user or "") or (recipient.contact.name if recipient.contact else "")
+    who = ", ".join(dict.fromkeys(filter(None, [name, recipient.function]))) or recipient
+    title = _("Call %(who)s") % {"who": who}
+    return Person(title=title, phone=recipient.phone, record=recipient)
+
+
 def _format_status(recipient: Any) -> str:
     if recipient.reply:
         return _("reply to be clarified by phone")
-    return _("has not answered the call-out") if recipient.was_texted else _("to be phoned: not notified by SMS")
+    return _("has not answered the call-out") if recipient.was_texted else _("did not get the call-out")

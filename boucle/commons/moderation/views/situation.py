@@ -31,13 +31,9 @@ from boucle.foundation.situations.models import Situation
 
 @member_view("GET")
 def situation_list(request: MemberRequest, slug: str) -> HttpResponse:
-    """List a territory's situations, open ones first, and those of enclosing territories."""
-    territory, _user = situation_context.require_coordinator(request, slug)
-    own = list(queries.list_own_situations(territory))
-    enclosing = [
-        situation for situation in queries.list_active_situations(territory) if situation.territory_id != territory.pk
-    ]
-    return render(request, "moderation/situations.html", {"own": own, "enclosing": enclosing, "today": clock.today()})
+    """Lead from this released URL to the list of crises and exercises."""
+    situation_context.require_coordinator(request, slug)
+    return redirect("crisis:rooms")
 
 
 @member_view("GET", "POST")

@@ -14,6 +14,7 @@ from boucle.before.plans.entries.presets import PresetMessage
 from boucle.before.plans.models import Recipient, Refuge
 from boucle.during.crisis.alerts import initial_data
 from boucle.during.crisis.models import PublicAlert, Room
+from boucle.during.crisis.open_items.scope import format_other_crises
 from boucle.during.crisis.people import queries as people_queries
 from boucle.during.crisis.people.figures import KeyFigure, format_age, list_open_figures
 from boucle.during.crisis.queries import is_exercise
@@ -60,11 +61,8 @@ def _list_shelter_figures(room: Room) -> list[KeyFigure]:
     if len(shelters) == 1:
         url = reverse("crisis:shelter", args=[shelters[0].room_id, shelters[0].pk])
     total = sum(capacities) if capacities and all(capacities) else None
-    return (
-        [KeyFigure(present.own, total, _("people checked in at shelters"), url, present.suffix.removeprefix(", "))]
-        if shelters
-        else []
-    )
+    note = f"+ {format_other_crises(present.other)}" if present.other else ""
+    return [KeyFigure(present.own, total, _("people checked in at shelters"), url, note)] if shelters else []
 
 
 def get_first_steps(room: Room) -> FirstSteps:

@@ -9,8 +9,10 @@ from boucle.during.crisis.handover import queries
 from boucle.during.crisis.handover.briefing import Briefing, Line
 from boucle.during.crisis.models import LogEntry, Room
 from boucle.during.crisis.open_items import ranking
+from boucle.during.crisis.open_items.actions import readings
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.team import queries as team_queries
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import formatting
 from boucle.foundation.documents.blocks import (
     Boxes,
@@ -25,14 +27,14 @@ from boucle.foundation.documents.blocks import (
 MAX_LINES, MAX_TITLE_LENGTH, MAX_DETAIL_LENGTH = 30, 200, 400
 
 
-def build_document(room: Room, handover: queries.Handover, briefing: Briefing) -> Document:
+def build_document(room: Room, handover: queries.Handover, briefing: Briefing, reader: User) -> Document:
     people = [Boxes([[(each.value, each.label) for each in briefing.people]])] if briefing.people else []
     signatures = Table("", (_("Handed over by"), _("Taken over by")), [("", "")], widths=(1, 1), row_height_mm=12)
     return Document(
         f"{_('Handover')} · {room.situation.name}",
         [
             Part("", blocks=[*people, Paragraph(_("Open: %(open)s.") % {"open": handover.summary})]),
-            *(part for part in _list_sections(room, handover, briefing) if part.blocks),
+            *(part for part in _list_sections(room, handover, briefing, reader) if part.blocks),
             Part("", blocks=[signatures], is_unbroken=True),
         ],
         layout="brief",
@@ -43,8 +45,8 @@ def build_document(room: Room, handover: queries.Handover, briefing: Briefing) -
     )
 
 
-def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing) -> list[Part]:
-    rows = ranking.rank_items(handover.groups)
+def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing, reader: User) -> list[Part]:
+    rows = readings.name_people(ranking.rank_items(handover.groups), reader)
     urgent_count = sum(group.urgent_count for group in handover.groups)
     other_count = sum(group.count for group in handover.groups) - urgent_count
     urgent = [_describe_item(row) for row in rows if row.item.is_urgent]
@@ -86,8 +88,16 @@ def _describe_item(row: ranking.RankedItem) -> Line:
         else formatting.format_compact_datetime(item.since)
     )
     elsewhere = _("attached to another crisis") if row.is_elsewhere else ""
-    parts = [row.group.label, item.status, item.owner or _("unassigned"), due, elsewhere]
-    return Line(str(item.title), " · ".join(str(each) for each in parts if each))
+    owner = item.owner or _("unassigned")
+    parts = [
+        row.person and row.person.phone,
+        row.group.label,
+        item.status,
+        item.is_assignable and owner,
+        due,
+        elsewhere,
+    ]
+    return Line(str(row.title), " · ".join(str(each) for each in parts if each))
 
 
 def _describe_entry(entry: LogEntry) -> Line:

@@ -27,7 +27,7 @@ def handover_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     handover = queries.load_handover(ctx.room, limit=exports.MAX_LINES) if is_pdf else queries.load_handover(ctx.room)
     state = briefing.load_briefing(ctx.room, handover)
     if is_pdf:
-        return send_document(exports.build_document(ctx.room, handover, state), "handover")
+        return send_document(exports.build_document(ctx.room, handover, state, ctx.user), "handover")
     context = {"handover": handover, "briefing": state, "places": team_queries.list_role_seats(ctx.room)}
     return render_room(request, ctx, "crisis/handover/handover.html", context)
 

@@ -262,6 +262,8 @@ def _select_rows(source: ItemSource, situation: Situation | None, territory_ids:
         if source.holder_field and territory_ids is not None:
             rows = rows.exclude(territories_queries.match_within(territory_ids, source.holder_field))
         return rows.filter(has_none | is_real)
+    if source.is_routine:
+        return rows.none()
     is_own = Q(**{path: situation.pk})
     if situation.is_closed or situation.nature not in PUBLIC_NATURES or source.holder_field:
         return rows.filter(is_own)

@@ -7,7 +7,7 @@ from enum import IntEnum
 
 from boucle.during.crisis.models import Escalation
 from boucle.during.crisis.open_items.queries import ItemGroup
-from boucle.foundation.core.open_items import OpenItem, if_past
+from boucle.foundation.core.open_items import OpenItem, Person, if_past
 
 ICONS = {"signal": "inbox", "task": "list-checks", "log_entry": "scroll-text", "alert": "megaphone", "shelter": "house"}
 ICONS |= {"need": "hand-helping", "welfare_call": "phone", "alert_calls": "phone", "commitment": "truck"}
@@ -27,6 +27,11 @@ class RankedItem:
     item: OpenItem
     group: ItemGroup
     escalation: Escalation | None
+    person: Person | None = None  # set by `readings.name_people`
+
+    @property
+    def title(self) -> str:
+        return self.person.title if self.person else self.item.title
 
     @property
     def late_since(self) -> datetime | None:

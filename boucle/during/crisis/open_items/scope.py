@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from django.db.models import Q
+from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.foundation.situations.models import Situation
@@ -17,15 +18,19 @@ class ScopedCount:
         return ScopedCount(self.own + added.own, self.other + added.other)
 
     def __str__(self) -> str:
-        return f"{self.own}{self.suffix}"
+        return join_counts(str(self.own), self.own, self.other)
 
     @property
     def total(self) -> int:
         return self.own + self.other
 
     @property
-    def suffix(self) -> str:
-        return format_other_crises(self.other)
+    def as_emergencies(self) -> str:
+        if self.own:
+            own = ngettext("%(n)s emergency", "%(n)s emergencies", self.own) % {"n": self.own}
+            return join_counts(own, self.own, self.other)
+        text = ngettext("%(n)s emergency from another crisis", "%(n)s emergencies from other crises", self.other)
+        return text % {"n": self.other}
 
 
 def match_other_situations(path: str, situation: Situation) -> Q:
@@ -33,7 +38,14 @@ def match_other_situations(path: str, situation: Situation) -> Q:
     return Q(**{f"{path}__isnull": False}) & ~Q(**{path: situation.pk})
 
 
+def join_counts(own_text: str, own: float | None, other: int) -> str:
+    """Add the count of other crises to the text of a crisis's own count, which is left out if it is zero."""
+    if not other:
+        return own_text
+    if own == 0:
+        return format_other_crises(other)
+    return _("%(own)s, and %(other)s") % {"own": own_text, "other": format_other_crises(other)}
+
+
 def format_other_crises(count: int) -> str:
-    """Return a suffix such as ", and 3 from other crises", or "" if `count` is 0."""
-    text = ngettext(", and %(count)s from another crisis", ", and %(count)s from other crises", count)
-    return text % {"count": count} if count else ""
+    return ngettext("%(count)s from another crisis", "%(count)s from other crises", count) % {"count": count}

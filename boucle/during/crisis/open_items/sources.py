@@ -17,6 +17,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.tasks import engine as tasks_engine
+from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
@@ -27,7 +28,7 @@ IS_ALARMING = Q(is_danger_asked=True)
 
 
 def list_item_sources() -> list[ItemSource]:
-    return [build_signal_source(), _build_task_source(), _build_log_entry_source()]
+    return [build_signal_source(), _build_task_source(), _build_late_action_source(), _build_log_entry_source()]
 
 
 def build_signal_source() -> ItemSource:
@@ -143,6 +144,28 @@ def _build_task_item(task: Any) -> OpenItem:
         is_urgent=task.is_urgent,
         owner="" if task.is_refused else str(task.owner or task.role),
         unattended_since=None if is_left_to_owner else late_since,
+    )
+
+
+def _build_late_action_source() -> ItemSource:
+    """Their owners get a daily reminder, so nobody is rung for them."""
+    return ItemSource(
+        kind="late_action",
+        label=_("Overdue actions"),
+        rows=tasks_queries.list_overdue_tasks().filter(situation=None).order_by("due_at", "pk"),
+        build=lambda task: OpenItem(
+            key=f"late_action:{task.pk}",
+            title=task.title,
+            status=task.origin.title if task.origin and task.origin.is_public else task.get_status_display(),
+            url=reverse("tasks:task", args=[task.uid]),
+            territory_id=task.territory_id,
+            since=task.created_at,
+            due_at=task.due_at,
+            owner=str(task.owner or task.role),
+        ),
+        territory_field="territory",
+        situation_field="situation",
+        is_routine=True,
     )
 
 

@@ -12,6 +12,7 @@ from boucle.commons.moderation.enums import Tab
 from boucle.commons.moderation.queries import queue as moderation_queue
 from boucle.during.crisis import queries as crisis_queries
 from boucle.during.crisis.open_items import queries, ranking
+from boucle.during.crisis.open_items.actions import readings
 from boucle.during.crisis.signals.views.pages import parse_page_number
 from boucle.during.crisis.views import get_room_context, room_view
 from boucle.foundation.accounts import queries as accounts_queries
@@ -56,7 +57,7 @@ def load_inbox(user: Any) -> dict[str, Any]:
     summary, waiting = load_summary(user), moderation_queue.build_queue(user, Tab.MINE).order
     groups = summary["groups"]
     return summary | {
-        "rows": ranking.rank_items(groups)[:INBOX_ITEMS],
+        "rows": readings.name_people(ranking.rank_items(groups)[:INBOX_ITEMS], user),
         "entries": moderation_queue.list_queue_entries(waiting[:INBOX_FICHES], user),
         "urgent_count": queries.count_emergencies(groups),
         "fiche_count": len(waiting),

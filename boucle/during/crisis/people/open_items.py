@@ -2,11 +2,12 @@
 
 from dataclasses import replace
 from datetime import timedelta
+from typing import Any
 
 from django.db.models import Case, Count, Exists, Max, OuterRef, Q, When
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
+from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.during.crisis.enums import Instruction, PartyKind, PartyStatus, StatusSource, ZoneKind
 from boucle.during.crisis.models import Party, Zone
@@ -14,7 +15,7 @@ from boucle.during.crisis.people import engine, queries
 from boucle.during.mutual_aid.models import Callee
 from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, URGENT_CALLEE
 from boucle.foundation.core import clock
-from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
+from boucle.foundation.core.open_items import ItemSource, OpenItem, Person, if_past
 
 MAX_IDLE = timedelta(minutes=30)  # of an evacuation in which nobody is marked
 REFUSAL_DELAY = timedelta(hours=2)  # before somebody must go back
@@ -25,6 +26,12 @@ IS_WAITING = Q(merged_into=None) & (
     | (Q(instruction=Instruction.RETURN, status=PartyStatus.TO_WARN) & queries.IS_NAMED & ~Q(source=StatusSource.ROUND))
 )
 IS_URGENT = Q(status__in=engine.EMERGENCIES) & ~HAS_OWN_ITEM
+NEXT_STEPS: dict[str, Any] = {
+    PartyStatus.HELP: gettext_lazy("send help"),
+    PartyStatus.MISSING: gettext_lazy("search for this person"),
+    PartyStatus.TRANSPORT: gettext_lazy("send a vehicle"),
+    PartyStatus.REFUSES: gettext_lazy("go back and persuade them"),
+}
 
 
 def list_item_sources() -> list[ItemSource]:
@@ -71,13 +78,16 @@ def _build_party_item(party: Party) -> OpenItem:
     has_own_item = party.status == PartyStatus.HELP and party.source in (StatusSource.SMS, StatusSource.REQUEST)
     is_urgent = party.status in engine.EMERGENCIES and not has_own_item
     due_at = party.taken_until or (party.status_at if is_urgent else party.status_at + REFUSAL_DELAY)
-    # A person's name is left out: only pages that log their readers may show it.
-    who = party.name if party.kind == PartyKind.SITE else _("Person no. %(number)d") % {"number": party.pk}
-    where = party.address if party.kind == PartyKind.ADDRESS else party.street
+    need = party.get_status_display()
+    public_part = party.address if party.kind == PartyKind.ADDRESS else party.street
+    is_named = party.kind not in (PartyKind.SITE, PartyKind.ADDRESS)
+    title = _join_title(need, party.name, party.address or party.street)
+    person = Person(title=title, phone=", ".join(party.phones.split()), record=party)
     return OpenItem(
         key=f"party:{party.pk}",
-        title=party.name or where if party.kind == PartyKind.ADDRESS else ", ".join(filter(None, [who, where])),
-        status=party.get_status_display(),
+        title=_join_title(need, "" if is_named else party.name, public_part),
+        person=person if is_named else None,
+        status=str(NEXT_STEPS[party.status]),
         url=reverse("crisis:party", args=[party.situation_id, party.pk]),
         territory_id=party.situation.territory_id,
         situation_id=party.situation_id,
@@ -87,6 +97,10 @@ def _build_party_item(party: Party) -> OpenItem:
         owner=str(party.taken_by or ""),
         unattended_since=None if has_own_item else if_past(due_at),
     )
+
+
+def _join_title(need: str, *details: str) -> str:
+    return " · ".join(filter(None, [need, *details]))
 
 
 def _build_evacuation_source() -> ItemSource:

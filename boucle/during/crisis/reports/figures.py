@@ -20,7 +20,7 @@ from boucle.during.crisis.enums import EntryKind, MessageCategory, Priority, Top
 from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.models import Room, SituationReport
 from boucle.during.crisis.open_items.queries import count_emergencies, count_open, list_open_items
-from boucle.during.crisis.open_items.scope import ScopedCount, format_other_crises
+from boucle.during.crisis.open_items.scope import ScopedCount, join_counts
 from boucle.during.crisis.people import queries as people_queries
 from boucle.during.crisis.reports import engine, people
 from boucle.during.crisis.signals import queue
@@ -93,11 +93,7 @@ class ComparedFigure:
 
     @property
     def value(self) -> str:
-        other = format_other_crises(self.figure.other)
-        if self.figure.value is None:
-            return pgettext("figure", "not known") + other
-        unit = pick_translation(self.figure.unit)
-        return f"{format_number(self.figure.value)} {unit}".strip() + other
+        return format_value(self.figure.value, pick_translation(self.figure.unit), self.figure.other)
 
     @property
     def change(self) -> str:
@@ -117,6 +113,11 @@ def _translate_all(text: Any) -> Translations:
 
 def pick_translation(text: Translations) -> str:
     return text.get((translation.get_language() or "")[:2], text.get(settings.LANGUAGE_CODE[:2], ""))
+
+
+def format_value(value: float | None, unit: str, other: int) -> str:
+    own = pgettext("figure", "not known") if value is None else f"{format_number(value)} {unit}".strip()
+    return join_counts(own, value, other)
 
 
 def format_number(value: float) -> str:

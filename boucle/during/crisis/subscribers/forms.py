@@ -13,6 +13,7 @@ from boucle.during.crisis.subscribers.actions.subscriptions import Details
 from boucle.during.mutual_aid.register.forms import RegisterFileField
 from boucle.foundation.core import phones
 from boucle.foundation.core.fields import EmailField, LineField
+from boucle.foundation.server.queries import mail_server
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.territories.forms import PlaceForm
 from boucle.foundation.territories.models import Territory
@@ -20,6 +21,12 @@ from boucle.foundation.territories.models import Territory
 # Codes go only to France, its overseas departments, Belgium and their neighbours, because fraudsters request codes for
 # costly networks. A territory with its own calling code, such as New Caledonia, also allows that one.
 CODE_PREFIXES = ("+33", "+262", "+590", "+594", "+596", "+32", "+31", "+34", "+39", "+41", "+49", "+352", "+377")
+DESTINATION_LABELS: dict[tuple[bool, bool], Any] = {  # by whether the site can send an SMS, and an email
+    (True, True): gettext_lazy("Your mobile number or email address"),
+    (True, False): gettext_lazy("Your mobile number"),
+    (False, True): gettext_lazy("Your email address"),
+    (False, False): "",
+}
 
 
 class SubscriberForm(PlaceForm):
@@ -63,7 +70,8 @@ class SignUpForm(SubscriberForm):
         super().__init__(*args, **options)
         self.accept_whole_group()
         field = self.fields["destination"]
-        field.label = _("Your mobile number or email address") if sms_queries.has_gateway() else _("Your email address")
+        self.has_sms, self.has_email = sms_queries.has_gateway(), not mail_server.is_unconfigured()
+        field.label = DESTINATION_LABELS[self.has_sms, self.has_email]
         field.help_text = _("We send a code there, to check that it is yours.")
         if self.data.get("push"):
             field.required, field.disabled = False, True
@@ -74,8 +82,10 @@ class SignUpForm(SubscriberForm):
             raise forms.ValidationError(
                 _("A landline cannot receive the code. Ask the town hall to put it on the call list.")
             )
+        if value and self.channel == AlertChannel.EMAIL and not self.has_email:
+            raise forms.ValidationError(_("This site cannot send email yet. Ask the town hall to sign you up."))
         prefixes = (*CODE_PREFIXES, phones.get_calling_code(self.region))
-        if self.channel == AlertChannel.SMS and not (sms_queries.has_gateway() and value.startswith(prefixes)):
+        if self.channel == AlertChannel.SMS and not (self.has_sms and value.startswith(prefixes)):
             raise forms.ValidationError(
                 _("We cannot send a code to this number. Use your email address, or ask the town hall.")
             )

@@ -5,6 +5,7 @@ from typing import Any
 from django import template
 
 from boucle.during.crisis.open_items import ranking, views
+from boucle.during.crisis.open_items.actions import readings
 from boucle.during.crisis.open_items.queries import ItemGroup
 from boucle.foundation.accounts.models import User
 
@@ -19,6 +20,9 @@ def inbox(user: User) -> dict[str, Any]:
 @register.filter
 def rank_items(groups: list[ItemGroup]) -> list[ranking.RankedItem]:
     return ranking.rank_items(groups)
+
+
+register.filter(readings.name_people)
 
 
 @register.inclusion_tag("crisis/open_items/real_crisis.html")

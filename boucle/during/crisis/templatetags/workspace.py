@@ -46,9 +46,9 @@ def shelter_links(context: template.Context, room: Room) -> dict[str, Any]:
 
 
 @register.inclusion_tag("crisis/workspace/start_buttons.html")
-def start_buttons(user: User) -> dict[str, Any]:
+def start_buttons(user: User, has_menu: bool = False) -> dict[str, Any]:
     scopes = accounts_queries.list_scopes(user).filter(post=Post.COORDINATOR)
-    return {"territories": list(dict.fromkeys(scope.territory for scope in scopes))}
+    return {"territories": list(dict.fromkeys(scope.territory for scope in scopes)), "has_menu": has_menu}
 
 
 @register.inclusion_tag("crisis/team/field_contacts.html")

@@ -29,6 +29,9 @@ from boucle.foundation.territories.queries import match_within
 
 CRISIS, MUTUAL_AID = "boucle.during.crisis", "boucle.during.mutual_aid"
 ACTIVATION_VIEWS = "boucle.before.plans.activation.views"
+# Mutual aid is in both menus. Its pages keep the one that led to them: a parameter names it, a cookie remembers it.
+MENU_CHOICE, MAIN_MENU, CRISIS_MENU = "menu", "main", "crisis"
+KEEP_MAIN_MENU, KEEP_CRISIS_MENU = f"?{MENU_CHOICE}={MAIN_MENU}", f"?{MENU_CHOICE}={CRISIS_MENU}"
 
 
 @dataclass(frozen=True)
@@ -39,6 +42,10 @@ class Page:
     arguments: tuple[str, ...] = ("situation",)  # the route's arguments, as keys of `_build_route_arguments`
     is_for_coordinators: bool = False
     is_real_only: bool = False  # hidden in an exercise, because the page shows real people
+
+    @property
+    def is_in_both_menus(self) -> bool:
+        return self.arguments == ("territory",)
 
 
 @dataclass(frozen=True)
@@ -163,6 +170,8 @@ def build_workspace(request: HttpRequest) -> Workspace | None:
     current = _find_current_page(request)
     if situation is None or current is None:
         return None
+    if current.is_in_both_menus and request.GET.get(MENU_CHOICE, request.COOKIES.get(MENU_CHOICE)) == MAIN_MENU:
+        return None
     if not accounts_rules.can(request.user, Right.SEE, territory_id=situation.territory_id, theme_id=None):
         return None
     channel = Room(pk=situation.pk).channel
@@ -174,7 +183,7 @@ def build_workspace(request: HttpRequest) -> Workspace | None:
         links = [
             NavLink(
                 page.label,
-                reverse(page.route, args=[arguments[name] for name in page.arguments]),
+                _build_url(page, arguments),
                 page is current,
                 counts.get(page.route, 0),
             )
@@ -211,6 +220,11 @@ def _list_allowed_pages(situation: Situation, user: accounts_queries.AnyUser) ->
 
 def _build_route_arguments(situation: Situation) -> dict[str, int | str]:
     return {"situation": situation.pk, "territory": situation.territory.slug, "slug": situation.slug}
+
+
+def _build_url(page: Page, arguments: dict[str, int | str]) -> str:
+    path = reverse(page.route, args=[arguments[name] for name in page.arguments])
+    return path + KEEP_CRISIS_MENU if page.is_in_both_menus else path
 
 
 def _count_waiting(situation: Situation) -> dict[str, int]:

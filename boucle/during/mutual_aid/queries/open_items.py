@@ -40,7 +40,7 @@ from boucle.during.mutual_aid.queries.needs import (
     select_open_needs,
 )
 from boucle.foundation.core import clock
-from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
+from boucle.foundation.core.open_items import ItemSource, OpenItem, Person, if_past
 
 MAX_CAMPAIGN_IDLE = timedelta(hours=2)
 ALL_ROWS = Q(pk__isnull=False)
@@ -228,12 +228,11 @@ def _build_welfare_call_source() -> ItemSource:
     return ItemSource(
         kind="welfare_call",
         label=_("Vulnerable people to reach"),
-        rows=select_callees_to_reach(),
+        rows=select_callees_to_reach().select_related("contact"),
         build=lambda callee: OpenItem(
             key=f"welfare_call:{callee.pk}",
-            # Leave out names. A page may show them only if it writes to the register's access log.
-            title=_("%(campaign)s, call sheet no. %(number)d")
-            % {"campaign": callee.campaign.name, "number": callee.pk},
+            title=f"{_format_callee_step(callee)} ({callee.campaign.name})",
+            person=_build_person(callee),
             status=callee.status,
             url=reverse("mutual_aid:one_call", args=[callee.pk]),
             territory_id=callee.campaign.territory_id,
@@ -251,6 +250,15 @@ def _build_welfare_call_source() -> ItemSource:
         shared=Q(Exists(Callee.objects.filter(OPEN_CALLEE, contact=OuterRef("contact")).exclude(pk=OuterRef("pk")))),
         unattended=Q(attention_at__lte=clock.now()),
     )
+
+
+def _build_person(callee: Callee) -> Person:
+    title = " · ".join(filter(None, [_format_callee_step(callee), callee.contact.name, callee.contact.street]))
+    return Person(title=title, phone=", ".join(callee.phones), record=callee)
+
+
+def _format_callee_step(callee: Callee) -> str:
+    return _("Vulnerable person to visit") if callee.needs_help else _("Vulnerable person to call")
 
 
 def _build_idle_campaign_source() -> ItemSource:

@@ -121,6 +121,18 @@ def log_view(*, people: Iterable[RegisteredPerson], user: User | None) -> None:
         log_access(territory=territory, user=user, action=Access.VIEW, contacts=[each.contact for each in group])
 
 
+def log_callees_read(callees: list[Callee], reader: User) -> None:
+    """Log each person at most once an hour, for pages that refresh constantly."""
+    now = clock.now()
+    recent = RegisterAccess.objects.filter(user=reader, action=Access.VIEW, at__gt=now - timedelta(hours=1))
+    logged = set(recent.filter(contact__in=[each.contact_id for each in callees]).values_list("contact", flat=True))
+    places = {each.contact_id: each.campaign.territory_id for each in callees if each.contact_id not in logged}
+    RegisterAccess.objects.bulk_create(
+        RegisterAccess(territory_id=place, user=reader, action=Access.VIEW, contact_id=contact, count=1, at=now)
+        for contact, place in places.items()
+    )
+
+
 @transaction.atomic
 def purge_register() -> int:
     """Delete expired register entries, old welfare calls and old access logs. Return the number of entries deleted."""

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable
 from typing import Any
+from urllib.parse import urlsplit
 
 from django import template
 from django.conf import settings
@@ -11,6 +12,7 @@ from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core import clock
+from boucle.foundation.core.shortcuts import LOOPBACK_HOSTS
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.messages.enums import DeliveryState, ErrorType, Template
 from boucle.foundation.messages.models import MAX_PENDING, OutgoingEmail
@@ -51,6 +53,17 @@ def mail_outage(context: dict[str, Any], otherwise: str = "") -> dict[str, objec
     stuck = Q(error_type=ErrorType.CONNECTION, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
     is_down = OutgoingEmail.objects.filter(stuck).exists() or mail_server.is_unconfigured()
     return {"is_down": is_down or outages.get_recent_outage().stops_email, "otherwise": otherwise}
+
+
+@register.simple_tag
+def has_mail_server() -> bool:
+    return not mail_server.is_unconfigured()
+
+
+@register.simple_tag
+def has_public_url() -> bool:
+    """Whether the site's links can open on another device."""
+    return urlsplit(settings.ORIGIN).hostname not in LOOPBACK_HOSTS
 
 
 @register.simple_tag

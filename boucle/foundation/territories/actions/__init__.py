@@ -7,6 +7,7 @@ from boucle.foundation.territories.actions.administration import (
     open_territory,
     save_basin,
     set_logo,
+    switch_tool,
 )
 from boucle.foundation.territories.actions.borders import import_outlines
 from boucle.foundation.territories.actions.loader import UnknownPlaceError, load_territories
@@ -21,4 +22,5 @@ __all__ = [
     "open_territory",
     "save_basin",
     "set_logo",
+    "switch_tool",
 ]

@@ -106,6 +106,15 @@ def set_logo(*, territory: Territory, logo: EncodedImage | None) -> None:
     bump_revision(territory_id=territory.pk)
 
 
+@transaction.atomic
+def switch_tool(*, territory: Territory, key: str, is_on: bool) -> None:
+    """Add an optional tool to the menu of a territory's staff, or take it out."""
+    stored = Territory.objects.select_for_update().get(pk=territory.pk)
+    others = [each for each in stored.tools.split() if each != key]
+    territory.tools = " ".join([*others, key] if is_on else others)
+    territory.save(update_fields=["tools"])
+
+
 def bump_revision(*, territory_id: int) -> None:
     bump_revisions(territory_ids=[territory_id])
 

@@ -14,6 +14,7 @@ from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.situations.models import Situation
 from tests.during.crisis.people import town
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
+from tests.factories import accounts
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main
 
@@ -47,7 +48,16 @@ def test_a_zone_lists_its_doors_people_and_sites_with_those_who_cannot_leave_fir
     assert [item.is_urgent for item in group.items] == [True, True]
     page = read_main(mayor.post(url(find(crew, "Félix"), "party_claim"), follow=True))
     assert "Pris en charge par Mayor" in page.text
-    assert "Daumas" not in mayor.get(reverse("crisis:board", args=[crew.room.pk])).text
+
+
+def test_an_open_item_says_the_need_and_the_next_step_and_names_the_person_to_logged_readers(crew):
+    evacuate(crew)
+    board, felix = reverse("crisis:board", args=[crew.room.pk]), find(crew, "Félix")
+    row = read_main(client_for(crew.press).get(board)).get("listitem", "Daumas").text
+    assert row.startswith(f"{felix.get_status_display()} · {felix.name} · {felix.address}") and "véhicule" in row
+    assert felix.pk in crew.room.situation.party_accesses.get(user=crew.press).party_ids
+    page = client_for(accounts.observer(crew.room.situation.territory)).get(board).text
+    assert f"{felix.get_status_display()} · {felix.street}" in page and "Daumas" not in page
 
 
 def test_the_call_says_the_order_and_where_to_go_and_being_warned_is_not_being_safe(crew, mayor):

@@ -140,20 +140,21 @@ def _build_task_draft(measure: Measure, start: datetime) -> tasks_actions.TaskDr
 
 
 def read_recipients_and_log_access(*, activation: Activation, reader: User) -> list[Recipient]:
-    """Return the activation's recipients, and log the reader's access to their contact details.
-
-    Each access is logged at most once an hour, because the board refreshes constantly.
-    """
     recipients = list(
         activation.recipients.select_related(
             "user", "contact", "email", "reached_by", "stands_in_for__user"
         ).prefetch_related("sms")
     )
+    log_reading(recipients, reader)
+    return recipients
+
+
+def log_reading(recipients: list[Recipient], reader: User) -> None:
+    """Log each access to contact details at most once an hour, because pages refresh constantly."""
     contacts = [each.contact for each in recipients if each.contact]
     recent = ContactReading.objects.filter(reader=reader, contact__in=contacts, at__gt=clock.now() - timedelta(hours=1))
     logged = set(recent.values_list("contact", flat=True))
     lifecycle_actions.log_contact_access(contacts=[each for each in contacts if each.pk not in logged], reader=reader)
-    return recipients
 
 
 @transaction.atomic

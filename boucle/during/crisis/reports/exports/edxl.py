@@ -19,7 +19,6 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis import queries
 from boucle.during.crisis.enums import CapCertainty, CapStatus
 from boucle.during.crisis.models import SituationReport
-from boucle.during.crisis.open_items.scope import format_other_crises
 from boucle.during.crisis.reports import figures, sections
 from boucle.during.crisis.reports import queries as reports_queries
 from boucle.during.crisis.reports.actions import emails
@@ -223,7 +222,4 @@ def _format_plain_text(data: SitRep) -> str:
 
 
 def _format_figure(figure: dict[str, Any]) -> str:
-    other = format_other_crises(figure["other_crises"])
-    if figure["value"] is None:
-        return f"{figure['label']} : {pgettext('figure', 'not known')}" + other
-    return f"{figure['label']} : {figures.format_number(figure['value'])} {figure['unit']}".rstrip() + other
+    return f"{figure['label']} : {figures.format_value(figure['value'], figure['unit'], figure['other_crises'])}"

@@ -1,0 +1,47 @@
+"""The page that presents the optional tools, and switches them on and off."""
+
+from django import forms
+from django.contrib import messages
+from django.http import HttpResponseBase
+from django.shortcuts import redirect, render
+from django.urls import reverse
+from django.utils.translation import gettext as _
+
+from boucle.commons.moderation.views import situation_context
+from boucle.during.crisis.workspace.menu import KEEP_MAIN_MENU
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.forms import ButtonForm
+from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.territories import actions as territories_actions
+from boucle.site.registry import tools
+
+TOOLS_BY_KEY = {tool.key: tool for tool in tools.TOOLS}
+
+
+class SwitchForm(ButtonForm):
+    tool = forms.SlugField()
+    is_on = forms.BooleanField()
+
+
+@member_view("GET", "POST")
+def tool_list(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """List the optional tools. POST adds one to the territory's menu, or takes it out."""
+    territory, _user = situation_context.require_coordinator(request, slug)
+    if request.method == "POST":
+        data = SwitchForm.parse(request)
+        tool = or_404(TOOLS_BY_KEY.get(data["tool"]))
+        territories_actions.switch_tool(territory=territory, key=tool.key, is_on=data["is_on"])
+        if data["is_on"]:
+            messages.success(request, _("“%(tool)s” is now in the menu.") % {"tool": tool.label})
+        return redirect(request.path)
+    holding_data = tools.find_holding_data(tools.TOOLS, [territory.pk])
+    switched_on = territory.tools.split()
+    context = {
+        "unused": [tool for tool in tools.TOOLS if tool not in holding_data and tool.key not in switched_on],
+        "used": [
+            (tool, reverse(tool.route, args=[slug]) + KEEP_MAIN_MENU, tool in holding_data)
+            for tool in tools.TOOLS
+            if tool in holding_data or tool.key in switched_on
+        ],
+    }
+    return render(request, "site/tools.html", context)
