@@ -74,7 +74,7 @@ def test_a_new_site_has_a_short_menu(secretary):
 
 def test_each_tool_is_switched_on_and_off_from_one_page(secretary):
     client, before = sign_in(secretary), read_labels(list_links(secretary))
-    assert len(read_main(client.get("/t/bron/tools/")).all("button", "Ajouter au menu")) == len(tools.TOOLS)
+    assert len(read_main(client.get("/t/bron/tools/")).all("button", "Ajouter")) == len(tools.TOOLS)
     for tool in tools.TOOLS:
         client.post("/t/bron/tools/", {"tool": tool.key, "is_on": "1"})
     assert set(read_labels(tools.TOOLS)) <= set(read_labels(list_links(secretary)))
@@ -141,7 +141,7 @@ def test_crises_and_exercises_are_one_list(place, secretary):
     page = sign_in(secretary).get("/t/bron/situations/", follow=True)
     assert page.redirect_chain == [(reverse("crisis:rooms"), 302)]
     links = read_main(page).get("region", "En cours").all("link")
-    assert [link["href"] for link in links] == [reverse("crisis:board", args=[each.pk]) for each in (exercise, crisis)]
+    assert [link["href"] for link in links] == [reverse("crisis:board", args=[each.pk]) for each in (crisis, exercise)]
 
 
 def test_late_actions_lead_the_staff_home_and_stay_out_of_a_crisis(place, secretary):

@@ -135,7 +135,7 @@ def room_list(request: HttpRequest) -> HttpResponseBase:
     watched = dict.fromkeys([*territories, *(each.territory for each in running)])
     context = {
         "places": list(watched),
-        "running": running,
+        "running": sorted(running, key=lambda each: layout.is_exercise_or_test(each.nature)),
         "closed": [each for each in situations if each.is_closed],
         "enclosing": [each for each in situations_queries.list_overlapping(territories[0]) if each not in running],
         "coordinated": set(accounts_queries.list_coordinated_territories(request.user).values_list("pk", flat=True)),

@@ -9,6 +9,7 @@ from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.module_loading import import_string
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from boucle.commons.moderation.queries import queue
 from boucle.during.crisis.workspace.menu import KEEP_MAIN_MENU
@@ -106,7 +107,7 @@ STAFF_MENU = (
             _build_tool_item(tools.KIT),
             _build_tool_item(tools.ACTORS),
         ),
-        short_label=_("Plan"),
+        short_label=pgettext_lazy("tab bar", "Plan"),
     ),
     StaffMenuGroup(
         _("Crises and exercises"),

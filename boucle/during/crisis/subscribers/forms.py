@@ -76,6 +76,10 @@ class SignUpForm(SubscriberForm):
         if self.data.get("push"):
             field.required, field.disabled = False, True
 
+    @property
+    def can_send_code(self) -> bool:
+        return self.has_sms or self.has_email
+
     def clean_destination(self) -> str:
         value = super().clean_destination()
         if self.channel == AlertChannel.CALL:
