@@ -63,7 +63,7 @@ def code_and_make(page: Page, row: Consultation, check: Check) -> Item:
 def read_results(page: Page, row: Consultation, check: Check) -> None:
     page.context.clear_cookies()
     page.goto(f"/c/{row.contribution.reference}/results/")
-    expect(page.get_by_role("list", name="Verdicts")).to_contain_text(TEXT)
+    expect(page.get_by_role("region", name="Accords")).to_contain_text(TEXT)
     check(page)
     page.get_by_role("link", name=TEXT).click()
     page.get_by_text("Les mêmes chiffres en tableau").first.click()

@@ -49,6 +49,7 @@ class VerdictPart:
     name: str
     mark: VerdictBadge
     text: str
+    is_measured: bool = True  # False: it takes two rounds with enough answers
 
 
 def get_item_badge(judged: JudgedItem) -> VerdictBadge:
@@ -86,30 +87,20 @@ def _format_verdict_counts(judged_items: Sequence[JudgedItem]) -> Iterator[str]:
         yield ngettext("%(count)s agreement", "%(count)s agreements", len(agreed)) % {"count": len(agreed)}
     if fragile:
         yield ngettext("%(count)s of them fragile", "%(count)s of them fragile", fragile) % {"count": fragile}
-    split = [judged_item for judged_item in judged_items if judged_item.verdict == Verdict.NO_CONSENSUS]
-    stable = sum(judged_item.is_stable is True for judged_item in split)
-    moving = len(split) - stable
+    split = sum(judged_item.verdict == Verdict.NO_CONSENSUS for judged_item in judged_items)
     rejected = sum(judged_item.verdict == Verdict.REJECTED for judged_item in judged_items)
     middle = sum(judged_item.verdict == Verdict.UNDECIDED for judged_item in judged_items)
     few = sum(judged_item.verdict == Verdict.TOO_FEW for judged_item in judged_items)
-    if stable:
-        yield ngettext("%(count)s stable disagreement", "%(count)s stable disagreements", stable) % {"count": stable}
+    if split:
+        yield ngettext("%(count)s disagreement", "%(count)s disagreements", split) % {"count": split}
     if rejected:
         yield ngettext("%(count)s rejection", "%(count)s rejections", rejected) % {"count": rejected}
     if middle:
         yield ngettext("%(count)s neither for nor against", "%(count)s neither for nor against", middle) % {
             "count": middle
         }
-    if moving:
-        yield ngettext("%(count)s not settled", "%(count)s not settled", moving) % {"count": moving}
     if few:
         yield ngettext("%(count)s with too few opinions", "%(count)s with too few opinions", few) % {"count": few}
-
-
-def format_stability(judged: JudgedItem) -> str:
-    if judged.is_stable is None:
-        return _("not known")
-    return _("stable") if judged.is_stable else _("changing")
 
 
 def explain_verdict(judged: JudgedItem, rule: Rule) -> list[VerdictPart]:
@@ -180,10 +171,13 @@ def _explain_stability(judged: JudgedItem, rule: Rule) -> VerdictPart:
             name,
             VerdictBadge(_("Not known"), "is-warning"),
             _("The question was asked once: it is not known whether opinions are still changing."),
+            is_measured=False,
         )
     if stability.stable is None:
         text = _("Too few people answered twice (%(count)s) to tell whether opinions are still changing.")
-        return VerdictPart(name, VerdictBadge(_("Not known"), "is-warning"), text % {"count": stability.n})
+        return VerdictPart(
+            name, VerdictBadge(_("Not known"), "is-warning"), text % {"count": stability.n}, is_measured=False
+        )
     badge = VerdictBadge(_("Stable"), "is-success") if stability.stable else VerdictBadge(_("Changing"), "is-warning")
     values = {"share": format_share(stability.histogram), "changed": stability.changed, "count": stability.n}
     text = _("The histogram shifted by %(share)s between the two rounds") % values
@@ -204,7 +198,7 @@ def _explain_dropouts(judged: JudgedItem) -> VerdictPart:
             if dropout
             else _("The question was asked once: nobody could drop out.")
         )
-        return VerdictPart(name, VerdictBadge(_("None"), "is-success"), text)
+        return VerdictPart(name, VerdictBadge(_("None"), "is-success"), text, is_measured=dropout is not None)
     dropout_label = ngettext("%(count)s dropout", "%(count)s dropouts", impact.left) % {"count": impact.left}
     if impact.is_worst:
         text = (

@@ -8,10 +8,11 @@ from django.utils.translation import ngettext, pgettext
 from boucle.foundation.documents.blocks import Table
 from boucle.together.consultations.coding import queries as coding_queries
 from boucle.together.consultations.coding import themes
-from boucle.together.consultations.delphi import labels, queries, verdicts
+from boucle.together.consultations.delphi import labels, queries, ranking, verdicts
 from boucle.together.consultations.delphi.labels import format_number, format_share
 from boucle.together.consultations.delphi.queries import DelphiAnswers, PanelTurnout
 from boucle.together.consultations.delphi.verdicts import JudgedItem
+from boucle.together.consultations.engine.delphi_types import Rule
 from boucle.together.consultations.enums import ItemType
 from boucle.together.consultations.models import Coding, Consultation, ShownFeedback
 from boucle.together.consultations.results import checklist, report, sections
@@ -36,11 +37,13 @@ def _build_sections(answers: DelphiAnswers, judged: list[JudgedItem], turnout: P
     yield from sections.list_intro_sections(consultation)
     yield Section(_("Who took part"), (), _build_turnout_table(turnout))
     yield from _list_theme_sections(consultation)
-    yield Section(
-        _("What the group decided"), _build_summary(answers, judged), _build_verdicts_table(judged) if judged else None
-    )
+    yield Section(_("What the group decided"), _build_summary(answers, judged))
+    groups = ranking.group_by_verdict(judged)
+    for group in groups:
+        yield Section(group.title, (), _build_verdicts_table(group, answers.rule))
     if judged:
-        yield Section(_("Certainty"), tuple(_build_confidence_paragraphs(answers, judged)))
+        paragraphs = (_explain_confidence(each, answers.rule) for group in groups for each in group.items)
+        yield Section(_("Certainty"), tuple(paragraphs))
     yield from sections.list_decision_sections(consultation)
     if not answers.is_hidden:
         yield _build_recompute_section(consultation)
@@ -89,40 +92,35 @@ def _build_summary(answers: DelphiAnswers, judged: list[JudgedItem]) -> tuple[st
     return (labels.summarize_verdicts(judged),) if judged else (_("Nothing was rated on the rule’s scale."),)
 
 
-def _build_verdicts_table(judged: list[JudgedItem]) -> Table:
-    head = (
-        _("Proposal"),
-        _("Verdict"),
-        _("Median"),
-        _("Quartiles"),
-        pgettext("share", "Agree"),
-        pgettext("share", "Change"),
-        _("Stability"),
+def _build_verdicts_table(group: ranking.VerdictGroup, rule: Rule) -> Table:
+    """Build a group's table, without the columns that are empty for all its proposals."""
+    head = (_("Proposal"), _("Median"), _("Quartiles"), pgettext("share", "Agree"), _("Between rounds"))
+    rows = [_build_verdict_cells(judged, rule) for judged in group.items]
+    filled = [index for index in range(len(head)) if any(row[index] for row in rows)]
+    caption = group.order if len(rows) > 1 else ""
+    kept_rows = tuple(tuple(row[index] for index in filled) for row in rows)
+    return Table(caption, tuple(head[index] for index in filled), kept_rows)
+
+
+def _build_verdict_cells(judged: JudgedItem, rule: Rule) -> tuple[str, ...]:
+    summary = judged.last.item.summary
+    fragility = [labels.get_item_badge(judged).label] if judged.is_fragile else []
+    return (
+        _("%(text)s (no. %(number)s)") % {"text": judged.item.text, "number": judged.item.number},
+        format_number(summary.median) if summary.n else "",
+        f"{format_number(summary.q1)} ; {format_number(summary.q3)}" if summary.n else "",
+        "" if judged.share is None else format_share(judged.share),
+        ". ".join([*fragility, *ranking.describe_movement(judged, rule)]),
     )
-    rows = []
-    for judged_item in judged:
-        summary, stability = judged_item.last.item.summary, judged_item.last.stability
-        rows.append(
-            (
-                f"{judged_item.item.number}. {judged_item.item.text}",
-                labels.get_item_badge(judged_item).label,
-                format_number(summary.median),
-                f"{format_number(summary.q1)} ; {format_number(summary.q3)}",
-                format_share(judged_item.share),
-                format_share(stability.histogram if stability else None),
-                labels.format_stability(judged_item),
-            )
-        )
-    return Table("", head, tuple(rows))
 
 
-def _build_confidence_paragraphs(answers: DelphiAnswers, judged: list[JudgedItem]) -> Iterator[str]:
-    for judged_item in judged:
-        parts = [
-            f"{part.name} : {part.mark.label}. {part.text}"
-            for part in labels.explain_verdict(judged_item, answers.rule)
-        ]
-        yield f"{judged_item.item.number}. " + " ".join(parts)
+def _explain_confidence(judged: JudgedItem, rule: Rule) -> str:
+    parts = [
+        _("%(name)s: %(verdict)s. %(text)s") % {"name": part.name, "verdict": part.mark.label, "text": part.text}
+        for part in labels.explain_verdict(judged, rule)
+        if part.is_measured
+    ]
+    return " ".join([_("Proposal no. %(number)s.") % {"number": judged.item.number}, *parts])
 
 
 def _build_recompute_section(consultation: Consultation) -> Section:

@@ -12,7 +12,16 @@ from django.views.decorators.http import require_safe
 
 from boucle.together.consultations.coding import themes
 from boucle.together.consultations.decisions import queries as decisions_queries
-from boucle.together.consultations.delphi import charts, feedback, item_stats, labels, queries, verdicts, zone_chart
+from boucle.together.consultations.delphi import (
+    charts,
+    feedback,
+    item_stats,
+    labels,
+    queries,
+    ranking,
+    verdicts,
+    zone_chart,
+)
 from boucle.together.consultations.delphi.labels import VerdictBadge, format_number, format_share
 from boucle.together.consultations.delphi.queries import DelphiAnswers
 from boucle.together.consultations.delphi.verdicts import JudgedItem
@@ -32,8 +41,7 @@ class VerdictRow:
     chart: SafeString
     labels: dict[str, str]
     share: str
-    change: str
-    stability_label: str
+    movement: list[str]
 
 
 def render_delphi_results(request: HttpRequest, consultation: Consultation) -> HttpResponse:
@@ -47,7 +55,10 @@ def render_delphi_results(request: HttpRequest, consultation: Consultation) -> H
         "synthesis": themes.get_synthesis(consultation),
         "delphi": answers,
         "lede": labels.summarize_verdicts(judged) if judged else "",
-        "rows": [_build_verdict_row(judged_item, answers) for judged_item in judged],
+        "groups": [
+            (group, [_build_verdict_row(judged_item, answers) for judged_item in group.items])
+            for group in ranking.group_by_verdict(judged)
+        ],
         "others": [_pair_item_with_badge(answers, item) for item in others if item.type != ItemType.OPEN],
         "open_items": [item for item in others if item.type == ItemType.OPEN],
         "people": queries.count_turnout(answers),
@@ -66,7 +77,7 @@ def _pair_item_with_badge(answers: DelphiAnswers, item: Item) -> tuple[Item, Ver
 
 
 def _build_verdict_row(judged: JudgedItem, answers: DelphiAnswers) -> VerdictRow:
-    summary, stability = judged.last.item.summary, judged.last.stability
+    summary = judged.last.item.summary
     low, high = answers.rule.scale
     has_quartiles = summary.q1 is not None and summary.median is not None and summary.q3 is not None
     axis = delphi_charts.Axis(low, high, answers.rule.step)
@@ -77,8 +88,7 @@ def _build_verdict_row(judged: JudgedItem, answers: DelphiAnswers) -> VerdictRow
         chart=mark_safe(svg),
         labels={name: labels.format_number(getattr(summary, name)) for name in ("median", "q1", "q3")},
         share=labels.format_share(judged.share),
-        change=labels.format_share(stability.histogram if stability else None),
-        stability_label=labels.format_stability(judged),
+        movement=ranking.describe_movement(judged, answers.rule),
     )
 
 
