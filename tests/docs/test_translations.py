@@ -142,3 +142,9 @@ def test_the_interface_is_displayed_in_french() -> None:
     translations.compile_all()
     with translation.override("fr"):
         assert translation.gettext("Go to the content") == "Aller au contenu"
+
+
+def test_the_english_interface_has_no_french_words() -> None:
+    french_word = re.compile(r"\b(fiches?|jusqu|départements?|préfectures?|mairies?)\b", re.IGNORECASE)
+    texts = {text for _path, entry in entries() for text in (entry.msgid, entry.msgid_plural)}
+    assert sorted(text for text in texts if french_word.search(prose(text))) == []

@@ -35,15 +35,15 @@ def learn(page: Page, plan: Plan) -> None:
 def read_the_loop(page: Page, place: str) -> None:
     """Read the chart, the register, a rejection's reason and an error published by a service."""
     page.goto(f"/t/{place}/lessons/loop/")
-    expect(page.get_by_role("heading", level=1)).to_have_text("Ce qu’on apprend change-t-il le plan ?")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Les enseignements font-ils évoluer le plan ?")
     expect(page.get_by_role("img", name="La boucle")).to_be_visible()
     page.get_by_role("link", name="Lire les motifs").click()
     expect(page.get_by_text("62 000 € pour deux salles")).to_be_visible()
-    page.get_by_role("link", name="Erreurs et bonnes surprises").click()
+    page.get_by_role("link", name="Erreurs et bonnes pratiques").click()
     expect(page.get_by_text("Ce que nous avons compris.")).to_be_visible()
     page.get_by_role("link", name="Registre public").click()
     page.get_by_role("link", name=re.compile("Le réservoir tient trois heures")).click()
-    for words in ("Clos avec preuve", "Acceptée, amendée", "0 € au lieu de 31 000 €", "0, contre 185 avant"):
+    for words in ("Vérifié et clos", "Acceptée avec modifications", "0 € au lieu de 31 000 €", "0, contre 185 avant"):
         expect(page.get_by_text(re.compile(words.replace(" ", r"\s"))).first).to_be_visible()
     expect(page.locator("del")).to_contain_text("trois heures de coupure")
 
@@ -73,7 +73,7 @@ def read_the_section(page: Page, plan: Plan) -> None:
     page.goto(f"/s/{water}/")
     expect(page.get_by_role("heading", name="Enseignements tirés")).to_be_visible()
     page.get_by_role("link", name=TITLE).click()
-    expect(page.get_by_text("Et la suite")).to_be_visible()
+    expect(page.get_by_text("Suites à donner")).to_be_visible()
 
 
 def decide_lesson(page: Page, place: str) -> None:

@@ -107,7 +107,7 @@ def test_a_testimony_resurfaces_at_the_next_activation(place: Territory, plan: P
     new = next(value for value in keeper.choices("section") if ":0:" in value)
     keeper.press(_("Save"), target="section", section=new)
     assert "Nouveau dans le plan" in keeper.text
-    keeper.press(_("All done")).go(_("Check effectiveness"))
+    keeper.press(_("Mark as completed")).go(_("Check effectiveness"))
     keeper.press(_("Save verification"), method="retest", holds="yes", evidence="Trois heures d’eau.")
     assert "Trois heures d’eau." in witness.open_letter(WITNESS)
 

@@ -61,8 +61,8 @@ STATED: dict[str, tuple[Any, Any]] = {
         (search_enums.MIN_SEARCHERS, dashboard.SEARCH_DAYS),
     ),
     "Nobody is handling it. Claim it to reserve it for twenty minutes.": (timedelta(minutes=20), CLAIM_DURATION),
-    "Tick what will still be useful: these fiches continue outside the situation and are checked again in six months."
-    " The rest is archived and can be read in the archive.": (180 * DAY, decide.DEFAULT_REVIEW_PERIOD),
+    "Tick what will still be useful: these listings continue outside the situation and are checked again in six"
+    " months. The rest is archived and can be read in the archive.": (180 * DAY, decide.DEFAULT_REVIEW_PERIOD),
     "Completed by me in the last two weeks": (14 * DAY, tasks_views.RECENT_PERIOD),
     "You coordinate these plans or own these sections. Reminders are sent two months and two weeks before each "
     "deadline, and once if it is overdue.": ((60, 14), (reminders.FIRST_REMINDER_DAYS, reminders.SECOND_REMINDER_DAYS)),
@@ -71,7 +71,7 @@ STATED: dict[str, tuple[Any, Any]] = {
         (15, 20),
         (FIRST_INJECT_MINUTE, INJECT_INTERVAL_MINUTES),
     ),
-    "Choose twelve lessons at most: an exercise lasts four hours, not a day.": (12, MAX_LESSONS),
+    "Select twelve lessons at most.": (12, MAX_LESSONS),
     "This image is larger than 30 MB: choose a smaller one.": (30 * MEGABYTE, images.MAX_BYTES),
     "The file is larger than 50 MB: split it.": (50 * MEGABYTE, opendata_forms.MAX_UPLOAD_BYTES),
     "These files are larger than 20 MB: split them.": (20 * MEGABYTE, files_forms.MAX_UPLOAD_BYTES),

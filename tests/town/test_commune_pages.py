@@ -215,9 +215,7 @@ def test_the_feed_corrects_a_closed_shelter_and_a_listing_keeps_its_visitor_s_co
     listing = visitor.click(visitor.get("/t/lecques/"), "Foyer du Vidourle")
     assert html.fromstring(listing.text).xpath("//a[@class='brand']/@href") == ["/t/lecques/"]
     staff.close_shelter(town, shelter)
-    assert re.search(
-        "<summary>N’EST PLUS VALABLE, fermeture de Foyer du Vidourle", read(town, "/t/lecques/alerts.atom")
-    )
+    assert re.search("<summary>NE REJOIGNEZ PAS Foyer du Vidourle, qui a fermé", read(town, "/t/lecques/alerts.atom"))
 
 
 def test_an_all_clear_does_not_tell_an_evacuated_street_to_resume(town):

@@ -23,12 +23,12 @@ class Stage(models.TextChoices):
     """A lesson's progress, independent of its publication state."""
 
     OBSERVED = "observed", _("Observed")
-    ANALYSED = "analysed", _("Understood")
+    ANALYSED = "analysed", _("Analysed")
     DECIDED = "decided", _("Decided")
     UNDER_WAY = "under_way", _("Under way")
     DONE = "done", _("Done, to be verified")
-    VERIFIED = "verified", _("Closed with evidence")
-    REFUSED = "refused", _("Rejected with reason")
+    VERIFIED = "verified", _("Verified and closed")
+    REFUSED = "refused", pgettext_lazy("lesson", "Not adopted")
 
 
 FINAL_STAGES = (Stage.VERIFIED, Stage.REFUSED)
@@ -37,22 +37,22 @@ FINAL_STAGES = (Stage.VERIFIED, Stage.REFUSED)
 class Loop(models.TextChoices):
     """How deep a lesson goes, in terms of single-loop and double-loop learning (Argyris and Schön, 1978)."""
 
-    SINGLE = "single", _("single loop: a procedure changes")
-    DOUBLE = "double", _("double loop: an assumption, a goal or a rule is questioned")
-    LEARNING = "learning", _("learning to learn: how we debrief changes")
+    SINGLE = "single", _("a procedure must be corrected (single loop)")
+    DOUBLE = "double", _("an assumption, a goal or a rule must be reconsidered (double loop)")
+    LEARNING = "learning", _("the debrief method itself must change")
 
 
 class Degree(models.IntegerChoices):
     """Scale for novelty and severity."""
 
-    LOW = 1, pgettext_lazy("degree", "slightly")
-    MEDIUM = 2, pgettext_lazy("degree", "clearly")
-    HIGH = 3, pgettext_lazy("degree", "very")
+    LOW = 1, pgettext_lazy("degree", "low")
+    MEDIUM = 2, pgettext_lazy("degree", "medium")
+    HIGH = 3, pgettext_lazy("degree", "high")
 
 
 class Verdict(models.TextChoices):
     ACCEPTED = "accepted", _("accepted")
-    AMENDED = "amended", _("accepted, amended")
+    AMENDED = "amended", _("accepted with changes")
     REFUSED = "refused", pgettext_lazy("decision", "refused")
 
 

@@ -59,7 +59,7 @@ LABELS = {
     "territory": _("Territory"),
     "language": _("Language"),
     "address": _("Address"),
-    "variety": _("Type of fiche"),
+    "variety": _("Type of listing"),
     "phase": _("Phase"),
     "hazard": _("Hazard"),
     "keywords": _("Keywords"),

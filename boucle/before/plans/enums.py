@@ -42,19 +42,19 @@ class EntryVerb(models.TextChoices):
 class MilestoneType(models.TextChoices):
     """Events that fulfil a legal duty, or from which a deadline is counted."""
 
-    NOTICE = "notice", _("notice of the duty to draw up the plan")
-    ADOPTED = "adopted", _("adopted")
-    REVISED = "revised", _("revised as a whole")
-    CONTACTS = "contacts", _("contacts verified")
-    EXERCISED = "exercised", _("exercise, or real activation")
-    DEBRIEFED = "debriefed", _("debrief carried into the plan")
-    POSTED = "posted", _("public information posted")
-    APPROVED = "approved", _("approved by the governor")
-    MET = "met", _("meeting of the safety unit")
-    SENT = "sent", _("sent to the prefect and the intercommunality")
-    COUNCIL = "council", _("presented to the council")
-    SHARED = "shared", _("given to those who have a role")
-    READABLE = "readable", _("made available to the public")
+    NOTICE = "notice", _("notice that a plan is required")
+    ADOPTED = "adopted", _("adoption of the plan")
+    REVISED = "revised", _("full revision")
+    CONTACTS = "contacts", _("check of the contacts")
+    EXERCISED = "exercised", _("exercise or real activation")
+    DEBRIEFED = "debriefed", _("update after a debrief")
+    POSTED = "posted", _("public information campaign or notice")
+    APPROVED = "approved", _("approval by the governor")
+    MET = "met", _("meeting of the safety committee")
+    SENT = "sent", _("submission to the prefect and the intermunicipal authority")
+    COUNCIL = "council", _("presentation to the council")
+    SHARED = "shared", _("distribution to those who have a role")
+    READABLE = "readable", _("release to the public")
     DICRIM = "dicrim", _("DICRIM attached to the plan")
     RESIDENTS = "residents", _("exercise with residents")
     EVALUATED = "evaluated", _("evaluation of the plan")
@@ -66,7 +66,7 @@ class MilestoneType(models.TextChoices):
 class Stage(models.TextChoices):
     AHEAD = "ahead", _("two months before")
     CLOSE = "close", _("two weeks before")
-    LATE = "late", _("once late")
+    LATE = "late", _("when overdue")
 
 
 class Mark(models.TextChoices):
@@ -84,10 +84,10 @@ class NoteType(models.TextChoices):
 
 
 class NoteResolution(models.TextChoices):
-    WAITING = "waiting", _("not answered yet")
+    WAITING = "waiting", _("awaiting an answer")
     ANSWERED = "answered", _("answered")
-    TAKEN = "taken", _("incorporated")
-    DECLINED = "declined", _("not taken up")
+    TAKEN = "taken", _("incorporated into the plan")
+    DECLINED = "declined", _("not adopted")
 
 
 class Speaker(models.TextChoices):
@@ -119,11 +119,11 @@ NEVER_OPEN_STAKES = (StakeType.PRIORITY, StakeType.VULNERABLE)
 
 class MeansType(models.TextChoices):
     TRANSPORT = "transport", _("transport")
-    LODGING = "lodging", _("lodging")
-    SUPPLY = "supply", _("food and supply")
+    LODGING = "lodging", _("accommodation")
+    SUPPLY = "supply", _("meals and supplies")
     ENERGY = "energy", _("electricity, heat")
     WATER = "water", _("water")
-    MACHINE = "machine", _("machines and tools")
+    MACHINE = "machine", _("machinery and tools")
     SIGN = "sign", _("signs and barriers")
     COMMUNICATION = "radio", _("communication")
     CARE = "care", _("first aid")

@@ -16,8 +16,8 @@ class Stage(models.TextChoices):
 
 
 class Outcome(models.TextChoices):
-    IMPORTED = "taken", _("taken")
-    REVISED = "revised", _("changed since: corrected")
+    IMPORTED = "taken", _("imported")
+    REVISED = "revised", _("updated")
     KNOWN = "known", _("already imported")
     SKIPPED = "aside", _("rejected")
 

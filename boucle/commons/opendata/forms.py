@@ -45,9 +45,9 @@ class UploadForm(forms.Form):
         label=gettext_lazy("Related situation"),
         queryset=Situation.objects.none(),
         required=False,
-        empty_label=gettext_lazy("None: standing fiches"),
+        empty_label=gettext_lazy("None: permanent listings"),
     )
-    kind = forms.ChoiceField(label=gettext_lazy("Fiche type"))
+    kind = forms.ChoiceField(label=gettext_lazy("Listing type"))
     sheet = forms.CharField(
         label=gettext_lazy("Sheet of the workbook"),
         help_text=gettext_lazy("Left empty, the sheet that looks most like a list is read."),
@@ -76,7 +76,7 @@ class MappingForm(files_forms.ColumnMappingForm):
     source = forms.CharField(
         label=gettext_lazy("Data source"),
         help_text=gettext_lazy(
-            "Shown on every fiche. Reuse the same name so that rows already imported are recognised."
+            "Shown on every listing. Reuse the same name so that rows already imported are recognised."
         ),
         max_length=200,
     )

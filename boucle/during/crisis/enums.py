@@ -45,10 +45,10 @@ class Origin(models.TextChoices):
     PHONE = "phone", _("a call")
     SMS = "sms", _("a resident, by SMS")
     FIELD = "field", _("a team in the field")
-    WATCHED = "watched", _("a watched source")
+    WATCHED = "watched", _("a monitored source")
     FILE = "file", _("a file of messages")
     LOG = "log", _("an urgent log entry")
-    INJECT = "inject", _("an inject of the exercise")
+    INJECT = "inject", _("an exercise inject")
 
 
 class MessageCategory(models.TextChoices):
@@ -100,7 +100,7 @@ class PartyStatus(models.TextChoices):
     HOSPITAL = "hospital", pgettext_lazy("party", "Injured or in hospital")
     LEFT = "left", pgettext_lazy("party", "Left")
     ARRIVED = "arrived", pgettext_lazy("party", "Arrived")
-    WELL = "well", pgettext_lazy("party", "Well")
+    WELL = "well", pgettext_lazy("party", "Safe and well")
 
 
 class StatusSource(models.TextChoices):
@@ -152,8 +152,8 @@ class VerificationLevel(models.TextChoices):
 class FirstHand(models.TextChoices):
     """A first-hand source; one is enough to verify a signal."""
 
-    TEAM = "team", _("A team on the spot saw it")
-    OPERATOR = "operator", _("The operator confirms it: road, network, school")
+    TEAM = "team", _("Seen by a team on site")
+    OPERATOR = "operator", _("Confirmed by the operator (road, network, school)")
 
 
 CLAIM_DURATION = timedelta(minutes=30)  # a claim to verify a signal expires after this
@@ -202,11 +202,11 @@ class CapMessageType(models.TextChoices):
 
 
 class CapUrgency(models.TextChoices):
-    IMMEDIATE = "Immediate", _("act at once")
+    IMMEDIATE = "Immediate", _("act now")
     EXPECTED = "Expected", _("act within the hour")
     FUTURE = "Future", _("act soon")
-    PAST = "Past", _("it is over")
-    UNKNOWN = "Unknown", pgettext_lazy("alert", "not known")
+    PAST = "Past", _("danger over")
+    UNKNOWN = "Unknown", pgettext_lazy("alert", "unknown")
 
 
 class CapSeverity(models.TextChoices):
@@ -214,7 +214,7 @@ class CapSeverity(models.TextChoices):
     SEVERE = "Severe", _("severe")
     MODERATE = "Moderate", _("moderate")
     MINOR = "Minor", _("minor")
-    UNKNOWN = "Unknown", pgettext_lazy("alert", "not known")
+    UNKNOWN = "Unknown", pgettext_lazy("alert", "unknown")
 
 
 class CapCertainty(models.TextChoices):
@@ -222,7 +222,7 @@ class CapCertainty(models.TextChoices):
     LIKELY = "Likely", _("likely")
     POSSIBLE = "Possible", _("possible")
     UNLIKELY = "Unlikely", _("unlikely")
-    UNKNOWN = "Unknown", pgettext_lazy("alert", "not known")
+    UNKNOWN = "Unknown", pgettext_lazy("alert", "unknown")
 
 
 class AlertChannel(models.TextChoices):

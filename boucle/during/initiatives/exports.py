@@ -41,7 +41,7 @@ LABELS = {
     "lat": _("Latitude"),
     "lon": _("Longitude"),
     "language": _("Language"),
-    "variety": _("Type of fiche"),
+    "variety": _("Type of listing"),
     "side": _("Intended for"),
     "audiences": _("Audience"),
     "starts_on": _("First day"),

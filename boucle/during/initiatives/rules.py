@@ -11,4 +11,4 @@ from boucle.foundation.lifecycle.models import Contribution
 
 def check_decide(contribution: Contribution, user: User | None) -> None:
     if user is None or not lifecycle_rules.has_right(contribution, user, Right.DECIDE):
-        raise PermissionDenied(_("This fiche is outside your scope: you may not do this to it."))
+        raise PermissionDenied(_("This listing is outside your scope: you may not do this to it."))

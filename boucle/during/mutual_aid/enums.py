@@ -91,8 +91,8 @@ ANY_TIME_SLOT = sum(TimeSlot.values)
 class Outcome(models.TextChoices):
     """The result of a welfare call."""
 
-    WAITING = "waiting", pgettext_lazy("call", "to ring")
-    AGAIN = "again", pgettext_lazy("call", "to ring again")
+    WAITING = "waiting", pgettext_lazy("call", "to call")
+    AGAIN = "again", pgettext_lazy("call", "to call back")
     VISIT = "visit", pgettext_lazy("call", "to be visited")
     EMERGENCY = "emergency", pgettext_lazy("call", "emergency")
     FINE = "fine", pgettext_lazy("call", "fine")

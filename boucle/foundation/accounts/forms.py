@@ -90,7 +90,7 @@ class RightsForm(forms.Form):
             (Right.SEE, _("See what is not public, contacts included")),
             (Right.OPERATE, _("Operate the crisis room: log, calls, people, tasks")),
             (Right.DECIDE, _("Decide: publish, return, reject, archive, merge (includes operating)")),
-            (Right.EDIT, _("Correct a fiche on its author’s behalf")),
+            (Right.EDIT, _("Correct a listing on its author’s behalf")),
             (Right.EXPORT, _("Export what is not public")),
         ],
         help_text=_("With the first right alone, a referent only reads, and their work goes to you."),

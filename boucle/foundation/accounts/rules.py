@@ -22,7 +22,7 @@ DENIED_MESSAGES = {
     Right.SEE: _("Your account cannot see this: it lies outside the places and themes entrusted to you."),
     Right.OPERATE: _("Your access is read-only here: ask the coordinator of the territory."),
     Right.DECIDE: _("Your account cannot decide here: ask the coordinator of the territory."),
-    Right.EDIT: _("Your account cannot correct fiches here: ask the coordinator of the territory."),
+    Right.EDIT: _("Your account cannot correct listings here: ask the coordinator of the territory."),
     Right.EXPORT: _("Your account cannot export from here: ask the coordinator of the territory."),
 }
 

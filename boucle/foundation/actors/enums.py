@@ -33,7 +33,7 @@ class RequestStatus(models.TextChoices):
     ASKED = "asked", _("awaiting a reply")
     ACCEPTED = "accepted", _("accepted")
     DECLINED = "declined", _("declined")
-    EXPIRED = "expired", _("without an answer")
+    EXPIRED = "expired", _("unanswered")
     ENDED = "ended", _("ended")
 
 

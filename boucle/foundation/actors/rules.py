@@ -19,7 +19,7 @@ def check_consent(contribution: Contribution, verb: str) -> None:
     actor = fields.get_actor(contribution)
     if verb in {Verb.PUBLISH, Verb.RESTORE} and actor is not None and actor.is_person and actor.agreed_at is None:
         raise NotAllowedError(
-            _("This person has not given consent, or has withdrawn it: their fiche cannot be published.")
+            _("This person has not given consent, or has withdrawn it: their profile cannot be published.")
         )
 
 

@@ -22,14 +22,14 @@ from boucle.foundation.personal_data.registry import (
 PERSONAL_KINDS = ("need", "offer", "observation", "actor", "testimony")  # erased with their author
 
 CONTRIBUTIONS = Activity(
-    name=_("Fiches, directory and testimonies"),
+    name=_("Listings, directory and testimonies"),
     purpose=_("Check and publish a contribution, and reach its author"),
     people=_("Authors, and the people they name"),
     data=_("Name, email, phone, text, photos"),
     recipients=_("Moderators, whose access is logged; everybody for what is published"),
     basis=Basis.CONSENT,
     retention=_(
-        "Contact details: %(closed)d days after the situation ends; without one, while the fiche is published and "
+        "Contact details: %(closed)d days after the situation ends; without one, while the listing is published and "
         "at least %(other)d days. Text: until you delete it"
     ),
     periods={"closed": contact.RETENTION_AFTER_SITUATION, "other": contact.RETENTION_WITHOUT_SITUATION},
@@ -61,7 +61,7 @@ declare(
     Table("situations.Situation", text="introduction banner instructions translations report", territory="territory"),
     build_contact_role(
         "contributor",
-        _("Contact of a fiche"),
+        _("Contact of a listing"),
         Q(purpose=Purpose.CLAIMANT) | Q(purpose=Purpose.AUTHOR) & ~Q(contribution__kind__in=PERSONAL_KINDS),
     ),
     Purge("contacts purge", contact.purge_contacts),

@@ -48,19 +48,19 @@ class Origin(models.TextChoices):
 class Reason(models.TextChoices):
     """The only reasons for which a fiche may be rejected. The moderation charter publishes them."""
 
-    OFF_TOPIC = "off_topic", _("Outside the territory or the subject")
-    UNVERIFIABLE = "unverifiable", _("Impossible to verify")
+    OFF_TOPIC = "off_topic", _("Outside the territory or off topic")
+    UNVERIFIABLE = "unverifiable", _("Cannot be verified")
     ADVERTISING = "advertising", _("Sale or advertising")
     DANGEROUS = "dangerous", _("Puts somebody in danger")
-    PERSONAL = "personal", _("Reveals somebody’s private data")
+    PERSONAL = "personal", _("Discloses personal data")
     ABUSIVE = "abusive", _("Insulting or hateful")
     DUPLICATE = "duplicate", _("Duplicate")
     OUTDATED = "outdated", _("Out of date")
 
 
 class Purpose(models.TextChoices):
-    AUTHOR = "author", _("to reach the author of a fiche")
-    CLAIMANT = "claimant", _("to check who claims a fiche")
+    AUTHOR = "author", _("to reach the author of a listing")
+    CLAIMANT = "claimant", _("to check who claims a listing")
     SUBSCRIBER = "subscriber", _("to send what was asked for")
     SENDER = "sender", _("to forward a message")
     PANEL = "panel", _("to invite somebody to a consultation")

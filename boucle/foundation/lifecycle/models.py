@@ -115,7 +115,7 @@ class Contribution(models.Model):
             models.CheckConstraint(
                 condition=~models.Q(has_waiting_revision=True) | models.Q(state=State.PUBLISHED),
                 name="contribution_waiting_published",
-                violation_error_message=_("Only a published fiche can have a pending revision."),
+                violation_error_message=_("Only a published listing can have a pending revision."),
             ),
             models.UniqueConstraint(
                 fields=["source", "source_key"],

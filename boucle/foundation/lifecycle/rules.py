@@ -109,9 +109,9 @@ def check_move(
     if move is None or contribution.erased_at is not None or contribution.merged_into_id is not None:
         raise NotAllowedError(_format_state_error(contribution, verb))
     if contribution.is_managed and not by.is_system:
-        raise NotAllowedError(_("This fiche is updated automatically: make the change in the crisis room."))
+        raise NotAllowedError(_("This listing is updated automatically: make the change in the crisis room."))
     if move.about_revision and not contribution.has_waiting_revision:
-        raise NotAllowedError(_("No revision of this fiche is waiting for a decision."))
+        raise NotAllowedError(_("No revision of this listing is waiting for a decision."))
     if contribution.situation is not None and contribution.situation.is_closed and not by.is_system:
         _check_closed_situation(contribution, verb)
     acting_role = find_role(contribution, by, move.roles, _get_required_right(verb), posts)
@@ -143,21 +143,21 @@ def _check_closed_situation(contribution: Contribution, verb: Verb) -> None:
 def _check_author_can_restore(contribution: Contribution) -> None:
     last = queries.get_last_transition(contribution)
     if last is not None and last.role in transitions.DECIDERS:
-        raise NotAllowedError(_("A referent archived this fiche: only a referent can restore it."))
+        raise NotAllowedError(_("A referent archived this listing: only a referent can restore it."))
 
 
 def get_closed_message() -> str:
-    return _("This situation is closed: its fiches are frozen.")
+    return _("This situation is closed: its listings are frozen.")
 
 
 def get_out_of_scope_message() -> str:
-    return _("This fiche is outside your scope: you may not do this to it.")
+    return _("This listing is outside your scope: you may not do this to it.")
 
 
 def _format_forbidden_error(contribution: Contribution, verb: Verb, by: Principal) -> str:
     if by.user is None or not queries.get_user_posts(contribution, by.user, _get_required_right(verb)):
         return get_out_of_scope_message()
-    return _("“%(verb)s” is not available to a referent for a fiche with status: %(state)s.") % {
+    return _("“%(verb)s” is not available to a referent for a listing with status: %(state)s.") % {
         "verb": verb.label,
         "state": contribution.get_state_display().lower(),
     }
@@ -165,8 +165,8 @@ def _format_forbidden_error(contribution: Contribution, verb: Verb, by: Principa
 
 def _format_state_error(contribution: Contribution, verb: Verb) -> str:
     if contribution.merged_into_id is not None:
-        return _("This fiche was merged into another one.")
-    return _("“%(verb)s” is not possible for a fiche with status: %(state)s.") % {
+        return _("This listing was merged into another one.")
+    return _("“%(verb)s” is not possible for a listing with status: %(state)s.") % {
         "verb": verb.label,
         "state": contribution.get_state_display().lower(),
     }
@@ -179,7 +179,7 @@ def check_not_claimed(contribution: Contribution, by: Principal, acting_role: Ro
         return
     if contribution.held_until is not None and contribution.held_until > clock.now():
         raise NotAllowedError(
-            _("%(name)s is working on this fiche until %(time)s.")
+            _("%(name)s is working on this listing until %(time)s.")
             % {
                 "name": holder.name or _("A colleague"),
                 "time": f"{timezone.localtime(contribution.held_until):%H:%M}",
@@ -191,7 +191,7 @@ def check_version(contribution: Contribution, seen: int | None, last: Transition
     """Raise StaleError unless `seen` is the last transition's number; None skips the check."""
     if seen is None or last is None or last.number == seen:
         return
-    raise StaleError(_("This fiche has changed since you opened it. Your input has been kept."), last)
+    raise StaleError(_("This listing has changed since you opened it. Your input has been kept."), last)
 
 
 def has_right(contribution: Contribution, user: User | None, right: Right) -> bool:

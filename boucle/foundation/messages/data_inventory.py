@@ -63,7 +63,7 @@ declare(
         contact="contact",
         erase=columns.delete,
     ),
-    build_contact_role("writer", _("Message about a fiche"), Q(purpose=Purpose.SENDER)),
+    build_contact_role("writer", _("Message about a listing"), Q(purpose=Purpose.SENDER)),
     Purge("old emails", _purge_emails),
 )
 declare_impersonal("outgoing", OutgoingEmail="template language dedupe error taken_by", Subscription="language")

@@ -179,7 +179,7 @@ class ArchiveRow(models.Model):
             models.UniqueConstraint(
                 fields=["situation", "uid"],
                 name="archive_row_once",
-                violation_error_message=_("This fiche is already in the archive of this situation."),
+                violation_error_message=_("This listing is already in the archive of this situation."),
             )
         ]
 

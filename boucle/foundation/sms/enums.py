@@ -24,7 +24,7 @@ class StepState(models.TextChoices):
 
     PASSED = "passed", _("step passed")
     QUEUED = "queued", _("still queued")
-    WAITING = "waiting", _("nothing yet")
+    WAITING = "waiting", _("no result yet")
     FAILED = "failed", _("step failed")
     BLOCKED = "blocked", _("not reached")
     UNSUPPORTED = "unsupported", _("not possible with this gateway")

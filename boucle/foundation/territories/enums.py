@@ -7,8 +7,8 @@ from django.utils.translation import gettext_lazy as _
 class Level(models.TextChoices):
     COUNTRY = "country", _("country")
     REGION = "region", _("region")
-    DEPARTMENT = "department", _("département or province")
-    EPCI = "epci", _("intercommunality")
+    DEPARTMENT = "department", _("department or province")
+    EPCI = "epci", _("intermunicipal authority")
     BASIN = "basin", _("basin: communes that share a risk")
     COMMUNE = "commune", _("commune")
 

@@ -29,12 +29,12 @@ REASON_EXPLANATIONS = {
     Reason.OFF_TOPIC: _("It concerns another place, or has nothing to do with mutual aid here."),
     Reason.UNVERIFIABLE: _("Nobody answers, or nothing allows us to check that the place or the help exists."),
     Reason.ADVERTISING: _("It sells something or promotes a brand. A business that helps is welcome."),
-    Reason.DANGEROUS: _("Following this fiche could hurt somebody: a health risk, an unsafe place, a fraud."),
+    Reason.DANGEROUS: _("Following this listing could hurt somebody: a health risk, an unsafe place, a fraud."),
     Reason.PERSONAL: _(
         "It shows a name, a home address, a health condition or a photo of somebody who has not agreed."
     ),
     Reason.ABUSIVE: _("It insults, threatens or excludes people because of who they are."),
-    Reason.DUPLICATE: _("The same help is already published. Your fiche is merged with it and its link leads there."),
+    Reason.DUPLICATE: _("The same help is already published. Your listing is merged with it and its link leads there."),
     Reason.OUTDATED: _("The place has closed, the date has passed, or the help has ended."),
 }
 
@@ -67,7 +67,7 @@ def charter(request: HttpRequest) -> HttpResponse:
     """Show the moderation charter and the reasons for rejection."""
     reasons = [{"label": reason.label, "meaning": REASON_EXPLANATIONS[reason]} for reason in Reason]
     return _render_static_page(
-        request, "site/charter.html", {"title": _("How fiches are reviewed"), "reasons": reasons}
+        request, "site/charter.html", {"title": _("How listings are reviewed"), "reasons": reasons}
     )
 
 

@@ -21,7 +21,7 @@ TABLE_LABELS = {
     "exchange.Need": gettext_lazy("Request for help"),
     "exchange.Offer": gettext_lazy("Offer of help"),
     "lifecycle.Contact": gettext_lazy("Contact details"),
-    "lifecycle.Contribution": gettext_lazy("Fiche"),
+    "lifecycle.Contribution": gettext_lazy("Listing"),
     "plans.Activation": gettext_lazy("Activation of the crisis team"),
     "plans.Recipient": gettext_lazy("Call-out of a member"),
     "situations.Situation": gettext_lazy("Situation"),

@@ -60,20 +60,20 @@ class ConsentStep(models.TextChoices):
 class ObjectionOutcome(models.TextChoices):
     RAISED = "raised", _("raised")
     INTEGRATED = "integrated", _("integrated into the proposal")
-    LIFTED = "lifted", _("lifted by its author")
-    UPHELD = "upheld", _("upheld: it stops the proposal")
+    LIFTED = "lifted", _("withdrawn by its author")
+    UPHELD = "upheld", _("upheld: it blocks the proposal")
 
 
 class Side(models.TextChoices):
     NONE = "none", _("neither for nor against")
     FOR = "for", _("for")
-    AGAINST = "against", _("against, or otherwise")
+    AGAINST = "against", _("against, or an alternative")
 
 
 class RemarkType(models.TextChoices):
     QUESTION = "question", _("question of clarification")
     REACTION = "reaction", _("reaction")
-    HARMLESS = "harmless", _("sees no harm")
+    HARMLESS = "harmless", _("has no objection")
 
 
 class DrawState(models.TextChoices):
@@ -84,7 +84,7 @@ class DrawState(models.TextChoices):
 
 
 class ProjectStage(models.TextChoices):
-    DESIGN = "design", _("In design")
+    DESIGN = "design", _("Under study")
     WORKS = "works", _("Being built")
     BUILT = "built", _("Project completed")
     DROPPED = "dropped", _("Project abandoned")

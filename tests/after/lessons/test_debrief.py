@@ -133,7 +133,7 @@ def test_the_report_judges_lateness_at_the_end_like_its_figures(activation):
     with clock.freeze(clock.now() + timedelta(days=2)):
         _people, _decisions, missed, *_others = report.build_report(actions.get_or_create_room(situation)).parts
     [row] = [row for row in missed.blocks[0].rows if row[0] == "Barrières"]
-    assert row[2].lower() == gettext("not done, and not due yet")
+    assert row[2].lower() == gettext("not yet due at closing")
 
 
 def test_the_prefilled_tasks_of_an_unpublished_plan_can_be_published_and_name_nobody(activation):

@@ -79,7 +79,7 @@ def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> N
     post(client, path(row, "check"), **check, before="185", after="0")
     assert stage(row) == Stage.VERIFIED
     page = lesson_pages.page(Client(), path(row))
-    texts = ("Le réservoir tenait une heure", "Un groupe mobile.", "0 €.", "Poser la prise", "Clos avec preuve")
+    texts = ("Le réservoir tenait une heure", "Un groupe mobile.", "0 €.", "Poser la prise", "Vérifié et clos")
     assert [words for words in texts if words not in page] == []
     assert "<del>" in page
     assert "<ins>" in page
@@ -175,11 +175,11 @@ def test_the_register_shows_open_closed_and_rejected_lessons_with_reasons(place:
     register = f"/t/{place.slug}/lessons/"
     page = lesson_pages.page(Client(), register)
     filters = read_main(page).names("link")
-    assert {"Ouverts 1", "Clos avec preuve 1", "Refusés avec un motif 1"} <= set(filters)
+    assert {"Ouverts 1", "Vérifié et clos 1", "Non retenus 1"} <= set(filters)
     assert len(read_main(page).get("region", "Tous les enseignements").all("listitem")) == 3
     assert "Deux groupes de plus coûtent 31 000 €." in page
     [refused] = read_main(Client().get(f"{register}?show=refused")).get("region", "Refusés").all("listitem")
-    assert "Clos avec preuve" not in refused.text
+    assert "Vérifié et clos" not in refused.text
     assert Client().get("/t/nulle-part/lessons/").status_code == 404
 
 

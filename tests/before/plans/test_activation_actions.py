@@ -270,7 +270,7 @@ def test_activation_facts_are_provided_to_lessons() -> None:
     assert [(str(fact.what), fact.figure) for fact in read(row.situation)] == [
         ("Actions de l’activation", 4),
         ("Faites à temps", 1),
-        ("Faites en retard, ou en retard à la fin", 2),
+        ("Faites en retard, ou en retard à la clôture", 2),
         ("Abandonnées", 0),
         ("Délai entre l’activation et la première action terminée", 12),
         ("Événements joués", 1),

@@ -73,7 +73,7 @@ def titles(plan: Plan, client: Client | None = None) -> list[str]:
 def test_an_exercise_is_planned_by_a_form_beside_the_deadline_that_requires_it(plan: Plan) -> None:
     scenario = plan_active.scenario(plan)
     client = manager_client(plan)
-    assert "S’exercer, chaque année" in page("exercise_new", plan, client)
+    assert "Organiser un exercice chaque année" in page("exercise_new", plan, client)
     data = {"title": "Un soir de froid", "on": "2027-03-18", "scenario": scenario.pk, "is_open": "on"}
     answer = client.post(reverse("plans:exercise_new", args=[plan.slug]), data)
     assert answer["Location"] == reverse("plans:scenarios", args=[plan.slug])
@@ -139,7 +139,7 @@ def test_an_exercise_deadline_shows_the_next_planned_exercise(plan: Plan) -> Non
 def test_an_exercise_after_the_deadline_is_flagged(plan: Plan) -> None:
     plan_law_factories.fact(plan, MilestoneType.EXERCISED, date(2026, 3, 1))
     planned(plan, date(2027, 3, 2))
-    assert "C’est après l’échéance." in page("law", plan)
+    assert "Cette date dépasse l’échéance." in page("law", plan)
 
 
 def test_a_surprise_is_known_to_the_staff_alone(plan: Plan) -> None:

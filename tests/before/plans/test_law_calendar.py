@@ -53,7 +53,7 @@ def test_a_deadline_is_an_event_of_the_whole_day_with_its_alarm(settings: Settin
     event = events(plan)[f"clock-{plan.pk}-pgui-contacts@boucle.example"]
     assert (event["dtstart"].dt, event["dtend"].dt) == (date(2027, 1, 30), date(2027, 1, 31))
     assert event["dtstart"].params["VALUE"] == "DATE"
-    assert event["summary"] == insert_no_break_spaces("PGUI : Vérifier les contacts, deux fois par an")
+    assert event["summary"] == insert_no_break_spaces("PGUI : Vérifier les contacts deux fois par an")
     assert event["url"] == f"https://boucle.example/plans/{plan.slug}/law/"
     (alarm,) = event.walk("VALARM")
     assert (alarm["action"], alarm["trigger"].dt) == ("DISPLAY", -timedelta(days=14))
@@ -75,7 +75,7 @@ def test_a_section_to_review_is_an_event_and_a_draft_is_none() -> None:
 def test_the_calendar_uses_the_request_language() -> None:
     plan = due()
     (event,) = events(plan, "en").values()
-    assert event["summary"] == "PGUI: Verify the contacts, twice a year"
+    assert event["summary"] == "PGUI: Check the contacts twice a year"
     assert read(plan, "en")["x-wr-calname"] == plan.name
 
 

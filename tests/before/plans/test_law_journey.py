@@ -35,12 +35,12 @@ def sign_in(page: Page, live_server: LiveServer, somebody: User) -> None:
 
 def choose_a_list(page: Page, plan: Plan) -> None:
     page.goto(f"/plans/{plan.slug}/law/")
-    page.get_by_role("link", name="Choisir une liste").click()
-    page.get_by_role("button", name="Utiliser cette liste").click()
-    expect(page.get_by_role("alert")).to_contain_text("Choisissez une liste.")
-    page.get_by_label("Liste et version").select_option("pgui:2019-07-07")
-    page.get_by_role("button", name="Utiliser cette liste").click()
-    expect(page.get_by_role("status")).to_contain_text("Le plan répond à la liste PGUI.")
+    page.get_by_role("link", name="Choisir un référentiel").click()
+    page.get_by_role("button", name="Utiliser ce référentiel").click()
+    expect(page.get_by_role("alert")).to_contain_text("Choisissez un référentiel.")
+    page.get_by_label("Référentiel et version").select_option("pgui:2019-07-07")
+    page.get_by_role("button", name="Utiliser ce référentiel").click()
+    expect(page.get_by_role("status")).to_contain_text("Le plan suit le référentiel PGUI.")
     expect(page.get_by_text("0 point sur 31 est couvert, 31 manquent")).to_be_visible()
 
 
@@ -49,7 +49,7 @@ def tag_a_section(page: Page) -> None:
     page.get_by_role("link", name="Annuaire inventé").click()
     page.get_by_label("Contacts des services de terrain").select_option("oui")
     page.get_by_label("Contacts des autorités concernées").select_option("oui")
-    page.get_by_label("Qui alerte qui, dans quel ordre").select_option("en partie")
+    page.get_by_label("Schéma d’alerte").select_option("en partie")
     page.get_by_role("button", name="Enregistrer").click()
     expect(page.get_by_role("status")).to_contain_text("la liste compte cette section")
     expect(
@@ -63,7 +63,7 @@ def write_a_date(page: Page) -> None:
     page.get_by_label("Quand").fill(str(clock.today() - timedelta(days=170)))
     page.get_by_role("button", name="Enregistrer cette date").click()
     expect(page.get_by_role("region", name="Échéances légales")).to_contain_text(
-        "Vérifier les contacts, deux fois par an"
+        "Vérifier les contacts deux fois par an"
     )
     expect(page.get_by_role("region", name="Échéances légales")).to_contain_text("dans ")
 

@@ -82,7 +82,7 @@ def test_everybody_reads_what_an_open_plan_covers(plan: Plan) -> None:
 
 def test_a_plan_without_a_checklist_shows_a_notice() -> None:
     page = read(plans_factories.plan())
-    assert "Aucune liste légale n’est encore associée à ce plan." in page
+    assert "Aucun référentiel n’est encore associé à ce plan." in page
     assert "csrfmiddlewaretoken" not in page
 
 
@@ -132,7 +132,7 @@ def test_an_unknown_checklist_is_reported_and_the_others_are_shown(plan: Plan) -
     plan_law_factories.stored(plan, "psc", NEWEST)
     plan_law_factories.stored(plan, "pcs", date(2020, 1, 1))
     page = read(plan)
-    assert insert_no_break_spaces("Liste légale « psc » inconnue") in page
+    assert insert_no_break_spaces("Référentiel « psc » inconnu") in page
     assert "La liste PCS n’a pas de version du 1er janvier 2020." in page
     assert "0 point sur 31 est couvert" in page
     assert "Vérifier les contacts" in page
@@ -141,8 +141,8 @@ def test_an_unknown_checklist_is_reported_and_the_others_are_shown(plan: Plan) -
 def test_a_plan_stays_on_its_version_and_shows_that_another_is_in_force() -> None:
     plan = plan_law_factories.plan_with_checklist(code="pcs", version=plan_law_factories.PCS[1])
     page = read(plan)
-    assert "Le plan répond à la version du 22 juin 2022. Une autre est en vigueur depuis le 10 décembre 2022." in page
-    assert "2 points s’ajoutent" in page and "1 point est reformulé" in page
+    assert "Le plan suit la version du 22 juin 2022. Une autre est en vigueur depuis le 10 décembre 2022." in page
+    assert "2 points sont ajoutés" in page and "1 point est reformulé" in page
     assert "sont couverts" not in page and "0 point sur 26 est couvert" in page
     assert plan_url(plan, "law_version", "pcs", NEWEST) not in page
     assert plan_url(plan, "law_version", "pcs", NEWEST) in read(plan, client_for(plans_factories.manager(plan)))
@@ -199,16 +199,16 @@ def test_clocks_show_the_time_left_and_what_is_late(plan: Plan) -> None:
 
 def test_a_clock_without_its_date_shows_which_one_it_needs() -> None:
     page = read(plan_law_factories.plan_with_checklist(code="pcs", version=NEWEST))
-    assert "Elle dépend d’une date non renseignée" in page
+    assert "Indiquez d’abord la date d’adoption." in page
 
 
 def test_in_belgium_the_yearly_exercise_is_mandatory_and_the_debrief_date_advised(plan: Plan) -> None:
     def output(title: str) -> str:
         return read(plan).partition(f"<strong>{title}</strong>")[2].partition("</li>")[0]
 
-    assert "arrêté royal du 22 mai 2019" in output("S’exercer, chaque année")
-    assert "recommandé" not in output("S’exercer, chaque année")
-    assert "recommandé" in output("Tirer les leçons de l’exercice dans le plan")
+    assert "arrêté royal du 22 mai 2019" in output("Organiser un exercice chaque année")
+    assert "recommandé" not in output("Organiser un exercice chaque année")
+    assert "recommandé" in output("Intégrer au plan le retour d’expérience de l’exercice")
 
 
 # lists
@@ -219,16 +219,16 @@ def test_a_manager_chooses_a_checklist(bare_plan: Plan) -> None:
     client = client_for(plans_factories.manager(plan))
     assert "PCS, 10 décembre 2022" in client.get(plan_url(plan, "law_lists")).content.decode()
     answer = client.post(plan_url(plan, "law_lists"), {"chosen": "pgui:2019-07-07"}, follow=True)
-    assert "Le plan répond à la liste PGUI." in answer.content.decode()
+    assert "Le plan suit le référentiel PGUI." in answer.content.decode()
     assert Regime.objects.values_list("code", "version").get() == ("pgui", plan_law_factories.PGUI)
 
 
 @pytest.mark.parametrize(
     ("chosen", "sentence"),
     [
-        ("", "Choisissez une liste."),
-        ("pcs", "Choisissez une liste et la date de sa version."),
-        ("psc:2022-12-10", "Liste légale « psc » inconnue. Listes disponibles : DICRIM, PCS"),
+        ("", "Choisissez un référentiel."),
+        ("pcs", "Choisissez un référentiel et sa version."),
+        ("psc:2022-12-10", "Référentiel « psc » inconnu. Référentiels disponibles : DICRIM, PCS"),
         ("pcs:2020-01-01", "La liste PCS n’a pas de version du 1er janvier 2020. Ses versions : 16 septembre 2005"),
     ],
 )
@@ -245,7 +245,7 @@ def test_another_version_is_compared_before_it_is_adopted() -> None:
     there = plan_url(plan, "law_version", "pcs", NEWEST)
     assert client.post(plan_url(plan, "law_lists"), {"chosen": f"pcs:{NEWEST}"}).headers["Location"] == there
     page = client.get(there).content.decode()
-    assert "2 points s’ajoutent" in page and "La population prend part aux exercices" in page
+    assert "2 points sont ajoutés" in page and "La population est associée aux exercices" in page
     assert Regime.objects.get().version == plan_law_factories.PCS[1]
     client.post(there)
     assert Regime.objects.get().version == NEWEST
@@ -262,7 +262,7 @@ def test_an_unknown_version_is_rejected_with_a_message() -> None:
         assert insert_no_break_spaces(sentence) in answer.content.decode()
     unchosen = client.get(plan_url(plan, "law_version", "pgui", plan_law_factories.PGUI), follow=True)
     assert (
-        insert_no_break_spaces("Ce plan ne répond pas à cette liste : choisissez-la d’abord.")
+        insert_no_break_spaces("Ce référentiel n’est pas associé au plan : choisissez-le d’abord.")
         in unchosen.content.decode()
     )
     assert Regime.objects.get().version == NEWEST
@@ -378,7 +378,7 @@ def test_an_unknown_point_is_rejected(plan: Plan) -> None:
 def test_a_section_of_a_plan_without_a_checklist_explains_what_to_do() -> None:
     section = plans_factories.section()
     page = client_for(plans_factories.manager(section.plan)).get(points_url(section)).content.decode()
-    assert "Choisir une liste" in page and "<select" not in page
+    assert "Choisir un référentiel" in page and "<select" not in page
 
 
 def test_a_section_owner_can_tag_it_and_nothing_else(plan: Plan) -> None:
@@ -425,7 +425,7 @@ def test_what_a_section_answers_is_listed_in_two_queries(
     with django_assert_num_queries(3):
         found = coverage.list_section_points(coverage.list_coverage(plan), section)
     assert [(each.title, each.is_partial) for each in found] == [
-        ("Qui alerte qui, dans quel ordre", True),
+        ("Schéma d’alerte", True),
         ("Aperçu des risques", False),
     ]
 
@@ -446,7 +446,7 @@ def test_the_pages_of_a_plan_and_of_a_section_may_include_what_is_covered(
     )
     with django_assert_num_queries(3):
         of_section = render_to_string("plans/law/covered.html", {"plan": plan, "section": section})
-    assert "Qui alerte qui, dans quel ordre (en partie)" in of_section and points_url(section) not in of_section
+    assert "Schéma d’alerte (en partie)" in of_section and points_url(section) not in of_section
     written = render_to_string("plans/law/covered.html", {"plan": plan, "section": section, "may_write": True})
     assert points_url(section) in written
     assert render_to_string("plans/law/covered.html", {"plan": plans_factories.plan()}).strip() == ""
@@ -458,5 +458,5 @@ def test_the_pages_of_a_plan_may_include_its_clocks(
     plan_law_factories.fact(plan, MilestoneType.CONTACTS, clock.today())
     with django_assert_num_queries(3):
         shown = render_to_string("plans/law/clocks.html", {"plan": plan})
-    assert len(read_page(shown).all("listitem")) == 4 and "fait le" in shown and "Abonner mon agenda" in shown
+    assert len(read_page(shown).all("listitem")) == 4 and "fait le" in shown and "S’abonner au calendrier" in shown
     assert render_to_string("plans/law/clocks.html", {"plan": plans_factories.plan()}).strip() == ""

@@ -164,7 +164,7 @@ def test_an_inconsistent_file_is_rejected(path: list[Any], value: Any, sentence:
 def test_an_unknown_regime_or_version_is_reported() -> None:
     assert checklists.get_checklist_error("pcs", date(2022, 12, 10)) == ""
     assert checklists.get_checklist_error("psc", date(2022, 12, 10)).startswith(
-        insert_no_break_spaces("Liste légale « psc » inconnue")
+        insert_no_break_spaces("Référentiel « psc » inconnu")
     )
     assert "16 septembre 2005, 22 juin 2022, 10 décembre 2022" in checklists.get_checklist_error(
         "pcs", date(2020, 1, 1)

@@ -98,10 +98,12 @@ def test_coordinators_get_one_french_email_for_everything(moment: datetime, post
     mail = post.mails[0]
     assert mail["Subject"] == "3 échéances de vos plans"
     text = mail.get_body(("plain",)).get_content()  # type: ignore[union-attr]  # an email has a text
-    assert insert_no_break_spaces(f"Vérifier les contacts, deux fois par an ({plan.name}) : dans 39 jours.") in text
-    assert insert_no_break_spaces(f"Vérifier les contacts, deux fois par an ({other.name}) : dans 9 jours.") in text
+    assert insert_no_break_spaces(f"Vérifier les contacts deux fois par an ({plan.name}) : dans 39 jours.") in text
+    assert insert_no_break_spaces(f"Vérifier les contacts deux fois par an ({other.name}) : dans 9 jours.") in text
     assert (
-        insert_no_break_spaces(f"Tirer les leçons de l’exercice dans le plan ({plan.name}) : en retard de 51 jours.")
+        insert_no_break_spaces(
+            f"Intégrer au plan le retour d’expérience de l’exercice ({plan.name}) : en retard de 51 jours."
+        )
         in text
     )
     assert f"http://testserver/plans/{plan.slug}/law/" in text
@@ -116,7 +118,7 @@ def test_an_installation_in_english_writes_in_english(moment: datetime, post: Sm
     (mail,) = post.mails
     assert mail["Subject"] == "One deadline in your plans"
     text = mail.get_body(("plain",)).get_content()  # type: ignore[union-attr]  # an email has a text
-    assert f"Verify the contacts, twice a year ({plan.name}): in 39 days." in text
+    assert f"Check the contacts twice a year ({plan.name}): in 39 days." in text
     assert "You coordinate these plans or own these sections." in text
 
 

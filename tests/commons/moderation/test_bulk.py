@@ -37,7 +37,7 @@ def test_many_are_decided_at_once(signed_in: SignedIn, form: dict[str, str], end
     answer = client.post("/moderation/bulk/", {**form, "item": ticked(*rows[:2])})
     assert answer.status_code == 200
     assert states(*rows) == [end, end, State.PROPOSED]
-    assert "2 fiches done" in answer.content.decode()
+    assert "2 listings processed" in answer.content.decode()
 
 
 def test_many_are_claimed_at_once(signed_in: SignedIn) -> None:
@@ -56,21 +56,21 @@ def test_one_failure_is_reported_and_does_not_stop_the_others(signed_in: SignedI
     answer = client.post("/moderation/bulk/", {"verb": "publish", "item": ticked(held, moved, fine)})
     page = answer.content.decode()
     assert states(held, moved, fine) == [State.PROPOSED, State.PUBLISHED, State.PUBLISHED]
-    assert "1 fiche done, 2 unchanged." in page
-    assert "Référente repas is working on this fiche until" in page
-    assert "This fiche has changed since you opened it." in page
+    assert "1 listing processed, 2 unchanged." in page
+    assert "Référente repas is working on this listing until" in page
+    assert "This listing has changed since you opened it." in page
 
 
 def test_items_that_cannot_be_archived_are_reported(row: Contribution, signed_in: SignedIn) -> None:
     client = signed_in(accounts.coordinator(row.territory))
     answer = client.post("/moderation/bulk/", {"verb": "archive", "item": ticked(row)})
-    assert "is not available to a referent for a fiche with status: proposed." in answer.content.decode()
+    assert "is not available to a referent for a listing with status: proposed." in answer.content.decode()
 
 
 @pytest.mark.parametrize(
     ("form", "sentence"),
     [
-        ({"verb": "publish"}, "Tick at least one fiche."),
+        ({"verb": "publish"}, "Tick at least one listing."),
         ({"item": "x:1"}, "Choose what to do with them."),
         ({"verb": "reject", "item": "x:1"}, "Select a reason from the charter: the authors will read it."),
     ],

@@ -18,7 +18,7 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.factories import accounts, contributions, mutual_aid, situations
+from tests.factories import accounts, contributions, mutual_aid, plans, situations
 
 pytestmark = pytest.mark.django_db
 
@@ -237,3 +237,15 @@ def test_the_number_of_queries_does_not_grow(place: Territory) -> None:
     with CaptureQueriesContext(connection) as many:
         board(place)
     assert len(many) == len(few) <= 18
+
+
+def test_plan_sections_are_not_counted_as_proposed_listings(place: Territory) -> None:
+    with clock.freeze(NOW):
+        plan = plans.plan(place)
+        plans.draft(plan)
+        plans.section(plan)
+        proposed(0, place=place)
+        found = dashboard.build_dashboard(Scope(place))
+    today = found.flow[-1]
+    assert (today.proposed, today.published, today.backlog) == (1, 0, 1)
+    assert (found.counts.proposed, found.communes[0].total) == (1, 1)

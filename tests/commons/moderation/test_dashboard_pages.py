@@ -65,7 +65,7 @@ def test_a_coordinator_sees_the_dashboard(place: Territory, signed_in: SignedIn)
 def test_an_empty_territory_has_a_dashboard_too(signed_in: SignedIn) -> None:
     place = contributions.metropole()
     page = signed_in(accounts.coordinator(place)).get(moderation_url(place))
-    assert "No fiche is overdue for moderation, and no commune is silent." in page.content.decode()
+    assert "No listing is overdue for moderation, and no commune is silent." in page.content.decode()
 
 
 @pytest.mark.parametrize("name", ["dashboard", "dashboard_call", "situations", "situation_new"])
@@ -198,7 +198,7 @@ def test_a_decided_fiche_cannot_be_assigned(place: Territory, signed_in: SignedI
     answer = signed_in(coordinator).post(
         moderation_url(place, "assign_fiche", row.reference), {"to": coordinator.pk}, follow=True
     )
-    assert "This fiche is no longer awaiting a decision." in answer.content.decode()
+    assert "This listing is no longer awaiting a decision." in answer.content.decode()
 
 
 def test_the_author_is_asked_again_once_a_day(place: Territory, signed_in: SignedIn) -> None:

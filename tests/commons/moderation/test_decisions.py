@@ -129,7 +129,7 @@ def test_a_stale_decision_shows_what_happened_and_preserves_the_input(signed_in:
     answer = signed_in(coordinator).post(item_url(row), form)
     page = answer.content.decode()
     assert answer.status_code == 409
-    assert "This fiche has changed since you opened it." in page
+    assert "This listing has changed since you opened it." in page
     assert "Meanwhile: <strong>Corrected</strong> by its author" in page
     assert ">Est-ce chauffé ?</textarea>" in page
     assert f'name="seen" value="{get_last_transition_number(row)}"' in page
@@ -154,7 +154,7 @@ def test_an_item_claimed_by_a_colleague_is_refused_with_their_name(bron: Territo
         item_url(row), {"verb": "publish", "seen": get_last_transition_number(row)}
     )
     assert answer.status_code == 409
-    assert "Référente repas is working on this fiche until" in answer.content.decode()
+    assert "Référente repas is working on this listing until" in answer.content.decode()
 
 
 def test_a_decision_that_the_state_does_not_allow_is_rejected_with_a_message(signed_in: SignedIn) -> None:
@@ -162,7 +162,7 @@ def test_a_decision_that_the_state_does_not_allow_is_rejected_with_a_message(sig
     row = contributions.contribution(State.REJECTED, decider=coordinator)
     answer = signed_in(coordinator).post(item_url(row), {"verb": "publish", "seen": get_last_transition_number(row)})
     assert answer.status_code == 409
-    assert "is not possible for a fiche with status: rejected" in answer.content.decode()
+    assert "is not possible for a listing with status: rejected" in answer.content.decode()
 
 
 @pytest.mark.parametrize("form", [{}, {"verb": "erase"}, {"verb": "publish"}, {"verb": "publish", "seen": "x"}])

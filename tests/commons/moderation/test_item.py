@@ -62,8 +62,8 @@ def test_the_diff_is_shown_side_by_side_on_request(signed_in: SignedIn) -> None:
 def test_the_whole_fiche_is_shown_on_request(signed_in: SignedIn) -> None:
     row = revised(address="rue du Ruisseau")
     client = signed_in(accounts.coordinator(row.territory))
-    assert "The whole fiche" not in client.get(item_url(row)).content.decode()
-    assert "The whole fiche" in client.get(item_url(row, "?entiere=1")).content.decode()
+    assert "The whole listing" not in client.get(item_url(row)).content.decode()
+    assert "The whole listing" in client.get(item_url(row, "?entiere=1")).content.decode()
 
 
 def test_after_a_question_what_the_author_changed_is_shown(db: None) -> None:

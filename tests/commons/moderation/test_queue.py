@@ -118,7 +118,7 @@ def test_the_page_shows_the_backlog_size_and_age(bron: Territory, signed_in: Sig
     contributions.contribution(territory=bron, is_urgent=True)
     contributions.contribution(territory=bron)
     page = signed_in(coordinator).get("/moderation/pending/").content.decode()
-    assert "2 fiches await you, the oldest for 0\u00a0min. 1 is urgent." in page
+    assert "2 listings await you, the oldest for 0\u00a0min. 1 is urgent." in page
     assert "Mine 2" in read_main(page).names("link")
     assert "Scope 2" in read_main(page).names("link")
 
@@ -192,7 +192,7 @@ def test_a_stranger_is_refused_and_an_anonymous_visitor_signs_in_first(signed_in
 
 def test_an_empty_queue_shows_an_empty_state(signed_in: SignedIn) -> None:
     page = signed_in(accounts.coordinator(contributions.commune())).get("/moderation/")
-    assert "No signal, request, task or fiche is waiting." in page.content.decode()
+    assert "No signal, request, task or listing is waiting." in page.content.decode()
 
 
 def test_a_tab_that_does_not_exist_is_the_first_one(signed_in: SignedIn) -> None:

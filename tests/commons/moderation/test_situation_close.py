@@ -285,4 +285,4 @@ def test_progress_is_shown_while_the_worker_goes_on(made: Situation, signed_in: 
         published(made)
     done = close.close_situation(situation=made, by=accounts.coordinator(made.territory))
     close.process_closing(situation=done, limit=1)
-    assert "Archiving in progress: 1 of 2 fiches" in signed_in().get(page(made)).content.decode()
+    assert "Archiving in progress: 1 of 2 listings" in signed_in().get(page(made)).content.decode()

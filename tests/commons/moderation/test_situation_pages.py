@@ -186,9 +186,9 @@ def test_the_public_page_shows_instructions_and_available_fiches(place: Territor
     Contribution.objects.filter(pk=sheet.pk).update(situation=made)
     page = signed_in().get(moderation_url(place, "situation_public", made.slug))
     text = page.content.decode()
-    assert "1 fiche" in text
+    assert "1 listing" in text
     assert page.status_code == 200
-    assert "Frappez chez une personne seule" in text
+    assert "Prenez des nouvelles de vos voisins isolés" in text
     assert row.title in text
     assert hidden.title not in text
     assert 'class="ribbon"' not in text

@@ -53,7 +53,7 @@ def test_each_step_reports_its_duration(client: Client, crew: Crew) -> None:
     assert silence is not None and silence.minutes == 35
     client.force_login(crew.phone)
     page = client.get(reverse("crisis:debrief", args=[crew.room.pk])).content.decode()
-    assert "d’une question à sa réponse, 40 min" in page and "a duré 35 minutes" in page
+    assert "Délai de réponse à une question\u00a0: 40\u00a0min" in page and "a duré 35 minutes" in page
     client.force_login(crew.outsider)
     assert client.get(reverse("crisis:debrief", args=[crew.room.pk])).status_code == 403
 

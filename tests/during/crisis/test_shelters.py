@@ -289,7 +289,7 @@ def test_an_alert_that_names_a_closed_shelter_is_corrected_and_staff_are_asked_t
     alert.texts[0]["steps"].append("Rendez-vous au Gymnase")
     PublicAlert.objects.update(texts=alert.texts)
     mayor.post(f"{url}settings/", {"departing": 0})
-    assert "N’EST PLUS VALABLE" in Client().get("/").text
+    assert "qui a fermé" in Client().get("/").text
     assert "Gymnase" in list_open_items(kind="log_entry")[0].items[0].title
 
 

@@ -62,13 +62,15 @@ FACILITATOR_ROLE = Role(FACILITATOR, _("lets everyone speak, keeps time, looks f
 NOTE_TAKER_ROLE = Role(
     NOTE_TAKER, _("takes notes, using roles and services rather than names, and reads them back at the end")
 )
-DECISION_MAKER_ROLE = Role(DECISION_MAKER, _("listens first; says for each lesson what follows, or why nothing does"))
+DECISION_MAKER_ROLE = Role(
+    DECISION_MAKER, _("listens first, then states the follow-up to each lesson, or why there is none")
+)
 
 FORMATS = (
     MeetingFormat(
         "debrief",
         _("Half-day debrief"),
-        _("One event, one commune, a few services: what was expected, what happened, why, what next."),
+        _("For one commune and a few services: the plan, the facts, the gaps and the improvements."),
         _("8 to 20 people who were there"),
         _("a wall, a roll of paper, the log of the event"),
         (
@@ -102,7 +104,7 @@ FORMATS = (
                 _("Root cause analysis: in pairs, then together, until you find a cause you can act on"),
                 EVERYONE,
                 8,
-                (_("What made it possible, or impossible?"), _("Had it been learnt before, here or elsewhere?")),
+                (_("What made it possible, or impossible?"), _("Had this been found before, here or elsewhere?")),
             ),
             Step(
                 30,
@@ -117,21 +119,21 @@ FORMATS = (
     MeetingFormat(
         "group",
         _("Working group"),
-        _("A large event or several services: each theme has its table, then all meet."),
+        _("For a major event or several services: one table per theme, then a plenary session."),
         _("20 to 50 people, in tables of 6 to 8"),
         _("one table and one note-taker per theme, the event figures, two days a week apart"),
         (
             FACILITATOR_ROLE,
             Role(TABLE_FACILITATOR, _("makes sure everyone speaks and the table answers the question")),
             Role(NOTE_TAKER, _("one per table: takes notes and reports back")),
-            Role(_("whoever kept the log"), _("brings the log and the figures, and answers questions about them")),
+            Role(_("log keeper"), _("brings the log and the figures, and answers questions about them")),
             DECISION_MAKER_ROLE,
         ),
         (
             Step(
                 30,
                 _("The event in figures, presented to everyone"),
-                _("whoever kept the log"),
+                _("log keeper"),
                 4,
                 (_("Which figure surprises you?"), _("Which one is missing?")),
             ),
@@ -144,10 +146,10 @@ FORMATS = (
             ),
             Step(
                 90,
-                _("By theme: why, with the other tables’ facts"),
+                _("By theme: root causes, using the other tables’ findings"),
                 TABLE_FACILITATOR,
                 8,
-                (_("What made it possible, or impossible?"), _("Does a fact from another table explain ours?")),
+                (_("What made it possible, or impossible?"), _("Do another table’s findings explain ours?")),
             ),
             Step(
                 60,
@@ -158,12 +160,12 @@ FORMATS = (
             ),
             Step(
                 60,
-                _("What they have in common: an assumption, a goal, a rule that is wrong?"),
+                _("Common causes: an assumption, a goal or a rule to reconsider"),
                 FACILITATOR,
                 6,
                 (
-                    _("Had it been learnt before, here or elsewhere?"),
-                    _("Who loses if it changes, and who if it does not?"),
+                    _("Had this been found before, here or elsewhere?"),
+                    _("Who is affected if we change this, and if we do not?"),
                 ),
             ),
             Step(
@@ -178,20 +180,20 @@ FORMATS = (
     MeetingFormat(
         "interviews",
         _("One-to-one interviews"),
-        _("When people cannot speak in front of each other: grief, hierarchy, an inquiry, residents far away."),
+        _("When a group meeting is unsuitable: grief, hierarchy, an inquiry, displaced residents."),
         _("5 to 15 people, one by one"),
         _("a quiet place, written consent, two people: an interviewer and a note-taker"),
         (
             Role(INTERVIEWER, _("asks the questions as written and allows silences")),
             Role(NOTE_TAKER, _("takes verbatim notes and reads them back")),
-            Role(_("the person"), _("answers what they wish, stops when they wish, says what may be quoted")),
+            Role(_("interviewee"), _("answers what they wish, stops when they wish, says what may be quoted")),
         ),
         (
-            Step(5, _("The purpose, what will be quoted, the right to stop"), INTERVIEWER),
+            Step(5, _("Purpose of the interview, use of quotations, right to stop"), INTERVIEWER),
             Step(
                 15,
                 _("Tell me, from the beginning, what you saw and did"),
-                _("the person"),
+                _("interviewee"),
                 8,
                 (_("And then?"), _("How did you find out?")),
             ),
@@ -212,29 +214,27 @@ FORMATS = (
     MeetingFormat(
         "intra",
         _("In-crisis review"),
-        _("Every three to seven days: what changes tomorrow, without waiting for the end."),
+        _("Every three to seven days, to adjust the response while the crisis lasts."),
         _("5 to 10 people from the crisis team and the field"),
         _("the board, recent figures, a fixed forty-five-minute slot"),
         (
-            Role(_("facilitator"), _("keeps the time to the minute: the crisis waits outside")),
+            Role(_("facilitator"), _("keeps strictly to time")),
             NOTE_TAKER_ROLE,
             DECISION_MAKER_ROLE,
             Role(EVERYONE, _("field staff speak first, then the crisis team")),
         ),
         (
-            Step(5, _("What was decided last time: done, or not"), NOTE_TAKER, 3),
-            Step(
-                10, _("What is going well and should continue"), EVERYONE, 4, (_("Who should do the same elsewhere?"),)
-            ),
+            Step(5, _("Follow-up of previous decisions"), NOTE_TAKER, 3),
+            Step(10, _("Strengths to maintain"), EVERYONE, 4, (_("Who should do the same elsewhere?"),)),
             Step(
                 15,
-                _("What is going wrong, and how it affects people"),
+                _("Difficulties, and their effects on residents"),
                 EVERYONE,
                 5,
                 (_("What has been waiting longest?"), _("Who have we not heard from?")),
             ),
-            Step(10, _("One to three changes from tomorrow: who, by when"), DECISION_MAKER, 5),
-            Step(5, _("What is left for the debrief at the end"), NOTE_TAKER, 3),
+            Step(10, _("One to three immediate changes, each with an owner and a deadline"), DECISION_MAKER, 5),
+            Step(5, _("Points left for the final debrief"), NOTE_TAKER, 3),
         ),
     ),
 )

@@ -11,10 +11,10 @@ from django.utils.translation import gettext_lazy as _
 VALIDITY_QUESTIONS = (
     ("purpose", _("its purpose was written down beforehand")),
     ("outsider", _("it was led by someone who was not involved")),
-    ("everyone", _("every role that acted was heard")),
-    ("residents", _("people who lived through it were heard")),
+    ("everyone", _("everyone involved was represented")),
+    ("residents", _("people affected were heard")),
     ("soon", _("it was held within six weeks")),
-    ("records", _("the log and the figures were on the table")),
+    ("records", _("the log and the figures were available")),
     ("sources", _("each fact has at least two sources")),
     ("causes", _("it looked for causes, not blame")),
     ("disagreement", _("disagreements are recorded too")),

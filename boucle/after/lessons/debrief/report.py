@@ -84,8 +84,8 @@ def _iter_findings(situation: Situation) -> Iterator[Part]:
     answers = {
         _("What was expected to happen?"): debrief.expected,
         _("What happened?"): debrief.happened,
-        _("Why was it different?"): debrief.why,
-        _("What next?"): debrief.next,
+        _("What explains the gaps?"): debrief.why,
+        _("What should be improved?"): debrief.next,
     }
     for question, answer in answers.items():
         if answer:

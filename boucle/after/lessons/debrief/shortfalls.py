@@ -41,7 +41,7 @@ def _iter_unread_injects(room: Room) -> Iterator[Shortfall]:
     unread = room.messages.filter(origin=Origin.INJECT, is_unread=True).order_by("id")
     for text, signal in unread.values_list("text", "signal"):
         url = reverse("crisis:signal", args=[room.pk, signal])
-        yield Shortfall(text.partition("\n")[0], _("inject left unread"), url)
+        yield Shortfall(text.partition("\n")[0], _("inject not read"), url)
 
 
 def _iter_tasks(room: Room) -> Iterator[Shortfall]:
@@ -59,7 +59,7 @@ def _iter_tasks(room: Room) -> Iterator[Shortfall]:
         if task.status != TaskStatus.DONE and task.evidence and not task.is_refused:
             status = _("not confirmed as done")
         elif task.status != TaskStatus.DONE:
-            status = pgettext("task", "not done") if minutes or not task.due_at else _("not done, and not due yet")
+            status = pgettext("task", "not done") if minutes or not task.due_at else _("not yet due at closing")
         elif minutes:
             status = _("done %(delay)s late") % {"delay": formatting.format_duration(minutes)}
         else:

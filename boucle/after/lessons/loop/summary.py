@@ -87,10 +87,7 @@ def build_loop_chart(counts: LoopStats) -> Figure:
             counts.verified,
         )
         % params,
-        reading=_(
-            "Between two stages: the median time. The band narrows with each drop-out (width: square root of the "
-            "count)."
-        ),
+        reading=_("The median time is shown between stages. The band narrows as fewer lessons reach the next one."),
         title=_("The loop"),
         description=_format_chart_description(counts),
         picture=_build_ring(counts),
@@ -123,7 +120,7 @@ def _build_loop_table(counts: LoopStats) -> Table:
     delays = [*map(_format_days, counts.delays), ""]
     return Table(
         caption=_("From observation to verified change."),
-        head=(_("Station"), _("Arrived"), _("Median time to the next stage"), _("Stopped there")),
+        head=(_("Stage"), _("Reached this stage"), _("Median time to the next stage"), _("Still at this stage")),
         rows=list(zip(_get_station_labels(), counts.arrived, delays, _format_stopped_counts(counts), strict=True)),
         texts=(2, 3),
     )
@@ -140,7 +137,7 @@ def _format_stopped_counts(counts: LoopStats) -> tuple[str, ...]:
         ", ".join(decided),
         _("%(n)s under way, %(late)s actions overdue") % {"n": counts.stage(Stage.UNDER_WAY), "late": counts.late},
         _("%(n)s to check") % {"n": counts.stage(Stage.DONE)},
-        _("closed with evidence"),
+        _("verified and closed"),
     )
 
 

@@ -66,7 +66,11 @@ def _render_task(task: Task) -> str:
 def _render_change(change: timeline.ChangeDisplay) -> str:
     row = change.change
     name = (
-        _("New in the plan") if change.is_new else _("Plan changed") if change.title else pgettext("lesson", "Changed")
+        _("New in the plan")
+        if change.is_new
+        else _("Plan changed")
+        if change.title
+        else pgettext("lesson", "Change made")
     )
     about = (
         escape_markdown(change.title)

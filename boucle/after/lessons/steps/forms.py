@@ -19,7 +19,7 @@ from boucle.foundation.situations.models import Theme
 class NewLessonForm(EventChoiceForm):
     title = LineField(
         label=gettext_lazy("In one sentence"),
-        help_text=gettext_lazy("What was surprising: “The tank lasts three hours”: it lasted one."),
+        help_text=gettext_lazy("For example: “The tank lasted one hour instead of three”."),
         max_length=120,
         error_messages={"required": gettext_lazy("Summarise it in one sentence.")},
     )
@@ -31,7 +31,7 @@ class NewLessonForm(EventChoiceForm):
         error_messages={"required": gettext_lazy("Briefly describe the observation.")},
     )
     event = build_event_field(gettext_lazy("Related event"))
-    is_positive = forms.BooleanField(label=gettext_lazy("It went well: worth doing again"), required=False)
+    is_positive = forms.BooleanField(label=gettext_lazy("Good practice to keep"), required=False)
     key = forms.UUIDField(widget=forms.HiddenInput, required=False)
 
 
@@ -53,20 +53,20 @@ class AnalyseForm(forms.Form):
     )
     why = TextField(
         label=gettext_lazy("Why"),
-        help_text=gettext_lazy("A cause that can be changed, not someone to blame."),
+        help_text=gettext_lazy("Give a cause that can be acted on, without blaming anyone."),
         max_length=4000,
         required=False,
         widget=textarea(3),
     )
     next = TextField(label=gettext_lazy("From now on"), max_length=4000, required=False, widget=textarea(3))
     novelty = forms.TypedChoiceField(
-        label=gettext_lazy("New"),
+        label=gettext_lazy("Level of novelty"),
         choices=[(0, gettext_lazy("not specified")), *Degree.choices],
         coerce=int,
         help_text=gettext_lazy("How new it was for those who had to act."),
     )
     severity = forms.TypedChoiceField(
-        label=gettext_lazy("Serious"),
+        label=gettext_lazy("Level of severity"),
         choices=[(0, gettext_lazy("not specified")), *Degree.choices],
         coerce=int,
         help_text=gettext_lazy("Actual or possible consequences. Together with novelty, they set the debrief level."),
@@ -84,7 +84,7 @@ class AnalyseForm(forms.Form):
         required=False,
         empty_label=gettext_lazy("not specified"),
     )
-    is_positive = forms.BooleanField(label=gettext_lazy("It went well: worth doing again"), required=False)
+    is_positive = forms.BooleanField(label=gettext_lazy("Good practice to keep"), required=False)
     reason = LineField(
         label=gettext_lazy("Reason for the change"),
         help_text=gettext_lazy("This reason is published next to the previous text."),
@@ -142,7 +142,7 @@ class ReopenForm(forms.Form):
 class PublishErrorForm(forms.Form):
     error_words = TextField(
         label=gettext_lazy("Register text"),
-        help_text=gettext_lazy("What happened, what you understood, what you changed. No blame, no excuses."),
+        help_text=gettext_lazy("State the facts, their causes and the corrections made, without blaming anyone."),
         max_length=4000,
         widget=textarea(7),
         error_messages={"required": gettext_lazy("A published error must say what happened and what was learnt.")},
@@ -207,7 +207,7 @@ class TaskForm(forms.Form):
     )
     means = LineField(
         label=gettext_lazy("Resources needed"),
-        help_text=gettext_lazy("Money, people, equipment."),
+        help_text=gettext_lazy("Budget, staff, equipment."),
         max_length=300,
         required=False,
     )

@@ -108,7 +108,7 @@ class CheckForm(EventChoiceForm):
     )
     evidence = TextField(
         label=gettext_lazy("Proof"),
-        help_text=gettext_lazy("What was seen, measured, written, and where it can be read."),
+        help_text=gettext_lazy("The findings or measurements, and the document that records them."),
         max_length=1000,
         widget=textarea(3),
         error_messages={"required": gettext_lazy("Enter the evidence: it is required to close a lesson.")},

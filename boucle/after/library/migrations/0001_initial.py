@@ -64,7 +64,7 @@ class Migration(migrations.Migration):
             ],
             options={
                 'ordering': ['notebook', 'position', 'id'],
-                'constraints': [models.UniqueConstraint(fields=('notebook', 'contribution'), name='entry_once', violation_error_message="This fiche is already in the notebook.")],
+                'constraints': [models.UniqueConstraint(fields=('notebook', 'contribution'), name='entry_once', violation_error_message="This item is already in the notebook.")],
             },
         ),
         migrations.CreateModel(

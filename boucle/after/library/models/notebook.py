@@ -56,7 +56,7 @@ class Entry(models.Model):
             models.UniqueConstraint(
                 fields=["notebook", "contribution"],
                 name="entry_once",
-                violation_error_message=_("This fiche is already in the notebook."),
+                violation_error_message=_("This item is already in the notebook."),
             )
         ]
 

@@ -111,7 +111,7 @@ def add_entry(
     locked = _lock_notebook(notebook, user)
     contribution = lifecycle_queries.find_by_reference(reference.strip())
     if contribution is None or not contribution.is_public:
-        raise NotAllowedError(_("No public fiche has this reference: copy it from its page."))
+        raise NotAllowedError(_("No public item has this reference: copy it from its page."))
     if contribution.nature not in PUBLIC_NATURES:
         raise NotAllowedError(_("Exercise content cannot be added to a notebook."))
     last = locked.entries.aggregate(last=Max("position"))["last"] or 0

@@ -56,9 +56,9 @@ class PlacementForm(forms.Form):
 class EntryForm(PlacementForm):
     field_order = ["reference"]
     reference = LineField(
-        label=gettext_lazy("Fiche reference"),
+        label=gettext_lazy("Item reference"),
         max_length=20,
-        error_messages={"required": gettext_lazy("Copy the reference from the fiche’s page.")},
+        error_messages={"required": gettext_lazy("Copy the reference from the item’s page.")},
     )
 
 

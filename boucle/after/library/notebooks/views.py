@@ -183,7 +183,7 @@ def add_entry(request: MemberRequest, slug: str) -> HttpResponseBase:
         forms.EntryForm,
         dict(listed or {}, reference=reference),
         save=lambda data: actions.add_entry(notebook=notebook, user=request.user, **data),
-        title=fiche.title if fiche and fiche.is_public else _("Add a fiche"),
+        title=fiche.title if fiche and fiche.is_public else _("Add a published item"),
         submit_label=_("Add to notebook"),
     )
 

@@ -31,7 +31,7 @@ class Migration(migrations.Migration):
                     name="fate",
                     field=models.CharField(
                         choices=[
-                            ("waiting", "not answered yet"),
+                            ("waiting", "awaiting an answer"),
                             ("kept", "figure kept"),
                             ("changed", "figure changed"),
                         ],

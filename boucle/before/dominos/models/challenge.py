@@ -11,7 +11,7 @@ from boucle.foundation.lifecycle.models import Contribution
 
 
 class Resolution(models.TextChoices):
-    WAITING = "waiting", _("not answered yet")
+    WAITING = "waiting", _("awaiting an answer")
     KEPT = "kept", _("figure kept")
     CHANGED = "changed", _("figure changed")
 

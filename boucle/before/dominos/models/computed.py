@@ -12,7 +12,7 @@ class Stage(models.TextChoices):
     WAITING = "waiting", _("pending")
     RUNNING = "running", _("being computed")
     DONE = "done", _("computed")
-    FAILED = "failed", _("could not be computed")
+    FAILED = "failed", _("computation failed")
 
 
 class Computed(models.Model):

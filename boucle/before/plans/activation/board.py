@@ -214,7 +214,7 @@ def list_facts(situation: Situation) -> list[Fact]:
     return [
         _build_task_fact(_("Tasks of the activation"), tally.total, page),
         _build_task_fact(_("Done on time"), tally.on_time, page),
-        _build_task_fact(_("Done late, or late at the end"), tally.late, page),
+        _build_task_fact(_("Done late, or overdue at closing"), tally.late, page),
         _build_task_fact(pgettext_lazy("tasks", "Dropped"), tally.dropped, page),
         Fact(_("Time from activation to first completed task"), stats.first_minutes, minutes, page),
         *([played] if stats.played else []),  # exercises only

@@ -26,7 +26,7 @@ def build_outcome_chart(stats: ActivationStats) -> Figure:
     headline = _("%(done)s done out of %(total)s") % {"done": tally.done, "total": tally.total - tally.dropped}
     headline += _(", %(dropped)s dropped") % {"dropped": tally.dropped} if tally.dropped else ""
     headline += _(", %(late)s of them late") % {"late": tally.late_done} if tally.late_done else ""
-    return _build_role_chart("outcome", headline, _("One bar for each role, counted when it ended."), stats.by_role)
+    return _build_role_chart("outcome", headline, _("One bar per role, as of closing."), stats.by_role)
 
 
 def _build_role_chart(key: str, headline: str, reading: str, roles: Roles) -> Figure:

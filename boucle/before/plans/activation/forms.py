@@ -22,10 +22,10 @@ from boucle.foundation.situations.models import Template
 
 DEFAULT_REVIEW_DAYS = 7
 MAX_PEOPLE = 5000
-NATURE_HELP_TEXTS = {
-    Nature.EXERCISE: gettext_lazy("flagged on every page, excluded from public lists and open data"),
-    Nature.REAL: gettext_lazy("shown immediately on the territory’s public pages"),
-    Nature.PLANNED: gettext_lazy("an event known in advance, announced on the public pages"),
+NATURE_CHOICES = {
+    Nature.EXERCISE: gettext_lazy("Exercise: flagged on every page, excluded from public lists and open data"),
+    Nature.REAL: gettext_lazy("Real crisis: announced immediately on the public site"),
+    Nature.PLANNED: gettext_lazy("Planned event: announced in advance on the public site"),
 }
 MAX_EXERCISE_MINUTES = 14 * 24 * 60
 
@@ -34,7 +34,7 @@ class ActivateForm(forms.Form):
     nature = forms.TypedChoiceField(
         coerce=Nature,
         label=gettext_lazy("Type"),
-        choices=[(choice.value, choice.label) for choice in ALLOWED_NATURES],
+        choices=[(choice.value, NATURE_CHOICES[choice]) for choice in ALLOWED_NATURES],
         widget=forms.RadioSelect,
     )
     name = forms.CharField(
@@ -72,9 +72,6 @@ class ActivateForm(forms.Form):
 
     def clean_form_key(self) -> UUID:
         return self.cleaned_data["form_key"] or uuid4()
-
-    def nature_options(self) -> list[tuple[Any, Any]]:
-        return [(button, NATURE_HELP_TEXTS[Nature(str(button.data["value"]))]) for button in self["nature"]]
 
 
 class TaskIdsField(forms.TypedMultipleChoiceField):
@@ -114,10 +111,10 @@ class DebriefForm(forms.Form):
         required=True,
     )
     why = _build_textarea_field(
-        gettext_lazy("Why was it different?"), gettext_lazy("What helped, what stood in the way, and its causes.")
+        gettext_lazy("What explains the gaps?"), gettext_lazy("What helped, what stood in the way, and its causes.")
     )
     next = _build_textarea_field(
-        gettext_lazy("What next?"),
+        gettext_lazy("What should be improved?"),
         gettext_lazy("One proposal on each line: each can become a lesson, followed until the plan changes."),
     )
     seen = forms.CharField(required=False, widget=forms.HiddenInput)

@@ -244,7 +244,9 @@ class EquipmentForm(StepForm):
         )
         legends = {
             Ownership.PRIVATE: _("Other resource %(number)d: farmer, company"),
-            Ownership.POOLED: _("Other resource %(number)d: lent by a neighbouring town or the intercommunality"),
+            Ownership.POOLED: _(
+                "Other resource %(number)d: lent by a neighbouring town or the intermunicipal authority"
+            ),
         }
         for number, ownership in enumerate([*legends, Ownership.PRIVATE, Ownership.PRIVATE], start=1):
             columns = {

@@ -45,7 +45,7 @@ def _format_gaps(counts: Mapping[Verdict, int]) -> list[str]:
         Verdict.PARTIAL: _("%(n)s in part"),
         Verdict.LATE: _("%(n)s overdue for review"),
         Verdict.UNREVIEWED: _("%(n)s awaiting review"),
-        Verdict.MISSING: ngettext("%(n)s is missing", "%(n)s are missing", counts[Verdict.MISSING]),
+        Verdict.MISSING: ngettext("%(n)s missing", "%(n)s missing", counts[Verdict.MISSING]),
     }
     return [messages[verdict] % {"n": n} for verdict, n in counts.items() if n and verdict != Verdict.COVERED]
 
@@ -93,7 +93,7 @@ def _build_coverage_table(checklist: Checklist, coverage: Coverage) -> Table:
     ]
     total_row: list[str | float] = [_("Total"), *(coverage.counts[verdict] for verdict in Verdict)]
     return Table(
-        caption=_("List in force since %(day)s.") % {"day": formatting.format_date(checklist.version.since)},
+        caption=_("Checklist in force since %(day)s.") % {"day": formatting.format_date(checklist.version.since)},
         head=[
             _("Chapter"),
             pgettext("points", "Covered"),

@@ -48,10 +48,10 @@ def get_checklist_error(code: str, since: date) -> str:
     regime = load_regimes().get(code)
     if regime is None:
         codes = ", ".join(each.upper() for each in load_regimes())
-        message = _("Unknown legal list “%(code)s”. Available lists: %(known)s.")
+        message = _("Unknown legal checklist “%(code)s”. Available checklists: %(known)s.")
         return message % {"code": code[:MAX_ECHO_LENGTH], "known": codes}
     if regime.version(since) is None:
-        message = _("The list %(code)s has no version of %(day)s. Its versions: %(known)s.")
+        message = _("The checklist %(code)s has no version of %(day)s. Its versions: %(known)s.")
         codes = ", ".join(formatting.format_date(version.since) for version in regime.versions)
         return message % {"code": code.upper(), "day": formatting.format_date(since), "known": codes}
     return ""

@@ -87,7 +87,7 @@ class ChecklistCoverage:
 
     @property
     def duties_headline(self) -> str:
-        return _("Duties done: %(n)s of %(all)s") % {"n": self.done_count, "all": len(self.duties)}
+        return _("Formalities completed: %(n)s of %(all)s") % {"n": self.done_count, "all": len(self.duties)}
 
     @property
     def short(self) -> str:

@@ -3,10 +3,12 @@
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
+from typing import Any
 from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from icalendar import Alarm, Calendar, Event
 
 from boucle.before.plans import queries
@@ -22,13 +24,19 @@ STATUS_ORDER = (Status.LATE, Status.SOON, Status.AHEAD, Status.IDLE, Status.DONE
 ALARM_LEAD_TIME = timedelta(days=14)
 PRODID = "-//Boucle//Boucle//FR"
 
+DATE_PROMPTS: dict[str, Any] = {
+    MilestoneType.ADOPTED: gettext_lazy("Enter the adoption date first."),
+    MilestoneType.EXERCISED: gettext_lazy("Enter the date of the last exercise first."),
+    MilestoneType.NOTICE: gettext_lazy("Enter the date of the prefect’s notice first."),
+    MilestoneType.POSTED: gettext_lazy("Enter the date on which the notice was posted first."),
+}
+
 
 @dataclass(frozen=True)
 class Deadline:
     """A legal deadline prepared for display.
 
-    If the deadline has no date yet, `needs` names the milestones (such as the plan's adoption) from which it would be
-    counted.
+    If the deadline has no date yet, `needs` asks for the one from which it is counted, such as the plan's adoption.
     """
 
     regime: str
@@ -92,8 +100,11 @@ def _list_regime_clocks(chosen: Regime) -> Iterable[Clock]:
     return checklist.clocks if checklist else ()
 
 
+def _lacks_start(legal_clock: Clock, reading: ClockState) -> bool:
+    return reading.status == Status.IDLE and bool(legal_clock.counts_from)
+
+
 def _build_deadline(chosen: Regime, legal_clock: Clock, reading: ClockState) -> Deadline:
-    needed = [MilestoneType(name).label for name in legal_clock.counts_from] if reading.status == Status.IDLE else []
     return Deadline(
         regime=chosen.code,
         code=legal_clock.code,
@@ -105,7 +116,7 @@ def _build_deadline(chosen: Regime, legal_clock: Clock, reading: ClockState) -> 
         is_waiting_period=legal_clock.kind == "stay",
         reading=reading,
         requires_exercise=MilestoneType.EXERCISED in legal_clock.done_by,
-        needs=", ".join(str(name) for name in needed),
+        needs=str(DATE_PROMPTS[legal_clock.counts_from[0]]) if _lacks_start(legal_clock, reading) else "",
     )
 
 

@@ -30,9 +30,9 @@ COVERAGE_CHOICES = (
 
 class ChecklistForm(forms.Form):
     chosen = forms.CharField(
-        label=gettext_lazy("List and version"),
+        label=gettext_lazy("Checklist and version"),
         help_text=gettext_lazy("Each version is named by its effective date."),
-        error_messages={"required": gettext_lazy("Choose a list.")},
+        error_messages={"required": gettext_lazy("Select a checklist.")},
         widget=forms.Select,
     )
 
@@ -47,7 +47,7 @@ class ChecklistForm(forms.Form):
         try:
             since = date.fromisoformat(day)
         except ValueError:
-            raise ValidationError(_("Choose a list with the day of its version.")) from None
+            raise ValidationError(_("Select a checklist and its version.")) from None
         if problem := checklists.get_checklist_error(code, since):
             raise ValidationError(problem)
         return code, since

@@ -111,7 +111,7 @@ def choose_checklists(request: MemberRequest, slug: str) -> HttpResponseBase:
         if form_actions.run_form_action(
             form, lambda: adoption.adopt_checklist(plan=plan, user=user, code=code, version=since)
         ):
-            messages.success(request, _("The plan follows the list %(code)s.") % {"code": code.upper()})
+            messages.success(request, _("The plan follows the checklist %(code)s.") % {"code": code.upper()})
             return redirect("plans:law", plan.slug)
     context = {"form": form, "lists": coverage.list_coverage(plan)}
     return _render_law_page(request, plan, "lists", context, status=form_actions.get_form_status(form))
@@ -125,10 +125,10 @@ def compare_checklist_version(request: MemberRequest, slug: str, code: str, sinc
     day = checklists.parse_iso_date(since)
     problem = checklists.get_checklist_error(code, day) if day else _("Invalid date: %(day)s.") % {"day": since[:30]}
     if problem or chosen is None or day is None:
-        messages.error(request, problem or _("This plan does not follow this list: select it first."))
+        messages.error(request, problem or _("This checklist is not linked to the plan: select it first."))
         return redirect("plans:law_lists", plan.slug)
     if request.method == "POST":
-        message = _("The plan follows the list %(code)s of %(day)s.") % {
+        message = _("The plan follows the checklist %(code)s of %(day)s.") % {
             "code": code.upper(),
             "day": formatting.format_date(day),
         }
@@ -147,7 +147,7 @@ def compare_checklist_version(request: MemberRequest, slug: str, code: str, sinc
 def drop_checklist(request: MemberRequest, slug: str, code: str) -> HttpResponseBase:
     """Remove a checklist from a plan. Sections keep their points, in case it is adopted again."""
     plan, user = _get_managed_plan(request, slug)
-    message = _("The plan no longer follows this list. The points its sections cover are kept.")
+    message = _("The plan no longer follows this checklist. The points its sections cover are kept.")
     form_actions.run_with_message(request, message, lambda: adoption.drop_checklist(plan=plan, user=user, code=code))
     return redirect("plans:law_lists", plan.slug)
 
@@ -207,7 +207,7 @@ def edit_section_points(request: MemberRequest, reference: str) -> HttpResponseB
     section, user = _get_editable_section(request, reference)
     form = PointsForm(form_actions.get_post_data(request), section=section)
     if form_actions.run_form_action(form, lambda: _save_points(section, user, form)):
-        messages.success(request, _("Saved: the list counts this section."))
+        messages.success(request, _("The points covered by this section are saved."))
         return redirect("plans:law", section.plan.slug)
     context = {"section": section, "form": form}
     return _render_law_page(request, section.plan, "points", context, status=form_actions.get_form_status(form))

@@ -68,7 +68,7 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='milestone',
             name='type',
-            field=models.CharField(choices=[('notice', "notice of the duty to draw up the plan"), ('adopted', 'adopted'), ('revised', 'revised as a whole'), ('contacts', 'contacts verified'), ('exercised', 'exercise, or real activation'), ('debriefed', 'debrief carried into the plan'), ('posted', 'public information posted'), ('approved', 'approved by the governor'), ('met', 'meeting of the safety unit')], max_length=9),
+            field=models.CharField(choices=[('notice', "notice that a plan is required"), ('adopted', "adoption of the plan"), ('revised', "full revision"), ('contacts', "check of the contacts"), ('exercised', "exercise or real activation"), ('debriefed', "update after a debrief"), ('posted', "public information campaign or notice"), ('approved', "approval by the governor"), ('met', "meeting of the safety committee")], max_length=9),
         ),
         migrations.AddConstraint(
             model_name='milestone',

@@ -18,7 +18,7 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='means',
             name='variety',
-            field=models.CharField(choices=[('transport', 'transport'), ('lodging', 'lodging'), ('supply', 'food and supply'), ('energy', 'electricity, heat'), ('water', 'water'), ('machine', 'machines and tools'), ('sign', 'signs and barriers'), ('radio', 'communication'), ('care', 'first aid'), ('people', 'people'), ('other', 'other')], max_length=9),
+            field=models.CharField(choices=[('transport', 'transport'), ('lodging', "accommodation"), ('supply', "meals and supplies"), ('energy', 'electricity, heat'), ('water', 'water'), ('machine', "machinery and tools"), ('sign', 'signs and barriers'), ('radio', 'communication'), ('care', 'first aid'), ('people', 'people'), ('other', 'other')], max_length=9),
         ),
         migrations.AddConstraint(
             model_name='means',

@@ -43,10 +43,10 @@ class Migration(migrations.Migration):
                     name="fate",
                     field=models.CharField(
                         choices=[
-                            ("waiting", "not answered yet"),
+                            ("waiting", "awaiting an answer"),
                             ("answered", "answered"),
-                            ("taken", "incorporated"),
-                            ("declined", "not taken up"),
+                            ("taken", "incorporated into the plan"),
+                            ("declined", "not adopted"),
                         ],
                         db_column="fate",
                         default="waiting",

@@ -174,9 +174,9 @@ def _list_debrief_parts(figures: ActivationStats) -> Iterator[Part]:
     yield Part(_("Agenda, speakers and timings"), blocks=(build_debrief_agenda(),))
     yield Part(_("1. What was expected to happen?"), blocks=(*_build_role_tables(figures), Lines(6)), begins_page=True)
     yield Part(_("2. What happened?"), blocks=(Lines(11),))
-    yield Part(_("3. Why was it different?"), blocks=(Lines(11),), begins_page=True)
+    yield Part(_("3. What explains the gaps?"), blocks=(Lines(11),), begins_page=True)
     head = (_("What"), _("Who"), _("Deadline"))
-    yield Part(_("4. What next?"), blocks=(Table("", head, (("\n\n", "", ""),) * EMPTY_ROWS),))
+    yield Part(_("4. What should be improved?"), blocks=(Table("", head, (("\n\n", "", ""),) * EMPTY_ROWS),))
 
 
 def build_debrief_agenda() -> Table:

@@ -207,4 +207,4 @@ def _list_coverage_blocks(covered_list: ChecklistCoverage) -> Iterator[Block]:
     head, rows = tuple(str(cell) for cell in table.head), [tuple(str(cell) for cell in row) for row in table.rows]
     yield blocks.Table(table.caption, head, tuple(rows), (False, *(True for _cell in head[1:])))
     duties = tuple((localize(each.point.title), format_duty_status(each)) for each in covered_list.duties)
-    yield blocks.Table(covered_list.duties_headline, (_("Legal duty"), _("What has been done")), duties, (False, False))
+    yield blocks.Table(covered_list.duties_headline, (_("Legal duty"), _("Formalities")), duties, (False, False))

@@ -31,9 +31,9 @@ def assign(*, contribution: Contribution, by: User, to: User) -> Contribution:
     accounts_rules.check_coordinate(by, contribution.territory_id)
     locked = record.lock(contribution)
     if locked.due_at is None:
-        raise rules.NotAllowedError(_("This fiche is no longer awaiting a decision."))
+        raise rules.NotAllowedError(_("This listing is no longer awaiting a decision."))
     if not accounts_rules.can(to, Right.DECIDE, territory_id=locked.territory_id, theme_id=locked.theme_id):
-        raise rules.NotAllowedError(_("This person may not decide on this fiche: choose another one."))
+        raise rules.NotAllowedError(_("This person may not decide on this listing: choose another one."))
     locked.held_by, locked.held_until = to, clock.now() + ASSIGNMENT_DURATION
     locked.save(update_fields=["held_by", "held_until"])
     _email_referent(locked, to)

@@ -88,13 +88,13 @@ class TextsForm(forms.Form):
     )
     decision_hours = forms.IntegerField(
         label=gettext_lazy("Hours to decide"),
-        help_text=gettext_lazy("After this time, a fiche is escalated one level."),
+        help_text=gettext_lazy("After this time, a listing is escalated one level."),
         min_value=1,
         max_value=MAX_DELAY_HOURS,
     )
     review_days = forms.IntegerField(
         label=gettext_lazy("Days between two checks"),
-        help_text=gettext_lazy("A published fiche is then checked again, or archived."),
+        help_text=gettext_lazy("A published listing is then checked again, or archived."),
         min_value=1,
         max_value=MAX_REVIEW_DAYS,
     )

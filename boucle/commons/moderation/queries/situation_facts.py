@@ -82,8 +82,8 @@ def _list_decision_figures(counts: SituationCounts) -> list[tuple[object, float 
     by_verb, delay, waiting = counts.decisions, counts.delay, counts.waiting
     refused = by_verb.get(Verb.REJECT, 0) + by_verb.get(Verb.MERGE, 0)
     return [
-        (_("Fiches submitted"), counts.proposed, ""),
-        (_("Decisions taken on them"), sum(by_verb.values()), ""),
+        (_("Listings submitted"), counts.proposed, ""),
+        (_("Moderation decisions"), sum(by_verb.values()), ""),
         (_("Decisions: published"), by_verb.get(Verb.PUBLISH, 0), ""),
         (_("Decisions: refused with a reason, or merged"), refused, ""),
         (_("Decisions: returned with a question"), by_verb.get(Verb.RETURN, 0), ""),

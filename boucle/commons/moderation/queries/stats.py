@@ -53,12 +53,12 @@ def select_descendant_ids(territory: Territory) -> QuerySet[Within, Any]:
 
 
 def match_fiches(path: str = "") -> Q:
-    """Return a filter that excludes private kinds (reports, needs, offers) and the crisis room's notices.
+    """Return a filter that excludes the kinds that no referent reviews, such as plan sections and requests for help.
 
     `path` is the lookup prefix that leads to the contribution, such as `"contribution__"`.
     """
-    private = [code for code, kind in registry.KINDS.items() if not kind.is_moderated and not kind.url_name]
-    return ~Q(**{f"{path}kind__in": [*private, "notice"]})
+    unmoderated = [code for code, kind in registry.KINDS.items() if not kind.is_moderated]
+    return ~Q(**{f"{path}kind__in": unmoderated})
 
 
 def match_scope(scope: Scope, path: str = "") -> Q:

@@ -27,7 +27,7 @@ def bulk_decide(request: MemberRequest) -> HttpResponse:
         return _render_bulk(request, BulkForm())
     form, chosen = BulkForm(request.POST), request.POST.getlist("item")[:MAX_ITEMS]
     if not chosen:
-        form.add_error(None, _("Tick at least one fiche."))
+        form.add_error(None, _("Tick at least one listing."))
     if not form.is_valid():
         return _render_bulk(request, form, chosen=chosen, status=422)
     return _decide_and_render_report(request, form, chosen)

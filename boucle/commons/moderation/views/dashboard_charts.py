@@ -38,10 +38,10 @@ def _build_flow_chart(days: Sequence[DailyFlow]) -> Figure:
     marked = days.index(top) if top.proposed else None
     return Figure(
         key="flux",
-        headline=_format_flow_title(proposed, published),
-        reading=_("Fiches proposed and published each day, %(from)s to %(to)s.")
+        headline=_format_backlog(days[-1].backlog),
+        reading=_("Listings proposed and published each day, %(from)s to %(to)s.")
         % _format_date_range([day.day for day in days]),
-        title=_("Fiches proposed and published by day"),
+        title=_("Listings proposed and published by day"),
         description=_("%(proposed)d proposed and %(published)d published; the most on %(day)s: %(top)d proposed.")
         % {"proposed": proposed, "published": published, "day": _format_day(top.day), "top": top.proposed},
         picture=BarChart(
@@ -53,22 +53,17 @@ def _build_flow_chart(days: Sequence[DailyFlow]) -> Figure:
             marked=marked,
         ),
         table=Table(
-            _("Remaining: fiches without a decision at midnight."),
+            _("Remaining: listings without a decision at midnight."),
             [_("Day"), pgettext("column", "Proposed"), pgettext("column", "Published"), _("Remaining")],
             [[_format_day(day.day), day.proposed, day.published, day.backlog] for day in days],
         ),
     )
 
 
-def _format_flow_title(proposed: int, published: int) -> str:
-    if not proposed:
-        return _("Nothing came in")
-    if published >= proposed:
-        return _("As much goes out as comes in")
-    late = proposed - published
-    return ngettext("One fiche more came in than went out", "%(count)d fiches more came in than went out", late) % {
-        "count": late
-    }
+def _format_backlog(count: int) -> str:
+    if not count:
+        return _("No listing is waiting")
+    return ngettext("One listing is waiting", "%(count)d listings are waiting", count) % {"count": count}
 
 
 def _build_delays_chart(board: Dashboard) -> Figure:
@@ -107,7 +102,7 @@ def _build_delays_chart(board: Dashboard) -> Figure:
 
 def _format_delays_title(slowest: DelayStats, limit: int) -> str:
     if slowest.p90 is not None and slowest.p90 > limit * SECONDS_PER_HOUR:
-        return _("%(theme)s: one fiche out of ten waits more than %(time)s") % {
+        return _("%(theme)s: one listing out of ten waits more than %(time)s") % {
             "theme": slowest.theme,
             "time": dashboard_labels.format_duration(slowest.p90),
         }
@@ -141,17 +136,16 @@ def _build_communes_chart(board: Dashboard) -> Figure:
         key="muettes",
         headline=dashboard_labels.format_silent_title(board.silent, board.silent_total),
         reading=_(
-            "Fiches received by commune and by day. A commune that keeps silent during a crisis is a signal, not a "
-            "good result."
+            "Listings received by commune and by day. A commune that sends nothing during a crisis may need help."
         ),
-        title=_("Fiches received by commune and by day"),
-        description=_("Circles grow with the number of fiches. Silent: %(names)s.")
+        title=_("Listings received by commune and by day"),
+        description=_("Circles grow with the number of listings. No listing: %(names)s.")
         % {"names": ", ".join(commune.name for commune in inactive) or _("none")},
         picture=DotChart(
             [str(day.day) for day in days],
             [Lane(commune.name, commune.by_day, _format_inactivity_note(commune)) for commune in shown],
-            min_label=_("1 fiche"),
-            max_label=ngettext("%(count)d fiche", "%(count)d fiches", max_count) % {"count": max_count},
+            min_label=_("1 listing"),
+            max_label=ngettext("%(count)d listing", "%(count)d listings", max_count) % {"count": max_count},
             warning_label=_("silent"),
         ),
         table=Table(

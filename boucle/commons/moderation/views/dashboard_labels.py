@@ -69,15 +69,17 @@ def _format_speed(delay: DelayStats) -> str:
     if delay.median is None:
         return _("Nothing was decided in the last seven days.")
     if delay.decided == 1:
-        return _("One fiche was decided in the last seven days, in %(time)s.") % {"time": format_duration(delay.median)}
-    return _("Half of the fiches are decided within %(time)s.") % {"time": format_duration(delay.median)}
+        return _("One listing was processed in the last seven days, in %(time)s.") % {
+            "time": format_duration(delay.median)
+        }
+    return _("Half of the listings are processed within %(time)s.") % {"time": format_duration(delay.median)}
 
 
 def _format_backlog(board: Dashboard) -> str:
     silent, stuck, searched = board.silent_total, board.stuck_total, len(board.searches)
     parts = []
     if stuck:
-        parts.append(ngettext("one fiche is stuck", "%(count)d fiches are stuck", stuck) % {"count": stuck})
+        parts.append(ngettext("one listing is stuck", "%(count)d listings are stuck", stuck) % {"count": stuck})
     if silent:
         parts.append(ngettext("one commune is silent", "%(count)d communes are silent", silent) % {"count": silent})
     if searched:
@@ -85,7 +87,7 @@ def _format_backlog(board: Dashboard) -> str:
             ngettext("one search finds nothing", "%(count)d searches find nothing", searched) % {"count": searched}
         )
     if not parts:
-        return _("No fiche is overdue for moderation, and no commune is silent.")
+        return _("No listing is overdue for moderation, and no commune is silent.")
     summary = get_text_list(parts, _("and"))
     return summary[0].upper() + summary[1:] + "."
 

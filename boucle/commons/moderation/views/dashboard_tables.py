@@ -61,7 +61,7 @@ def _build_communes_table(board: Dashboard) -> TableData:
         _("Commune"),
         _("Code"),
         _("Population"),
-        _("Fiches"),
+        _("Listings"),
         pgettext("column", "Published"),
         _("Last eight days"),
     ]
@@ -89,7 +89,7 @@ def _build_visits_table(board: Dashboard) -> TableData:
 
 
 def _build_stuck_table(board: Dashboard) -> TableData:
-    header = [_("Fiche"), _("Reference"), _("Commune"), _("Waiting since"), _("Why")]
+    header = [_("Listing"), _("Reference"), _("Commune"), _("Waiting since"), _("Why")]
     return header, [
         [
             item.contribution.title,

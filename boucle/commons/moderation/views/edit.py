@@ -45,7 +45,7 @@ def edit_item(request: MemberRequest, reference: str) -> HttpResponse:
 def _build_kind_form(request: HttpRequest, contribution: Contribution) -> Any:
     kind = registry.get_kind(contribution.kind)
     if kind.initial is None or not kind.form_class:
-        raise BadRequest(_("Fiches of this kind cannot be corrected here."))
+        raise BadRequest(_("Listings of this kind cannot be corrected here."))
     territory = _get_bounding_territory(contribution)
     form_class = import_string(kind.form_class)
     return form_class(

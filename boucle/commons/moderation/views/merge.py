@@ -19,12 +19,12 @@ def merge_items(request: MemberRequest, reference: str, other: str) -> HttpRespo
     """Compare two fiches and merge them. The duplicate's URL then redirects to the fiche that is kept."""
     contribution, similar = workspace.get_item_or_404(request, reference), queries.find_by_reference(other)
     if similar is None or not rules.can_see(similar, rules.Principal(user=request.user)):
-        raise Http404(_("No fiche has this reference."))
+        raise Http404(_("No listing has this reference."))
     if request.method != "POST":
         return _render_merge(request, contribution, similar)
     survivor = {each.reference: each for each in (contribution, similar)}.get(request.POST.get("survivor", ""))
     if survivor is None:
-        return _render_merge(request, contribution, similar, error=_("Select the fiche to keep."), status=422)
+        return _render_merge(request, contribution, similar, error=_("Select the listing to keep."), status=422)
     duplicate = similar if survivor.pk == contribution.pk else contribution
     try:
         lifecycle_actions.merge(

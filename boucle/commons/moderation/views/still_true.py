@@ -37,7 +37,7 @@ def _find_by_token(token: str) -> Contribution | None:
         return None
     contribution = queries.list_with_related().filter(uid=uid, erased_at__isnull=True).first()
     if contribution is None:
-        raise Http404(_("This fiche was deleted by its author."))
+        raise Http404(_("This listing was deleted by its author."))
     return contribution
 
 

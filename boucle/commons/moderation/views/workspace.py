@@ -41,7 +41,7 @@ def get_item_or_404(request: HttpRequest, reference: str) -> Contribution:
     rules.check_moderate(current_user.get_member(request))
     contribution = lifecycle_queries.find_by_reference(reference)
     if contribution is None or contribution.erased_at is not None:
-        raise Http404(_("No fiche has this reference."))
+        raise Http404(_("No listing has this reference."))
     rules.check_see(contribution, current_user.get_member(request))
     return contribution
 

@@ -56,7 +56,7 @@ def update_contact(
     if run.user is None:
         return False, _("The private contact differs and is not updated: only a coordinator corrects it.")
     if fiche.origin != Origin.IMPORT or Contribution.objects.filter(pk=fiche.pk, claims__is_approved=True).exists():
-        return False, _("The private contact differs and is not updated, because the fiche has its own author.")
+        return False, _("The private contact differs and is not updated, because the listing has its own author.")
     if run.stage != Stage.DRY_RUNNING:
         _save_contact(fiche, contact, details)
     labels = {"name": _("name"), "email": _("email address"), "phone": _("phone number"), "street": _("home address")}

@@ -72,9 +72,9 @@ class FicheWriter:
         if fiche is None or fiche.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED):
             return ""
         if self.is_dry_run:
-            return _("Its fiche, imported earlier, will be taken offline.")
+            return _("Its listing, imported earlier, will be taken offline.")
         lifecycle_actions.archive(contribution=fiche, by=self.by, reason=Reason.PERSONAL)
-        return _("Its fiche, imported earlier, was taken offline. A referent can restore it.")
+        return _("Its listing, imported earlier, was taken offline. A referent can restore it.")
 
     def close(self, fiche: Contribution) -> None:
         """Archive a fiche until its followed source stops saying that it is closed."""
@@ -144,7 +144,7 @@ class FicheWriter:
             return RowResult(Outcome.SKIPPED, message, title, fiche)
         message = self._describe_changes(fiche, content)
         if fiche.state == State.PUBLISHED and not publishes:
-            message = _("The public fiche changes once a referent approves.") + f" {message}"
+            message = _("The public listing changes once a referent approves.") + f" {message}"
         if not self.is_dry_run:
             by = lifecycle_rules.Principal(user=self.run.user)
             if self.run.followed and fiche.state == State.PUBLISHED and not publishes:

@@ -115,7 +115,7 @@ class RowImporter:
         # A title identifies a row only if it has no identifier and no namesake.
         namesakes = () if draft.has_identifier else matcher.by_title.get((source, title), ())
         if matcher.by_key.get((source, draft.key)) or len(namesakes) == 1:
-            error += " " + _("The fiche from an earlier import is left as it is.")
+            error += " " + _("The listing from an earlier import is left as it is.")
         return RowResult(Outcome.SKIPPED, error, title)
 
     def _find_publication_ban(self, row: ImportRow) -> str:
@@ -155,7 +155,7 @@ class RowImporter:
         fiche = self._find_fiche(draft) if self.run.followed else None
         if fiche:
             self.writer.close(fiche)
-            message = _("Closed according to its source: the fiche leaves the lists until it reopens.")
+            message = _("Closed according to its source: the listing leaves the lists until it reopens.")
         return RowResult(Outcome.SKIPPED, message, draft.data["title"], fiche)
 
     def _find_closure(self, row: ImportRow) -> str:
@@ -185,7 +185,7 @@ class RowImporter:
         if fiche and fiche.state == State.PUBLISHED:
             was_reviewed = ImportRow.objects.filter(contribution=fiche, problem=ImportRow.SECRET).exclude(digest="")
             is_kept = confidentiality.is_weak_hint(words) or was_reviewed.exists()
-            effect = _("Its fiche stays online: check it.") if is_kept else self.writer.withdraw(fiche)
+            effect = _("Its listing stays online: check it.") if is_kept else self.writer.withdraw(fiche)
         return replace(result, message=f"{warning} {effect} {result.message}".strip())
 
     def _save_row(self, row: ImportRow, draft: drafts.Draft, notes: list[str]) -> RowResult:
@@ -200,7 +200,7 @@ class RowImporter:
             notes.insert(0, _("This row is hidden or struck through in the file, so the import does not publish it."))
         content, place = self.form.content(), self.form.place
         if content.get("address") and place == self.run.territory and place.level != Level.COMMUNE:
-            notes.append(_("No commune was found: the fiche is listed for all of %(name)s.") % {"name": place})
+            notes.append(_("No commune was found: the listing is listed for all of %(name)s.") % {"name": place})
         row.doubt = " ".join(self.checker.iter_doubts(row.cells, draft, place))[:MAX_DOUBT_LENGTH]
         if row.doubt:
             notes.insert(0, f"{row.doubt} " + _("A referent decides whether to publish it."))

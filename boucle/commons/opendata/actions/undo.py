@@ -46,13 +46,13 @@ def _undo_row(run: ImportRun, row: ImportRow, fiche: Contribution) -> str:
     """Return why the row's fiche is kept as it is, or "" once it is undone."""
     is_claimed = Contribution.objects.filter(pk=fiche.pk, claims__is_approved=True).exists()
     if is_claimed or fiche.revisions.filter(created_at__gt=run.finished_at or run.created_at).exists():
-        return _("Not undone: the fiche has been edited or claimed since.")
+        return _("Not undone: the listing has been edited or claimed since.")
     if row.outcome == Outcome.IMPORTED:
         author = lifecycle_rules.Principal(user=run.user, author_of=fiche.uid)
         lifecycle_actions.withdraw(contribution=fiche, by=author)
         Contribution.objects.filter(pk=fiche.pk).update(source="", source_key="")  # so that a corrected file adds it
     elif row.replaced_revision is None:
-        return _("Not undone: correct this fiche by hand.")
+        return _("Not undone: correct this listing by hand.")
     else:
         by, content = (
             lifecycle_rules.Principal(user=run.user),

@@ -16,7 +16,7 @@ VIEWS = {
     "endpoints": _("Endpoints"),
     "conventions": _("Conventions"),
     "proposals": _("Fields of a proposal"),
-    "columns": _("Columns of a fiche"),
+    "columns": _("Columns of a listing"),
 }
 PAGE_SIZE = 20
 

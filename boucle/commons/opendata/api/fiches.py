@@ -32,7 +32,7 @@ ENVELOPE_FIELDS = ("kind", "territory", "situation", "contact")
 
 @router.get(
     "/fiches",
-    summary=gettext_noop("The published fiches of a territory"),
+    summary=gettext_noop("The published listings of a territory"),
     description=gettext_noop(
         "The same filters as the page: q, ou, theme, public, cote, genre, distance, ouvert, depuis, "
         "situation, zone, tri; the same rows in the same order. `format` is json (twenty at a time, see "
@@ -64,7 +64,7 @@ def _parse_kind(value: str) -> str:
 
 @router.get(
     "/fiches/{identifier}",
-    summary=gettext_noop("One published fiche"),
+    summary=gettext_noop("One published listing"),
     description=gettext_noop(
         "By its identifier or its reference. One that was merged redirects to the one that took its place."
     ),
@@ -87,10 +87,10 @@ def _find_by_identifier(value: str) -> Contribution | None:
 
 @router.post(
     "/fiches",
-    summary=gettext_noop("Propose a fiche"),
+    summary=gettext_noop("Propose a listing"),
     description=gettext_noop(
-        "Sent with an `Idempotency-Key`, the same fiche twice is one. Answers the reference and, once only, the secret "
-        "that follows it. A referent reads it before it is public."
+        "Sent with an `Idempotency-Key`, the same listing twice is one. Answers the reference and, once only, the "
+        "secret that follows it. A referent reads it before it is public."
     ),
     operation_id="propose",
     auth=inputs.KeyBearer(),

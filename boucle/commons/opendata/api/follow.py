@@ -18,7 +18,7 @@ router = Router(tags=["follow"], auth=inputs.SecretBearer())
 
 @router.get(
     "/follow",
-    summary=gettext_noop("Status of my fiche"),
+    summary=gettext_noop("Status of my listing"),
     description=gettext_noop("Its state, the question that a referent asks if there is one, its content, its history."),
     operation_id="follow",
 )
@@ -29,7 +29,7 @@ def follow(request: HttpRequest) -> dict[str, Any]:
 
 @router.put(
     "/follow",
-    summary=gettext_noop("Correct my fiche"),
+    summary=gettext_noop("Correct my listing"),
     description=gettext_noop(
         "The whole content, as in a proposal. `note` answers a question; `seen` is the number of the last step that "
         "was read: if another came since, nothing is written (409). What is public stays until a referent decides."
@@ -62,7 +62,7 @@ def verify(request: HttpRequest) -> dict[str, Any]:
 
 @router.delete(
     "/follow",
-    summary=gettext_noop("Withdraw my fiche"),
+    summary=gettext_noop("Withdraw my listing"),
     description=gettext_noop(
         "Withdraws it; with `erase=true` its content and contacts are deleted too, and the secret stops working."
     ),

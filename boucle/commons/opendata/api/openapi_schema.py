@@ -140,7 +140,7 @@ def _build_problem_schema() -> dict[str, Any]:
 
 def _build_proposal_schema(kind: registry.Kind) -> dict[str, Any]:
     own = {
-        "kind": {"type": "string", "enum": [kind.code], "description": _("kind of fiche")},
+        "kind": {"type": "string", "enum": [kind.code], "description": _("kind of listing")},
         "territory": {"type": "string", "description": _("code or slug of the territory")},
         "situation": {"type": "string", "description": _("slug of a situation; left out: the current one")},
         "contact": {

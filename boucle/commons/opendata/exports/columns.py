@@ -20,7 +20,7 @@ def build_record_url(record: Record) -> str:
 SHARED_COLUMNS = (
     Column("id", _("identifier that never changes (UUIDv7)"), lambda record: str(record.uid)),
     Column("reference", _("short reference, said aloud or typed"), attrgetter("reference")),
-    Column("kind", _("kind of fiche"), attrgetter("kind")),
+    Column("kind", _("kind of listing"), attrgetter("kind")),
     Column("title", _("title"), attrgetter("title")),
     Column("text", _("description, Markdown"), attrgetter("text")),
     Column("theme", _("theme, see /api/v1/themes"), attrgetter("theme")),

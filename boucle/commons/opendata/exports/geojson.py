@@ -28,7 +28,7 @@ def stream(records: Iterable[Record]) -> Iterator[bytes]:
 
 
 def get_attribution() -> str:
-    return _("Fiches published with Boucle, Licence Ouverte 2.0 unless a fiche says otherwise")
+    return _("Listings published with Boucle, Licence Ouverte 2.0 unless a listing says otherwise")
 
 
 def _build_feature(record: Record) -> dict[str, Any]:

@@ -142,7 +142,7 @@ def _sort_for_feed(search_filter: BaseFilter) -> BaseFilter:
 def _format_feed_title(search_filter: BaseFilter) -> str:
     named = {"territory": search_filter.territory.name, "words": search_filter.q}
     if isinstance(search_filter, filters.Filter):
-        return _("%(territory)s: newest fiches") % named
+        return _("%(territory)s: newest listings") % named
     return (_("%(territory)s: “%(words)s”") if search_filter.q else _("%(territory)s: everything new")) % named
 
 

@@ -84,7 +84,7 @@ class Migration(migrations.Migration):
                 ('cells', models.JSONField(default=dict)),
                 ('problem', models.CharField(blank=True, max_length=10)),
                 ('key', models.CharField(blank=True, max_length=200)),
-                ('outcome', models.CharField(blank=True, choices=[('taken', 'taken'), ('revised', 'changed since: corrected'), ('known', "already imported"), ('aside', "rejected")], max_length=7)),
+                ('outcome', models.CharField(blank=True, choices=[('taken', "imported"), ('revised', "updated"), ('known', "already imported"), ('aside', "rejected")], max_length=7)),
                 ('sentence', models.CharField(blank=True, max_length=500)),
                 ('title', models.CharField(blank=True, max_length=120)),
                 ('contribution', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.SET_NULL, related_name='+', to='lifecycle.contribution')),

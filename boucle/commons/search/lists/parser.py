@@ -103,7 +103,7 @@ class FilterParser:
         if place is not None:
             if not territories_queries.is_within(place.pk, self.territory.pk):
                 self.warn(
-                    _("%(place)s is outside %(territory)s: the nearest fiches are shown.")
+                    _("%(place)s is outside %(territory)s: the nearest listings are shown.")
                     % {"place": place.name, "territory": self.territory.name}
                 )
             return (

@@ -107,7 +107,7 @@ class LocalizedAlert:
 
     @cached_property
     def localized_texts(self) -> list[AlertText]:
-        language = (translation.get_language() or "fr")[:2]
+        language = _get_page_language()
         texts = build_alert_texts(self.alert)
         if self.is_lapsed:
             texts = [replace(each, until=_format_lapse(self.alert, each.language)) for each in texts]
@@ -120,6 +120,15 @@ class LocalizedAlert:
     @property
     def others(self) -> list[AlertText]:
         return self.localized_texts[1:]
+
+    @property
+    def until(self) -> str:
+        """The expiry in the page's language, even if the alert has no text in it. "" for a cancellation."""
+        if self.alert.type == CapMessageType.CANCEL:
+            return ""
+        if self.is_lapsed:
+            return _format_lapse(self.alert, _get_page_language())
+        return phrases.format_expiry(timezone.localtime(self.alert.expires_at), clock.today(), _get_page_language())
 
     @property
     def area(self) -> str:
@@ -142,7 +151,7 @@ class LocalizedAlert:
     @property
     def scope(self) -> str:
         """The limits of an alert that is not for whole communes, as a sentence. "" if its headline gives them."""
-        alert, language = self.alert, (translation.get_language() or "fr")[:2]
+        alert, language = self.alert, _get_page_language()
         places = list_places(alert, language)
         is_named = bool(places) and all(each in self.first.headline for each in places)
         only = _("Only for: %(area)s") % {"area": _format_covered_area(alert)}
@@ -173,6 +182,10 @@ def get_page_territory(alert: PublicAlert) -> Territory:
 
 def build_page_url(slug: str) -> str:
     return settings.ORIGIN.rstrip("/") + reverse("crisis:public_alerts", args=[slug])
+
+
+def _get_page_language() -> str:
+    return (translation.get_language() or "fr")[:2]
 
 
 def _use_language(language: str) -> translation.override:
@@ -246,7 +259,7 @@ def _correct_steps(alert: PublicAlert, steps: Sequence[str], language: str) -> l
         if not (named_shelters.find_replacement(place) and tokenize(step)[: len(start)] == start):
             with _use_language(language):
                 closed, evacuated = (
-                    _("NO LONGER VALID, %(name)s has closed:"),
+                    _("DO NOT GO TO %(name)s, which has closed. The instruction was:"),
                     _("DO NOT GO TO %(name)s, which is being evacuated. The instruction was:"),
                 )
             corrected.append(f"{(closed if shelter.closed_at else evacuated) % {'name': shelter.name}} « {step} »")
@@ -261,7 +274,7 @@ def summarize(alert: PublicAlert) -> str:
 
 
 def format_area(alert: PublicAlert) -> str:
-    return ". ".join([_format_covered_area(alert), *_list_exclusions(alert, (translation.get_language() or "fr")[:2])])
+    return ". ".join([_format_covered_area(alert), *_list_exclusions(alert, _get_page_language())])
 
 
 def format_communes(alert: PublicAlert) -> str:
@@ -275,10 +288,10 @@ def format_communes(alert: PublicAlert) -> str:
 
 def _format_covered_area(alert: PublicAlert) -> str:
     listed = format_communes(alert)
-    if places := list_places(alert, (translation.get_language() or "fr")[:2]):
+    if places := list_places(alert, _get_page_language()):
         return f"{', '.join(places)} ({listed})"
     if alert.polygon:
-        return _("A part of: %(where)s") % {"where": listed}
+        return _("Part of: %(where)s") % {"where": listed}
     circle = areas.parse_circle(alert.circle)
     if circle is None:
         return listed

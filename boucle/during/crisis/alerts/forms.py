@@ -71,7 +71,7 @@ class AlertForm(forms.Form):
         widget=forms.Textarea(attrs={"rows": 3}),
     )
     languages = forms.MultipleChoiceField(
-        label=gettext_lazy("Also in"), widget=forms.CheckboxSelectMultiple, required=False
+        label=gettext_lazy("Other languages"), widget=forms.CheckboxSelectMultiple, required=False
     )
     expires_at = DateTimeField(
         label=gettext_lazy("Valid until"),
@@ -82,7 +82,7 @@ class AlertForm(forms.Form):
     )
     begins_at = DateTimeField(
         label=gettext_lazy("Start"),
-        help_text=gettext_lazy("Empty: from now on."),
+        help_text=gettext_lazy("Default: immediately."),
         required=False,
         error_messages={"invalid": gettext_lazy("Enter a date and time, such as 28/11/2026 22:00.")},
     )
@@ -139,7 +139,7 @@ class AlertForm(forms.Form):
                 label=name, max_length=initial_data.MAX_HEADLINE_LENGTH, required=False
             )
             self.fields[f"steps_{code}"] = TextField(
-                label=_("%(language)s: steps") % {"language": name},
+                label=_("%(language)s: instructions") % {"language": name},
                 max_length=1000,
                 required=False,
                 widget=forms.Textarea(attrs={"rows": 2}),
@@ -226,7 +226,7 @@ class AlertForm(forms.Form):
         if not lines and not data.get("ready") and not {"steps", "ready"} & set(self.errors):
             self.add_error("ready", _("Enter at least one instruction."))
         if len(lines) + len(data.get("ready") or ()) > MAX_STEPS:
-            self.add_error("steps", _("Nobody remembers more than eight steps: keep the most useful ones."))
+            self.add_error("steps", _("Enter eight instructions at most."))
         self.reject_blanks()
         data.update(dict.fromkeys(initial_data.list_stale_translations(self.initial, data), ""))
         self.clean_area(data)
@@ -241,7 +241,7 @@ class AlertForm(forms.Form):
                 data[name] = ""
                 self.errors.pop(name, None)
             elif not data.get(name) and name not in self.errors:
-                self.add_error(name, _("Give the area to alert."))
+                self.add_error(name, _("Enter the area to alert."))
         if data["to"] != "circle":
             self.errors.pop("radius", None)
         if data["to"] in ("circle", "polygon"):
@@ -300,7 +300,7 @@ class AlertForm(forms.Form):
     def validate_circle(self, data: dict[str, Any]) -> None:
         point = geocoder.find_point(data["point"], inside=self.place)
         if data.get("communes"):
-            self.add_error("point", _("Choose communes, or a place with what is around it: not both."))
+            self.add_error("point", _("Select either communes or a circle around a place."))
         elif point is None:
             self.add_error("point", _("Place not found. Enter its address with the commune, or its coordinates."))
         elif not territories_queries.contains_point(self.place, *point):

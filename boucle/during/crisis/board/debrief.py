@@ -41,10 +41,9 @@ def _build_delays_figure(measured: list[delays.Delay]) -> Figure:
     slowest = max(measured, key=lambda delay: delay.median_minutes)
     return Figure(
         key="delays",
-        headline=_("Longest step: %(step)s, median %(minutes)s min")
-        % {"step": slowest.name, "minutes": format_number(slowest.median_minutes)},
-        reading=_("The disc shows the median duration, the diamond the maximum."),
-        title=_("How long each step took"),
+        headline=_("%(step)s: %(duration)s") % {"step": slowest.name, "duration": _format_median(slowest)},
+        reading=_("The dot is the median time, and the diamond the longest."),
+        title=_("Response times"),
         description=". ".join(f"{delay.name}: {delay.median_minutes:g}, {delay.max_minutes:g}" for delay in measured)
         + ".",
         picture=RangeChart(
@@ -57,7 +56,7 @@ def _build_delays_figure(measured: list[delays.Delay]) -> Figure:
             "min",
         ),
         table=Table(
-            caption=_("How long each step took, in minutes"),
+            caption=_("Response times, in minutes"),
             head=[_("Step"), _("Median"), _("Maximum"), _("Number of times"), _("Still waiting")],
             rows=[
                 [str(each.name), each.median_minutes, each.max_minutes, each.count, each.pending_count]
@@ -65,6 +64,12 @@ def _build_delays_figure(measured: list[delays.Delay]) -> Figure:
             ],
         ),
     )
+
+
+def _format_median(delay: delays.Delay) -> str:
+    if delay.median_minutes < 1:
+        return _("under a minute")
+    return _("%(duration)s (median)") % {"duration": formatting.format_duration(delay.median_minutes)}
 
 
 def _build_activity_figure(timestamps: list[datetime]) -> Figure:
@@ -130,7 +135,7 @@ def list_facts(situation: Situation) -> list[Fact]:
         Fact(_("Log entries"), room.last_line, "", page),
     ]
     facts += [
-        Fact(_("Median time %(step)s") % {"step": delay.name}, delay.median_minutes, "min", page)
+        Fact(_("%(step)s (median)") % {"step": delay.name}, delay.median_minutes, "min", page)
         for delay in delays.measure_delays(room)
     ]
     facts += list_shelter_facts(room)

@@ -47,11 +47,11 @@ def measure_delays(room: Room) -> list[Delay]:
     public = Notice.objects.filter(signal__room=room, contribution__published_at__isnull=False)
     published = dict(public.order_by().values_list("signal").annotate(Min("contribution__published_at")))
     steps = [
-        (_("from first message to start of verification"), received, claimed),
-        (_("from verification to decision"), claimed, decided),
-        (_("from decision to publication"), decided, published),
-        (_("from a question to its answer"), *_get_question_times(room)),
-        (_("from an event to its log entry"), *_get_logging_times(room)),
+        (_("Time to start checking a report"), received, claimed),
+        (_("Time to check a report"), claimed, decided),
+        (_("Time to publish a checked report"), decided, published),
+        (_("Time to answer a question"), *_get_question_times(room)),
+        (_("Time to make a log entry"), *_get_logging_times(room)),
     ]
     return [delay for delay in (_measure_step(*step) for step in steps) if delay is not None]
 

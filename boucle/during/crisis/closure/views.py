@@ -84,7 +84,7 @@ def _close_and_redirect(
             situation=closure_situation.close_situation(situation=situation, user=user, choices=choices)
         )
 
-    success_message = _("“%(name)s” is closed. Write its debrief while everybody remembers.")
+    success_message = _("“%(name)s” is closed. Write its debrief in the next few days.")
     is_closed = form_actions.run_with_message(request, success_message % {"name": situation.name}, close_and_archive)
     if is_closed:
         return redirect("crisis:debrief", situation.pk)

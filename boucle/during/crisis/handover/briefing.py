@@ -77,9 +77,7 @@ def _list_in_force(room: Room, handover: Handover) -> list[Line]:
 def _describe_alert(alert: PublicAlert) -> Line:
     end = _("Expired on %(when)s, not lifted.") if alert.has_expired else _("Ends on %(when)s.")
     detail = f"{end % {'when': formatting.format_compact_datetime(alert.expires_at)}} {display.summarize(alert)}"
-    return Line(
-        alert.texts[0]["headline"], detail, reverse("crisis:alert", args=[alert.room_id, alert.pk]), "megaphone"
-    )
+    return Line(alert.headline, detail, reverse("crisis:alert", args=[alert.room_id, alert.pk]), "megaphone")
 
 
 def _describe_report(room: Room, last: SituationReport | None) -> Line:

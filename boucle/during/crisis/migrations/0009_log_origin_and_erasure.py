@@ -18,6 +18,6 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='message',
             name='origin',
-            field=models.CharField(choices=[('resident', 'a resident, on this site'), ('phone', "a call"), ('field', 'a team in the field'), ('watched', 'a watched source'), ('file', 'a file of messages'), ('log', "an urgent log entry"), ('inject', 'an inject of the exercise')], max_length=8),
+            field=models.CharField(choices=[('resident', 'a resident, on this site'), ('phone', "a call"), ('field', 'a team in the field'), ('watched', "a monitored source"), ('file', 'a file of messages'), ('log', "an urgent log entry"), ('inject', "an exercise inject")], max_length=8),
         ),
     ]

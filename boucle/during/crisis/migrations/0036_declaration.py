@@ -16,7 +16,7 @@ class Migration(migrations.Migration):
             name='Declaration',
             fields=[
                 ('need', models.OneToOneField(on_delete=django.db.models.deletion.CASCADE, primary_key=True, related_name='declaration', serialize=False, to='exchange.need')),
-                ('status', models.CharField(choices=[('help', 'Needs help'), ('missing', 'Missing'), ('transport', 'Needs transport'), ('refuses', 'Refuses to leave'), ('to_warn', 'To warn'), ('warned', 'Warned'), ('deceased', 'Deceased'), ('hospital', 'Injured or in hospital'), ('left', 'Left'), ('arrived', 'Arrived'), ('well', 'Well')], max_length=9)),
+                ('status', models.CharField(choices=[('help', 'Needs help'), ('missing', 'Missing'), ('transport', 'Needs transport'), ('refuses', 'Refuses to leave'), ('to_warn', 'To warn'), ('warned', 'Warned'), ('deceased', 'Deceased'), ('hospital', 'Injured or in hospital'), ('left', 'Left'), ('arrived', 'Arrived'), ('well', "Safe and well")], max_length=9)),
                 ('size', models.PositiveIntegerField()),
             ],
         ),

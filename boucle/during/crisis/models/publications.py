@@ -3,6 +3,7 @@
 from django.conf import settings
 from django.db import models
 from django.db.models import F, Q
+from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.crisis.enums import (
@@ -142,6 +143,13 @@ class PublicAlert(models.Model):
 
     def __str__(self) -> str:
         return self.event
+
+    @property
+    def headline(self) -> str:
+        """The headline in the page's language if it was translated, else as it was written."""
+        language = (get_language() or "")[:2]
+        translated = (text for text in self.texts if text["language"] == language and not text.get("lacks_headline"))
+        return str(next(translated, self.texts[0])["headline"])
 
     @property
     def has_expired(self) -> bool:

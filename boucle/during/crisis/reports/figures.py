@@ -38,7 +38,7 @@ GROUP_TITLES = {
     "open": _("Open items"),
     "log": _("Log"),
     "tasks": _("Tasks"),
-    "fiches": _("Fiches"),
+    "fiches": _("Listings"),
     "needs": _("Needs of neighbours"),
     "signals": _("Signals"),
     "topics": _("Signals, by subject (estimated automatically, unless corrected by staff)"),
@@ -186,10 +186,10 @@ def _build_tally_figures(room: Room) -> Iterator[Figure]:
     if tally.addresses:
         yield _build_figure("people.addresses", _("Addresses still to clear"), tally.open_addresses, page)
     if tally.self_declared:
-        yield _build_figure("people.declared", _("Safe by their own word only"), tally.self_declared, page)
+        yield _build_figure("people.declared", _("Self-declared safe, not confirmed"), tally.self_declared, page)
     if tally.oldest_at:
         hours = math.ceil(((room.situation.closed_at or clock.now()) - tally.oldest_at) / timedelta(hours=1))
-        yield _build_figure("people.age", _("Age of the oldest good news, at most"), max(hours, 1), page, "h")
+        yield _build_figure("people.age", _("Longest time since a person was confirmed safe"), max(hours, 1), page, "h")
 
 
 def build_people_figures(room: Room, evacuated: int | None) -> Iterator[Figure]:
@@ -275,7 +275,7 @@ def _build_task_figures(room: Room, since: datetime, now: datetime) -> Iterator[
     yield _build_figure(
         "tasks.unowned", _("Tasks not started, given only to a role"), counts["unowned"], f"{page}?show=unowned"
     )
-    yield _build_figure("tasks.done", _("Tasks newly done"), counts["done"], f"{page}?{done}")
+    yield _build_figure("tasks.done", _("Tasks completed in the period"), counts["done"], f"{page}?{done}")
 
 
 def select_fiches(room: Room) -> QuerySet[Contribution]:
@@ -293,16 +293,16 @@ def build_fiche_figures(room: Room) -> Iterator[Figure]:
     )
     page = reverse("crisis:report_fiches", args=[room.pk])
     yield _build_figure(
-        "fiches.published", _("Published fiches, apart from shelters"), counts["published"], f"{page}?show=published"
+        "fiches.published", _("Published listings, apart from shelters"), counts["published"], f"{page}?show=published"
     )
-    yield _build_figure("fiches.waiting", _("Fiches awaiting a decision"), counts["waiting"], f"{page}?show=proposed")
+    yield _build_figure("fiches.waiting", _("Listings awaiting a decision"), counts["waiting"], f"{page}?show=proposed")
 
 
 def _build_need_figures(room: Room, user: User) -> Iterator[Figure]:
     gaps = queries.list_unmet_needs(room, user)
     if gaps:
         unmatched = sum(gap.needs for gap in gaps if not gap.offers)
-        yield _build_figure("needs.alone", _("Needs where no help is offered"), unmatched, gaps[0].address)
+        yield _build_figure("needs.alone", _("Needs with no offer of help"), unmatched, gaps[0].address)
 
 
 def _build_signal_figures(room: Room) -> Iterator[Figure]:

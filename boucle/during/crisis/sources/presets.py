@@ -70,7 +70,7 @@ def list_presets(territory: Territory) -> list[SourcePreset]:
         ]
     if territory.country != "FR" or _is_overseas(territory):
         return []
-    weather = _("Storms, rain and floods, snow, heat: the official warnings of each département.")
+    weather = _("Storms, rain and floods, snow, heat: the official warnings of each department.")
     direct = _("The same warnings as MeteoAlarm, straight from Météo-France. With both on, each is shown twice.")
     floods = _("The flood warning level of the monitored rivers near the territory.")
     power = _("Strain on the national power grid and the risk of cuts, up to three days ahead.")

@@ -7,7 +7,7 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.before.plans.activation.forms import NATURE_HELP_TEXTS
+from boucle.before.plans.activation.forms import NATURE_CHOICES
 from boucle.before.plans.models import Scenario
 from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.workspace.actions import CrisisDraft
@@ -73,10 +73,7 @@ class StartForm(KeyedForm):
             group = event.plan.name if isinstance(event, Scenario) else _("Without a scenario")
             groups.setdefault(group, []).append((key, str(event)))
         self.set_choices("event", [("", "—"), *groups.items(), (OTHER, _("Something else"))])
-        natures = (Nature.REAL, Nature.EXERCISE)
-        self.set_choices(
-            "nature", [(each, f"{each.label.capitalize()} – {NATURE_HELP_TEXTS[each]}") for each in natures]
-        )
+        self.set_choices("nature", [(each, NATURE_CHOICES[each]) for each in (Nature.REAL, Nature.EXERCISE)])
         field, communes = self.fields["communes"], territories_queries.list_communes(territory)
         assert isinstance(field, forms.ModelMultipleChoiceField)
         field.queryset = communes.order_by("name")

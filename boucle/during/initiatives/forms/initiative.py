@@ -62,13 +62,13 @@ class InitiativeForm(PlaceForm, HoursForm):
     )
     theme = ThemeField(label=gettext_lazy("Theme"))
     variety = forms.ChoiceField(
-        label=gettext_lazy("Type of fiche"),
+        label=gettext_lazy("Type of listing"),
         choices=enums.InitiativeType.choices,
         required=False,
         widget=forms.RadioSelect,
     )
     side = forms.ChoiceField(
-        label=gettext_lazy("This fiche is for someone who says"),
+        label=gettext_lazy("This listing is for someone who says"),
         choices=enums.Side.choices,
         required=False,
         widget=forms.RadioSelect,

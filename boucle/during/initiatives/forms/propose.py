@@ -24,7 +24,7 @@ class ProposeForm(AddressChoiceForm, PhotoForm, InitiativeForm, FreeTextForm):
     phone = PhoneField(label=gettext_lazy("Telephone, kept private"), required=False)
     consent = forms.BooleanField(
         label=gettext_lazy(
-            "I agree to my fiche being published under the Licence Ouverte and to referents contacting me. I can "
+            "I agree to my listing being published under the Licence Ouverte and to referents contacting me. I can "
             "withdraw it at any time."
         )
     )

@@ -62,15 +62,15 @@ class ClaimForm(GuardedForm):
     )
     email = EmailField(
         label=gettext_lazy("Work email"),
-        help_text=gettext_lazy("Never shown. The private link of the fiche is sent there once a referent agrees."),
+        help_text=gettext_lazy("Never shown. The private link of the listing is sent there once a referent agrees."),
         widget=forms.EmailInput(attrs={"autocomplete": "email"}),
         error_messages={"required": gettext_lazy("Enter the email address to send the private link to.")},
     )
     phone = PhoneField(label=gettext_lazy("Telephone, kept private"), required=False)
     reason = TextField(
-        label=gettext_lazy("Why this fiche is yours"),
+        label=gettext_lazy("Why this listing is yours"),
         max_length=1000,
-        error_messages={"required": gettext_lazy("Briefly explain why this fiche is yours.")},
+        error_messages={"required": gettext_lazy("Briefly explain why this listing is yours.")},
     )
 
     def contact(self) -> lifecycle_actions.ContactDetails:

@@ -31,7 +31,7 @@ def list_unmet_need_facts(situation: Situation) -> list[Fact]:
     page = reverse("moderation:situation_public", args=[situation.territory.slug, situation.slug])
     return [
         Fact(_("Initiatives that looked for helpers"), counts["seeking"], "", page),
-        Fact(_("Among them, never had enough"), counts["unmet"], "", page),
+        Fact(_("Of these, still short of volunteers"), counts["unmet"], "", page),
         Fact(_("Themes in which no help was found"), _count_uncovered_themes(situation, initiatives), "", page),
     ]
 

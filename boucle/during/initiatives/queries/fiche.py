@@ -98,7 +98,7 @@ def _format_transition(contribution: Contribution, transition: Transition) -> tu
         Verb.WITHDRAW: (_("Withdrawn"), _("by its author")),
         Verb.ARCHIVE: (_("Archived"), reason),
         Verb.RESTORE: (_("Restored"), ""),
-        Verb.MERGE: (_("Merged"), _("with an equivalent fiche")),
+        Verb.MERGE: (_("Merged"), _("with an equivalent listing")),
     }
     return labels[verb]
 

@@ -65,11 +65,11 @@ def _get_row_schedule(row: projection.ListRow) -> hours.Schedule:
 
 
 def _format_pin_label(number: int, title: str) -> str:
-    return _("Fiche %(number)s: %(title)s") % {"number": number, "title": title}
+    return _("Listing %(number)s: %(title)s") % {"number": number, "title": title}
 
 
 def _format_cluster_label(count: int) -> str:
-    return ngettext("%(count)s fiche: zoom in", "%(count)s fiches: zoom in", count) % {"count": count}
+    return ngettext("%(count)s listing: zoom in", "%(count)s listings: zoom in", count) % {"count": count}
 
 
 MAP_LABELS = static_map.MapLabels(_format_pin_label, _format_cluster_label)
@@ -193,8 +193,8 @@ def _suggest_wider_distance(search_filter: filters.Filter) -> Suggestion | None:
         number = pagination.count_rows(search_filter.changed(distance=distance, is_distance_chosen=True, after=None))
         if number:
             label = ngettext(
-                "Search up to %(distance)s km: %(number)s fiche",
-                "Search up to %(distance)s km: %(number)s fiches",
+                "Search up to %(distance)s km: %(number)s listing",
+                "Search up to %(distance)s km: %(number)s listings",
                 number,
             )
             return Suggestion(

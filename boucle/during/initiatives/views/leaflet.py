@@ -37,9 +37,9 @@ def download_leaflet(request: HttpRequest, slug: str) -> HttpResponseBase:
     by_theme: dict[str, list[Contribution]] = {}
     for row in rows[:MAX_FICHES]:
         by_theme.setdefault(row.theme.name if row.theme else "", []).append(row.contribution)
-    notes = [_("Only the first %(count)d fiches are listed.") % {"count": MAX_FICHES}] if rows[MAX_FICHES:] else []
+    notes = [_("Only the first %(count)d listings are listed.") % {"count": MAX_FICHES}] if rows[MAX_FICHES:] else []
     if search_filter.situation and layout.is_exercise_or_test(search_filter.situation.nature):
-        notes.append(_("This is an exercise: act as if it were real. None of these fiches is true."))
+        notes.append(_("This is an exercise: all these listings are fictional."))
     path = reverse("initiatives:list", args=[slug]) + search_filter.to_query(apres="").rstrip("?")
     response = build_leaflet_response(listing.format_heading(search_filter), sorted(by_theme.items()), path, notes)
     return page_cache.mark_public(response, territory)

@@ -42,8 +42,8 @@ class InitiativePages(ContributionPages):
         "revise": "initiatives/contribution/revise.html",
         "stale": "initiatives/contribution/stale.html",
     }
-    mine, yours = gettext_lazy("my fiche"), gettext_lazy("your fiche")
-    arrived = gettext_lazy("Thank you, we have received your fiche")
+    mine, yours = gettext_lazy("my listing"), gettext_lazy("your listing")
+    arrived = gettext_lazy("Thank you, we have received your listing")
     what_follows = gettext_lazy("Referents read it.")
 
     def find(self, request: HttpRequest, secret: str) -> Initiative | None:

@@ -78,6 +78,6 @@ def _apply_decision(request: HttpRequest, contribution: Contribution, user: User
     )
     if verb == "approve":
         visitors.approve_claim(claim=claim, user=user)
-        return _("The fiche is theirs: the email with their private link is queued.")
+        return _("The listing is theirs: the email with their private link is queued.")
     visitors.refuse_claim(claim=claim, user=user)
     return _("The claim is refused, its address deleted.")

@@ -82,7 +82,7 @@ def report_fiche(request: HttpRequest, reference: str) -> HttpResponseBase:
             is_urgent=data["form"].is_urgent,
             is_closed_today=data["is_closed_today"],
         )
-        return {"message": _("Thank you. The referents will read your report and correct or remove the fiche.")}
+        return {"message": _("Thank you. The referents will read your report and correct or remove the listing.")}
 
     labels = {"heading": _("Report a problem"), "button": _("Send to the referents")}
     labels["lede"] = _("A wrong time, a closed door, a danger: report it without giving your name.")
@@ -120,7 +120,7 @@ def message_author(request: HttpRequest, reference: str) -> HttpResponseBase:
         return _build_delivery_context(contribution, str(data["key"]))
 
     labels = {"heading": _("Write a message"), "button": _("Send the message")}
-    labels["lede"] = _("It goes to the people who hold this fiche. You do not see their address.")
+    labels["lede"] = _("It goes to the people who hold this listing. You do not see their address.")
     return _process_visitor_form(request, published_fiche, visitors.MessageForm, send, labels)
 
 
@@ -145,8 +145,8 @@ def claim_fiche(request: HttpRequest, reference: str) -> HttpResponseBase:
             )
         }
 
-    labels = {"heading": _("This fiche is ours"), "button": _("Claim this fiche")}
-    labels["lede"] = _("Does your organisation run what this fiche describes? Ask to correct and update it yourself.")
+    labels = {"heading": _("This listing is ours"), "button": _("Claim this listing")}
+    labels["lede"] = _("Does your organisation run what this listing describes? Ask to correct and update it yourself.")
     return _process_visitor_form(request, _get_published_fiche_or_404(reference), visitors.ClaimForm, send, labels)
 
 

@@ -38,7 +38,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('known', models.CharField(blank=True, max_length=300)),
-                ('outcome', models.CharField(choices=[('waiting', 'to ring'), ('again', 'to ring again'), ('visit', 'to be visited'), ('emergency', 'emergency'), ('fine', 'fine')], default='waiting', max_length=9)),
+                ('outcome', models.CharField(choices=[('waiting', "to call"), ('again', "to call back"), ('visit', 'to be visited'), ('emergency', 'emergency'), ('fine', 'fine')], default='waiting', max_length=9)),
                 ('heard', models.CharField(blank=True, max_length=500)),
                 ('calls', models.PositiveSmallIntegerField(default=0)),
                 ('due_at', models.DateTimeField()),

@@ -20,7 +20,7 @@ class Migration(migrations.Migration):
             name='CallAttempt',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('outcome', models.CharField(choices=[('waiting', 'to ring'), ('again', 'to ring again'), ('visit', 'to be visited'), ('emergency', 'emergency'), ('fine', 'fine'), ('referred', 'in somebody else’s care')], max_length=9)),
+                ('outcome', models.CharField(choices=[('waiting', "to call"), ('again', "to call back"), ('visit', 'to be visited'), ('emergency', 'emergency'), ('fine', 'fine'), ('referred', 'in somebody else’s care')], max_length=9)),
                 ('is_unanswered', models.BooleanField(default=False)),
                 ('note', models.TextField(blank=True)),
                 ('is_reviewed', models.BooleanField(default=False)),
@@ -222,7 +222,7 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='callee',
             name='outcome',
-            field=models.CharField(choices=[('waiting', 'to ring'), ('again', 'to ring again'), ('visit', 'to be visited'), ('emergency', 'emergency'), ('fine', 'fine'), ('referred', 'in somebody else’s care')], default='waiting', max_length=9),
+            field=models.CharField(choices=[('waiting', "to call"), ('again', "to call back"), ('visit', 'to be visited'), ('emergency', 'emergency'), ('fine', 'fine'), ('referred', 'in somebody else’s care')], default='waiting', max_length=9),
         ),
         migrations.AlterField(
             model_name='helprules',

@@ -47,7 +47,7 @@ class OfferFields(TimeSlotsForm):
         value: str = self.cleaned_data["text"]
         if text_rules.asks_for_payment(text.fold(value)):
             raise forms.ValidationError(
-                _("Help between neighbours is free. For a paid service, propose a fiche in the directory instead.")
+                _("Help between neighbours is free. For a paid service, propose a listing in the directory instead.")
             )
         return value
 

@@ -38,7 +38,7 @@ class Migration(migrations.Migration):
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('words', models.CharField(blank=True, max_length=1000)),
-                ('answer', models.CharField(choices=[('asked', "awaiting a reply"), ('accepted', 'accepted'), ('declined', 'declined'), ('expired', 'without an answer'), ('ended', 'ended')], default='asked', max_length=8)),
+                ('answer', models.CharField(choices=[('asked', "awaiting a reply"), ('accepted', 'accepted'), ('declined', 'declined'), ('expired', "unanswered"), ('ended', 'ended')], default='asked', max_length=8)),
                 ('asked_at', models.DateTimeField()),
                 ('expires_on', models.DateField()),
                 ('answered_at', models.DateTimeField(blank=True, null=True)),
@@ -71,7 +71,7 @@ class Migration(migrations.Migration):
             name='Tie',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('answer', models.CharField(choices=[('asked', "awaiting a reply"), ('accepted', 'accepted'), ('declined', 'declined'), ('expired', 'without an answer'), ('ended', 'ended')], default='asked', max_length=8)),
+                ('answer', models.CharField(choices=[('asked', "awaiting a reply"), ('accepted', 'accepted'), ('declined', 'declined'), ('expired', "unanswered"), ('ended', 'ended')], default='asked', max_length=8)),
                 ('asked_at', models.DateTimeField()),
                 ('expires_on', models.DateField()),
                 ('answered_at', models.DateTimeField(blank=True, null=True)),

@@ -60,7 +60,7 @@ def restore(
     move, role = rules.check_move(locked, Verb.RESTORE, by)
     if move.target == State.PUBLISHED:
         if locked.published_at is None:
-            raise rules.NotAllowedError(_("This fiche was never published: ask its author to propose it again."))
+            raise rules.NotAllowedError(_("This listing was never published: ask its author to propose it again."))
         decide.mark_verified(locked)
     else:
         routing.set_first_assignee(locked)
@@ -130,16 +130,18 @@ ACTIVE_STATES = frozenset({State.PROPOSED, State.RETURNED, State.PUBLISHED})
 
 def _check_merge(contribution: Contribution, other: Contribution, by: rules.Principal) -> None:
     if contribution.pk == other.pk:
-        raise rules.NotAllowedError(_("A fiche cannot be merged into itself."))
+        raise rules.NotAllowedError(_("A listing cannot be merged into itself."))
     if not rules.can_see(other, by):
         raise rules.ForbiddenError(rules.get_out_of_scope_message())
     if other.merged_into_id is not None or other.erased_at is not None or State(other.state) not in ACTIVE_STATES:
         raise rules.NotAllowedError(
-            _("The other fiche is no longer available: choose one that is proposed or published.")
+            _("The other listing is no longer available: choose one that is proposed or published.")
         )
     if contribution.is_public and not other.is_public:
         raise rules.NotAllowedError(
-            _("A published fiche can only be merged into a published one: publish the other first.")
+            _("A published listing can only be merged into a published one: publish the other first.")
         )
     if contribution.nature != other.nature or contribution.kind != other.kind:
-        raise rules.NotAllowedError(_("Only fiches of the same type can be merged, and real ones only with real ones."))
+        raise rules.NotAllowedError(
+            _("Only listings of the same type can be merged, and real ones only with real ones.")
+        )

@@ -17,7 +17,7 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='contact',
             name='purpose',
-            field=models.CharField(choices=[('author', 'to reach the author of a fiche'), ('claimant', 'to check who claims a fiche'), ('subscriber', 'to send what was asked for'), ('sender', "to forward a message"), ('panel', 'to invite somebody to a consultation')], max_length=10),
+            field=models.CharField(choices=[('author', "to reach the author of a listing"), ('claimant', "to check who claims a listing"), ('subscriber', 'to send what was asked for'), ('sender', "to forward a message"), ('panel', 'to invite somebody to a consultation')], max_length=10),
         ),
         migrations.AddConstraint(
             model_name='contact',

@@ -20,7 +20,7 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='letter',
             name='template',
-            field=models.CharField(choices=[('receipt', 'receipt of a proposal, with its private link'), ('returned', "a question from a referent"), ('published', 'your fiche is published'), ('rejected', 'your fiche is rejected'), ('archived', 'your fiche is archived'), ('merged', "your fiche is merged"), ('revision_published', 'your correction is published'), ('revision_rejected', 'your correction is rejected'), ('still_true', "is it still up to date?"), ('relay', "somebody has written to you"), ('claim_approved', 'this fiche is yours'), ('escalation', "a fiche to review"), ('confirm', 'confirm your subscription'), ('confirm_proposal', 'confirm your proposal'), ('digest', 'new fiches')], max_length=20),
+            field=models.CharField(choices=[('receipt', 'receipt of a proposal, with its private link'), ('returned', "a question from a referent"), ('published', "your listing is published"), ('rejected', "your listing is rejected"), ('archived', "your listing is archived"), ('merged', "your listing is merged"), ('revision_published', 'your correction is published'), ('revision_rejected', 'your correction is rejected'), ('still_true', "is it still up to date?"), ('relay', "somebody has written to you"), ('claim_approved', "this listing is yours"), ('escalation', "a listing to review"), ('confirm', 'confirm your subscription'), ('confirm_proposal', 'confirm your proposal'), ('digest', "new listings")], max_length=20),
         ),
         migrations.AddConstraint(
             model_name='letter',

@@ -54,7 +54,9 @@ EMAIL_REMEDIES = {
         " boucle undelivered --again"
     ),
     ErrorType.MESSAGE: gettext_lazy("Run: boucle undelivered, and tell the makers of Boucle what it says."),
-    ErrorType.MAILBOX: gettext_lazy("Run: boucle undelivered, which names the fiches; then: boucle undelivered --drop"),
+    ErrorType.MAILBOX: gettext_lazy(
+        "Run: boucle undelivered, which names the listings; then: boucle undelivered --drop"
+    ),
 }
 
 MAX_LISTED_NAMES = 5  # per finding
@@ -305,7 +307,7 @@ def _diagnose_basemap() -> Finding:
     return Finding(
         "advice",
         _("Maps show the borders of communes, without their streets"),
-        _("Download the extract of your département (.osm.pbf) from openstreetmap.fr, then: boucle basemap load FILE"),
+        _("Download the extract of your department (.osm.pbf) from openstreetmap.fr, then: boucle basemap load FILE"),
     )
 
 
@@ -333,8 +335,8 @@ def diagnose_addresses() -> Finding:
         _("No addresses are loaded for: %(names)s. Addresses entered there are not geocoded")
         % {"names": ", ".join(lacking[:MAX_LISTED_NAMES])},
         _(
-            "Download the file of your département (adresse.data.gouv.fr) or region (opendata.bosa.be), then run:"
-            " boucle addresses load FILE"
+            "Download the file of your department (adresse.data.gouv.fr) or region (opendata.bosa.be), "
+            "then run: boucle addresses load FILE"
         ),
     )
 

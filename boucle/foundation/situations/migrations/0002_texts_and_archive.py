@@ -65,6 +65,6 @@ class Migration(migrations.Migration):
         ),
         migrations.AddConstraint(
             model_name='archiverow',
-            constraint=models.UniqueConstraint(fields=('situation', 'uid'), name='archive_row_once', violation_error_message='This fiche is already in the archive of this situation.'),
+            constraint=models.UniqueConstraint(fields=('situation', 'uid'), name='archive_row_once', violation_error_message="This listing is already in the archive of this situation."),
         ),
     ]

@@ -19,7 +19,7 @@ class Migration(migrations.Migration):
                 ('code', models.CharField(max_length=20, unique=True)),
                 ('slug', models.SlugField(max_length=80, unique=True)),
                 ('name', models.CharField(max_length=120)),
-                ('level', models.CharField(choices=[('country', 'country'), ('region', 'region'), ('department', 'département or province'), ('epci', 'intercommunality'), ('basin', 'basin: communes that share a risk'), ('commune', 'commune')], max_length=10)),
+                ('level', models.CharField(choices=[('country', 'country'), ('region', 'region'), ('department', "department or province"), ('epci', "intermunicipal authority"), ('basin', 'basin: communes that share a risk'), ('commune', 'commune')], max_length=10)),
                 ('country', models.CharField(default='FR', max_length=2)),
                 ('population', models.PositiveIntegerField(blank=True, null=True)),
                 ('lat', models.FloatField(blank=True, null=True)),

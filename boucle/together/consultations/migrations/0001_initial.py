@@ -158,7 +158,7 @@ class Migration(migrations.Migration):
             name='Quote',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('side', models.CharField(choices=[('for', 'for'), ('against', 'against, or otherwise')], default='for', max_length=7)),
+                ('side', models.CharField(choices=[('for', 'for'), ('against', "against, or an alternative")], default='for', max_length=7)),
                 ('text', models.CharField(max_length=600)),
                 ('said', models.PositiveIntegerField(default=1)),
                 ('answer', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='quotes', to='consultations.answer')),
@@ -312,7 +312,7 @@ class Migration(migrations.Migration):
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
                 ('reason', models.CharField(max_length=1000)),
                 ('amendment', models.CharField(blank=True, max_length=2000)),
-                ('fate', models.CharField(choices=[('raised', 'raised'), ('integrated', 'integrated into the proposal'), ('lifted', "lifted by its author"), ('upheld', 'upheld: it stops the proposal')], default='raised', max_length=10)),
+                ('fate', models.CharField(choices=[('raised', 'raised'), ('integrated', 'integrated into the proposal'), ('lifted', "withdrawn by its author"), ('upheld', "upheld: it blocks the proposal")], default='raised', max_length=10)),
                 ('resolution', models.CharField(blank=True, max_length=1000)),
                 ('consultation', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='objections', to='consultations.consultation')),
                 ('resolved_in', models.ForeignKey(blank=True, null=True, on_delete=django.db.models.deletion.PROTECT, related_name='integrated', to='consultations.version')),

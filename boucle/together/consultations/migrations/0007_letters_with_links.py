@@ -93,7 +93,7 @@ class Migration(migrations.Migration):
                 choices=[
                     ("question", "question of clarification"),
                     ("reaction", "reaction"),
-                    ("harmless", "sees no harm"),
+                    ("harmless", "has no objection"),
                 ],
                 max_length=8,
             ),

@@ -13,6 +13,6 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='quote',
             name='side',
-            field=models.CharField(choices=[('none', 'neither for nor against'), ('for', 'for'), ('against', 'against, or otherwise')], default='none', max_length=7),
+            field=models.CharField(choices=[('none', 'neither for nor against'), ('for', 'for'), ('against', "against, or an alternative")], default='none', max_length=7),
         ),
     ]

@@ -78,7 +78,7 @@ class Migration(migrations.Migration):
             name='ProjectUpdate',
             fields=[
                 ('id', models.BigAutoField(auto_created=True, primary_key=True, serialize=False, verbose_name='ID')),
-                ('stage', models.CharField(choices=[('design', 'In design'), ('works', 'Being built'), ('built', 'Project completed'), ('dropped', 'Project abandoned')], max_length=7)),
+                ('stage', models.CharField(choices=[('design', "Under study"), ('works', 'Being built'), ('built', 'Project completed'), ('dropped', 'Project abandoned')], max_length=7)),
                 ('text', models.TextField(max_length=1000)),
                 ('spent', models.PositiveIntegerField(blank=True, null=True)),
                 ('created_at', models.DateTimeField()),

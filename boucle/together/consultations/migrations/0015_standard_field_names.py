@@ -46,8 +46,8 @@ class Migration(migrations.Migration):
                         choices=[
                             ("raised", "raised"),
                             ("integrated", "integrated into the proposal"),
-                            ("lifted", "lifted by its author"),
-                            ("upheld", "upheld: it stops the proposal"),
+                            ("lifted", "withdrawn by its author"),
+                            ("upheld", "upheld: it blocks the proposal"),
                         ],
                         db_column="fate",
                         default="raised",

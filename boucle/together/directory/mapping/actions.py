@@ -83,7 +83,7 @@ def record_withdrawal(*, stakeholder: Stakeholder, user: User) -> None:
     page = row.profile.contribution
     by = rules.Principal(author_of=page.uid)
     if page.merged_into_id is not None:
-        raise rules.NotAllowedError(_("This fiche was merged into another one."))
+        raise rules.NotAllowedError(_("This listing was merged into another one."))
     if rules.can_move(page, Verb.WITHDRAW, by):
         consent.withdraw_consent(contribution=page, by=by)
     if not page.contacts.exists():  # nobody holds its private link, so nobody could erase it later

@@ -104,4 +104,4 @@ def test_an_alert_names_a_closed_shelters_replacement_once(crew, more):
     open_shelter(crew)
     publish(crew, "Allez au Gymnase", *more)
     opening.close_shelter(shelter=Shelter.objects.first(), user=crew.mayor)
-    assert (read_alert().count("Gymnase Nord"), read_alert().count("PLUS VALABLE")) == (1, 1)
+    assert (read_alert().count("Gymnase Nord"), read_alert().count("qui a fermé")) == (1, 1)

@@ -114,7 +114,11 @@ def test_a_communes_page_shows_the_warning_of_its_own_zone(
     sources.watch(place, server.address("/cap"), SourceType.ALERTS)
     poll()
     page = client.get(f"/t/{place.slug}/alerts/").text
-    assert (" rouge " in page, "Aucune alerte à" in page, "par précaution" in page) == (is_red, not is_red, False)
+    assert (" rouge " in page, "Aucune alerte en cours à" in page, "par précaution" in page) == (
+        is_red,
+        not is_red,
+        False,
+    )
 
 
 @pytest.mark.django_db

@@ -202,8 +202,8 @@ def test_queued_messages_stop_sending_people_to_a_shelter_that_has_closed(crew, 
     PublicAlert.objects.update(texts=[{**alert.texts[0], "steps": ["Allez à La Ruche"]}])
     dispatch.queue_next_chunks()
     opening.close_shelter(shelter=shelter, user=crew.mayor)
-    assert "PLUS VALABLE" in queries.select_emails(alert.pk).get().context["text"]
-    assert "PLUS VALABLE" in OutgoingSms.objects.get(batch=queries.get_batch(alert.pk)).text
+    assert "qui a fermé" in queries.select_emails(alert.pk).get().context["text"]
+    assert "qui a fermé" in OutgoingSms.objects.get(batch=queries.get_batch(alert.pk)).text
 
 
 def test_alert_emails_wait_for_other_emails_and_unsubscribe_in_one_click(crew, client):

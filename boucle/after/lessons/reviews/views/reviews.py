@@ -43,7 +43,7 @@ class ReviewForm(EventChoiceForm):
         label=gettext_lazy("Number of participants"), min_value=0, max_value=MAX_PEOPLE, initial=0
     )
     kept = TextField(
-        label=gettext_lazy("What is going well and should continue"),
+        label=gettext_lazy("Strengths to maintain"),
         max_length=4000,
         required=False,
         widget=textarea(3),

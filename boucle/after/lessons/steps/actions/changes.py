@@ -108,7 +108,7 @@ def _clean_section_fields(section: Contribution | None, revisions: tuple[int, in
     before, after = revisions
     existing = set(section.revisions.filter(number__in=revisions, is_waiting=False).values_list("number", flat=True))
     if before >= after or existing | {0} != {0, before, after}:
-        raise NotAllowedError(_("These are not two versions of this section, the older one first."))
+        raise NotAllowedError(_("Select two versions of this section, the older one first."))
     return {"section": section, "before": before, "after": after}
 
 

@@ -146,7 +146,7 @@ def link_source(*, lesson: Lesson, user: User, source: Contribution) -> Link:
     """Record that a lesson was learnt from `source`, a testimony or another lesson. Raise if this makes a cycle."""
     locked = stages.lock_lesson(lesson, user)
     if source.kind not in ("testimony", "lesson"):
-        raise NotAllowedError(_("A lesson is learnt from testimonies and from other lessons."))
+        raise NotAllowedError(_("The source must be a testimony or another lesson."))
     stages.check_no_cycle(locked.contribution, source)
     by = lifecycle_rules.Principal(user=user)
     created = lifecycle_actions.create_link(source=locked.contribution, target=source, type=LinkType.LEARNT_FROM, by=by)
@@ -159,9 +159,7 @@ def set_review(*, lesson: Lesson, user: User, review: Review) -> Lesson:
     """Set or replace the review that raised a lesson. Raise for a review from an unrelated territory."""
     locked = stages.lock_lesson(lesson, user)
     if reviews_queries.find_review(locked.contribution.territory, review.pk) is None:
-        raise NotAllowedError(
-            _("This review was held elsewhere: select one from this territory, or one around or within it.")
-        )
+        raise NotAllowedError(_("This review belongs to another territory: select a local one."))
     locked.review = review
     locked.save(update_fields=["review"])
     territories_actions.bump_revisions(territory_ids={locked.contribution.territory_id, review.territory_id})

@@ -117,7 +117,7 @@ def check_can_mark_done(lesson: Lesson) -> None:
     if any(status in OPEN_STATUSES for status in statuses):
         raise NotAllowedError(_("Some of its actions are still open: finish them, or drop them with a reason."))
     if statuses and TaskStatus.DONE not in statuses:
-        raise NotAllowedError(_("None of its actions was done: nothing can have changed."))
+        raise NotAllowedError(_("Complete at least one action first."))
     if lesson.changed_on is None:
         raise NotAllowedError(_("Record the change first: a plan section, a rule, training or equipment."))
 
@@ -126,7 +126,7 @@ def check_can_verify(lesson: Lesson, evidence: str) -> None:
     if not evidence:
         raise NotAllowedError(_("Enter the evidence: it is required to close a lesson."))
     if lesson.stage != Stage.DONE:
-        raise NotAllowedError(_("A lesson is checked once its actions are done and something has changed."))
+        raise NotAllowedError(_("Complete the actions and record the change before checking it."))
 
 
 def check_no_cycle(source: Contribution, target: Contribution) -> None:
@@ -140,6 +140,6 @@ def check_no_cycle(source: Contribution, target: Contribution) -> None:
         frontier = set(links.values_list("target_id", flat=True)) - visited
     if source.pk in visited:
         raise NotAllowedError(
-            _("“%(target)s” was itself learnt from “%(source)s”: each would explain the other.")
+            _("“%(target)s” already comes from “%(source)s”, so it cannot be its source.")
             % {"target": target.title, "source": source.title}
         )

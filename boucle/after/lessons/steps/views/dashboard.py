@@ -64,7 +64,7 @@ def create_lesson(request: MemberRequest, slug: str) -> HttpResponseBase:
         form_options={"events": lookups.list_events(place), "initial": initial},
         template="lessons/work/new_lesson.html",
         title=_("New lesson"),
-        lede=_("What was surprising, good or bad. This text is for staff only; your analysis will be public."),
+        lede=_("Describe a difficulty or a good practice. This text is for staff only; your analysis will be public."),
         cancel_url=reverse("lessons:dashboard", args=[place.slug]),
         guards_enter=True,
         testimonies=chosen,
@@ -117,7 +117,7 @@ def enter_testimony(request: MemberRequest, slug: str) -> HttpResponseBase:
         template="work/enter_testimony",
         renderer=base.render_lessons_page,
         title=_("Enter a testimony for someone else"),
-        lede=_("By telephone, or from paper. Read it back to them; ask whether they may be quoted."),
+        lede=_("For a testimony given by phone or on paper. Read it back, and ask whether it may be quoted."),
         cancel_url=reverse("lessons:dashboard", args=[place.slug]),
         guards_enter=True,
     )
@@ -148,7 +148,7 @@ def edit_embargo(request: MemberRequest, reference: str) -> HttpResponseBase:
         EmbargoForm,
         form_options={"initial": {"is_inquired": testimony.is_inquired, "embargo_until": testimony.embargo_until}},
         title=_("Embargo"),
-        lede=_("The inquiry comes first. Anything already public is hidden immediately."),
+        lede=_("During an inquiry, anything already public is hidden immediately."),
         cancel_url=url,
         guards_enter=True,
         save=lambda data: testimonies_actions.set_embargo(

@@ -96,7 +96,7 @@ def analyse_lesson(request: MemberRequest, reference: str) -> HttpResponseBase:
     initial |= {name: getattr(lesson, name) for name in ANALYSIS_FIELDS}
     is_closed = contribution.is_public and not lesson.is_open
     form = partial(AnalyseForm, initial=initial, is_closed=is_closed)
-    labels = (_("Understand"), _("Four questions. A cause that can be changed, not someone to blame."), _("Save"))
+    labels = (_("Analyse the lesson"), _("Look for a cause that can be acted on, without blaming anyone."), _("Save"))
     extra_context = {
         "raw": lesson.raw,
         "facts": facts.get_event_facts(lesson.event),

@@ -135,7 +135,7 @@ def _validate_lessons(plan: Plan, lessons: Sequence[PastLesson]) -> None:
     if not lessons:
         raise NotAllowedError(_("Choose at least one lesson that is still open."))
     if len(lessons) > MAX_LESSONS:
-        raise NotAllowedError(_("Choose twelve lessons at most: an exercise lasts four hours, not a day."))
+        raise NotAllowedError(_("Select twelve lessons at most."))
     chosen = {past_lesson.contribution for past_lesson in lessons}
     if chosen != {past_lesson.contribution for past_lesson in list_offered_lessons(plan, among=chosen)}:
         raise NotAllowedError(_("One of these lessons is not open any more: read the list again."))

@@ -22,12 +22,12 @@ def _validate_checklist(code: str, version: date) -> None:
 def _validate_points(plan: Plan, code: str, points: Iterable[str]) -> None:
     chosen = plan.regimes.filter(code=code).first()
     if chosen is None:
-        raise NotAllowedError(_("This plan does not follow this list: select it first."))
+        raise NotAllowedError(_("This checklist is not linked to the plan: select it first."))
     _validate_checklist(code, chosen.version)
     checklist = find_checklist(code, chosen.version)
     unknown = sorted(set(points) - checklist.codes) if checklist else []
     if unknown:
-        message = _("The list %(code)s has no point “%(point)s”.")
+        message = _("The checklist %(code)s has no point “%(point)s”.")
         raise NotAllowedError(message % {"code": code.upper(), "point": unknown[0][:MAX_ECHO_LENGTH]})
 
 

@@ -15,7 +15,9 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         count = rebuild.rebuild_index(progress=self.progress)
-        self.stdout.write(ngettext("%(count)d fiche indexed.", "%(count)d fiches indexed.", count) % {"count": count})
+        self.stdout.write(
+            ngettext("%(count)d listing indexed.", "%(count)d listings indexed.", count) % {"count": count}
+        )
 
     def progress(self, done: int, total: int) -> None:
         if done % PROGRESS_STEP == 0:

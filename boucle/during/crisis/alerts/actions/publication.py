@@ -143,7 +143,7 @@ def approve_alert(
     now = clock.now()
     _check_situation_allows_alert(locked.room, locked.follows)
     if locked.expires_at <= now:
-        raise NotAllowedError(_("This alert would be over already. Change its end first."))
+        raise NotAllowedError(_("This alert has already expired. Change its end time first."))
     if locked.follows is not None:
         _check_is_latest(locked.follows)
     _check_shelters(locked, accepted_shelter_ids)
@@ -306,9 +306,9 @@ def _check_situation_allows_alert(room: Room, follows: PublicAlert | None) -> No
 def _check_is_latest(followed: PublicAlert) -> None:
     """Raise NotAllowedError if the alert is a draft, is a cancellation, or has already been updated or ended."""
     if followed.sent_at is None or followed.type == CapMessageType.CANCEL:
-        raise NotAllowedError(_("Only an alert that is sent can be updated or ended."))
+        raise NotAllowedError(_("Only a published alert can be updated or lifted."))
     if followed.followed_by.filter(sent_at__isnull=False).exists():
-        raise NotAllowedError(_("This alert has been updated or ended meanwhile: go on from the latest one."))
+        raise NotAllowedError(_("This alert has since been updated or lifted: start from its latest version."))
 
 
 def _check_shelters(alert: PublicAlert, accepted_ids: Collection[int]) -> None:

@@ -61,6 +61,7 @@ def get_event_label(code: str, language: str) -> str:
 
 
 def find_event_code(wording: str) -> str:
+    """Return the event that a stored alert names. The `former_` keys hold the labels of earlier releases."""
     return next((code for code, each in load_phrases()["events"].items() if wording in each.values()), OTHER_EVENT)
 
 

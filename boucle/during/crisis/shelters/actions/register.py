@@ -11,6 +11,7 @@ from uuid import NAMESPACE_URL, UUID, uuid5
 from django.db import transaction
 from django.db.models import Sum
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.enums import Channel, Direction, Origin
@@ -64,7 +65,8 @@ def log(shelter: Shelter, text: str, user: User | None, *, is_published: bool = 
 
     The user is recorded as the sender rather than the author, because they may belong to another room.
     """
-    draft = entries.EntryDraft(f"{shelter.name} – {text}", sender=str(user or ""), is_follow_up=True)
+    line = site_gettext("%(shelter)s: %(text)s") % {"shelter": shelter.name, "text": text}
+    draft = entries.EntryDraft(line, sender=str(user or ""), is_follow_up=True)
     if is_published:
         draft = replace(draft, direction=Direction.OUT, channel=Channel.WEB)
     entries.create_entry(room=shelter.room, draft=draft)
@@ -105,8 +107,16 @@ def check_in(
         saved.append(household)
     if count := sum(household.size for household in saved):
         events.stays_changed.send(Household, situation=locked.room.situation, stays=saved, user=user)
-        recount(locked, site_gettext("People checked in: %(count)d.") % {"count": count}, user)
+        recount(locked, _describe_movement(count, is_arrival=True), user)
     return locked
+
+
+@site_language()
+def _describe_movement(count: int, *, is_arrival: bool) -> str:
+    """Return the start of a log entry. `recount` ends the sentence with the occupancy."""
+    if is_arrival:
+        return ngettext("%(count)d arrival,", "%(count)d arrivals,", count) % {"count": count}
+    return ngettext("%(count)d departure,", "%(count)d departures,", count) % {"count": count}
 
 
 def _copy_draft_fields(household: Household, draft: HouseholdDraft) -> None:
@@ -178,10 +188,7 @@ def set_presence(*, household: Household, user: User | None, is_present: bool) -
         locked.left_at = None if is_present else max(clock.acted_at(), locked.arrived_at)
         locked.save(update_fields=["left_at"])
         events.stays_changed.send(Household, situation=locked.shelter.room.situation, stays=[locked], user=user)
-        text = (
-            site_gettext("People checked in: %(count)d.") if is_present else site_gettext("People who left: %(count)d.")
-        )
-        recount(locked.shelter, text % {"count": locked.size}, user)
+        recount(locked.shelter, _describe_movement(locked.size, is_arrival=is_present), user)
 
 
 @transaction.atomic

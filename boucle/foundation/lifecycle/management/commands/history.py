@@ -43,5 +43,5 @@ class Command(BaseCommand):
             return Contribution.objects.all()
         contribution = queries.find_by_reference(reference)
         if contribution is None:
-            raise CommandError(_("No fiche has the reference %(reference)s.") % {"reference": reference})
+            raise CommandError(_("No listing has the reference %(reference)s.") % {"reference": reference})
         return Contribution.objects.filter(pk=contribution.pk)

@@ -34,7 +34,7 @@ class Command(BaseCommand):
             raise CommandError(
                 _(
                     "Nothing was loaded: no commune of this file is known here (%(names)s). Is it the file of your"
-                    " département? If it is, run first: boucle territories load"
+                    " department? If it is, run first: boucle territories load"
                 )
                 % {"names": ", ".join(error.names) or "–"}
             ) from None

@@ -142,7 +142,7 @@ class CreateConsultationForm(SettingsForm):
     situation = forms.ChoiceField(label=gettext_lazy("Situation"), required=False)
     about = forms.CharField(
         label=gettext_lazy("What it may change"),
-        help_text=gettext_lazy("The reference of a section of a plan, of a lesson, of a fiche: 7K4P-92."),
+        help_text=gettext_lazy("The reference of a section of a plan, of a lesson, of a listing: 7K4P-92."),
         max_length=20,
         required=False,
     )

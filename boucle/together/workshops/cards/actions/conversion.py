@@ -51,7 +51,7 @@ def list_targets() -> list[tuple[str, Any]]:
 def convert_card(*, card: Card, user: User, target: str) -> Contribution:
     rules.check_facilitate(card.step.workshop, user)
     if target not in TARGETS:
-        raise NotAllowedError(_("Choose the type of fiche to create."))
+        raise NotAllowedError(_("Choose the type of listing to create."))
     locked, chosen = lock_card(card), TARGETS[target]
     existing = locked.became.filter(kind=chosen.kind).first()
     if existing is not None:
