@@ -51,7 +51,7 @@ def open_menu(page):
 
 def start_and_protect(page):
     follow(page, "Activer la cellule de crise")
-    page.get_by_role("radio", name="Réelle").check()
+    page.get_by_role("radio", name="Crise réelle").check()
     page.get_by_label("Que se passe-t-il").select_option(label="Crue du Rhône")
     page.get_by_label("Numéro de la commune").fill("04 65 71 00 00")
     press(page, "Activer et rappeler")

@@ -108,11 +108,11 @@ def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> N
             Stage.UNDER_WAY,
             "check",
             {"method": "retest", "holds": "yes", "evidence": "x"},
-            "une fois ses actions faites",
+            "Terminez les actions",
         ),
         (Stage.ANALYSED, "learn-from", {"reference": "ZZZZZZZ"}, "n’a la référence"),
         (Stage.REFUSED, "reopen", {"why": ""}, "motif de la réouverture"),
-        (Stage.ANALYSED, "error", {"error_words": ""}, "ce qu’on a compris"),
+        (Stage.ANALYSED, "error", {"error_words": ""}, "les faits et leur analyse"),
     ],
 )
 def test_an_incomplete_step_shows_an_error_and_changes_nothing(
@@ -152,7 +152,7 @@ def test_a_cycle_is_rejected_with_a_message(place: Territory) -> None:
     steps_lessons.link_source(lesson=second, user=lessons.manager(second), source=first.contribution)
     client = lesson_pages.client_for(lessons.manager(first))
     html = post(client, path(first, "learn-from"), 422, reference=second.contribution.reference)
-    assert "chacun expliquerait l’autre" in html
+    assert "ne peut donc pas en être la source" in html
     post(client, path(second, "learn-from"), reference=first.contribution.reference)
 
 
@@ -178,7 +178,7 @@ def test_the_register_shows_open_closed_and_rejected_lessons_with_reasons(place:
     assert {"Ouverts 1", "Vérifié et clos 1", "Non retenus 1"} <= set(filters)
     assert len(read_main(page).get("region", "Tous les enseignements").all("listitem")) == 3
     assert "Deux groupes de plus coûtent 31 000 €." in page
-    [refused] = read_main(Client().get(f"{register}?show=refused")).get("region", "Refusés").all("listitem")
+    [refused] = read_main(Client().get(f"{register}?show=refused")).get("region", "Non retenus").all("listitem")
     assert "Vérifié et clos" not in refused.text
     assert Client().get("/t/nulle-part/lessons/").status_code == 404
 
@@ -305,7 +305,7 @@ def test_similar_lessons_of_other_territories_are_found_by_text(place: Territory
     row = lessons.lesson(Stage.ANALYSED, place)
     search.work()
     assert [one.lesson for one in similarity.list_similar_lessons(row)] == [first]
-    assert "Ressemble à" in lesson_pages.page(Client(), path(row))
+    assert "Proche de" in lesson_pages.page(Client(), path(row))
     steps_lessons.link_source(lesson=row, user=lessons.manager(row), source=first.contribution)
     assert similarity.list_similar_lessons(lessons.fresh(row)) == []
 

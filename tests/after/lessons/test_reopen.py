@@ -112,7 +112,7 @@ def test_a_reopened_lesson_cannot_close_on_its_earlier_action_and_change(place: 
         task = lessons.act(row, title="Autre chose", due_at=clock.now() + timedelta(days=10))
         tasks_actions.drop_task(task=task, by=lessons.manager(row), reason="Trop cher.")
         lessons.change(row, words="Un groupe de secours")
-        with pytest.raises(NotAllowedError, match="Aucune"):
+        with pytest.raises(NotAllowedError, match="au moins une action"):
             changes.mark_done(lesson=row, user=lessons.manager(row))
         task = lessons.act(row, title="Encore", due_at=clock.now() + timedelta(days=10))
         tasks_actions.finish_task(task=task, by=lessons.manager(row), evidence="Essayé.")

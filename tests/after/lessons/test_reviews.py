@@ -55,7 +55,9 @@ def test_a_review_is_written_while_the_crisis_lasts_and_read_by_everybody(place:
     here = f"/t/{place.slug}/lessons/"
     lesson_pages.page(client, f"{here}work/review/")
     form_data = {"format": "intra", "held_on": clock.today().isoformat(), "people": "7", "event": event.pk}
-    assert "ce qu’il faut en retenir" in client.post(f"{here}work/review/", form_data).content.decode()
+    assert (
+        "les changements décidés ou les enseignements" in client.post(f"{here}work/review/", form_data).content.decode()
+    )
     sent = {**form_data, "changed": "Deux personnes au standard.", "answers": ["residents", "records"]}
     assert client.post(f"{here}work/review/", sent).status_code == 302
     assert Review.objects.get().lines == ["Deux personnes au standard."]

@@ -64,7 +64,7 @@ def test_changes_made_since_the_lesson_are_offered_newest_first(client: Client) 
     page = client.get(reverse("lessons:change", args=[row.contribution.reference])).content.decode()
     offered = page[page.index("<select") : page.index("</select>")]
     assert "Annuaire" not in offered and offered.index("Clés et accès") < offered.index("Eau potable")
-    assert "Pas encore changé" in page and reverse("plans:list", args=[place.slug]) in page
+    assert "Le plan reste à modifier" in page and reverse("plans:list", args=[place.slug]) in page
 
 
 def test_editing_a_closed_lesson_shows_the_previous_text(client: Client) -> None:

@@ -124,7 +124,7 @@ def test_a_lesson_is_not_done_while_an_action_is_open_or_nothing_changed() -> No
         changes.mark_done(lesson=row, user=user)
     task = Task.objects.get(origin=row.pk)
     tasks_actions.drop_task(task=task, by=user, reason="La commune voisine prête le sien.")
-    with pytest.raises(NotAllowedError, match="Aucune"):
+    with pytest.raises(NotAllowedError, match="au moins une action"):
         changes.mark_done(lesson=row, user=user)
 
 

@@ -41,7 +41,7 @@ def choose_a_list(page: Page, plan: Plan) -> None:
     page.get_by_label("Référentiel et version").select_option("pgui:2019-07-07")
     page.get_by_role("button", name="Utiliser ce référentiel").click()
     expect(page.get_by_role("status")).to_contain_text("Le plan suit le référentiel PGUI.")
-    expect(page.get_by_text("0 point sur 31 est couvert, 31 manquent")).to_be_visible()
+    expect(page.get_by_text("0 point sur 31 est couvert, 31 manquants")).to_be_visible()
 
 
 def tag_a_section(page: Page) -> None:
@@ -51,9 +51,9 @@ def tag_a_section(page: Page) -> None:
     page.get_by_label("Contacts des autorités concernées").select_option("oui")
     page.get_by_label("Schéma d’alerte").select_option("en partie")
     page.get_by_role("button", name="Enregistrer").click()
-    expect(page.get_by_role("status")).to_contain_text("la liste compte cette section")
+    expect(page.get_by_role("status")).to_contain_text("Les points couverts par cette section sont enregistrés")
     expect(
-        page.get_by_text("0 point sur 31 est couvert, 3 en partie, 28 manquent")
+        page.get_by_text("0 point sur 31 est couvert, 3 en partie, 28 manquants")
     ).to_be_visible()  # the directory is still empty
 
 
@@ -71,7 +71,7 @@ def write_a_date(page: Page) -> None:
 def narrow(page: Page, plan: Plan) -> None:
     page.goto(f"/plans/{plan.slug}/law/")
     points = page.get_by_role("navigation", name="Points affichés")
-    points.get_by_role("link", name="Manque 28").click()
+    points.get_by_role("link", name="Manquant 28").click()
     expect(page.get_by_role("listitem").filter(has_text="Contacts des services de terrain")).to_have_count(0)
     expect(page.get_by_role("listitem").filter(has_text="Contacts des services spécialisés")).to_be_visible()
 

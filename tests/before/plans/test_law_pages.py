@@ -72,9 +72,9 @@ def test_everybody_reads_what_an_open_plan_covers(plan: Plan) -> None:
     )
     late(plan_law_factories.tagged(plans_factories.section(plan, title="Risques inventés"), "risks-overview"))
     page = read(plan)
-    assert "1 point sur 31 est couvert, 1 en partie, 1 à revoir, 28 manquent" in page
+    assert "1 point sur 31 est couvert, 1 en partie, 1 à revoir, 28 manquants" in page
     assert "Annuaire inventé" in page and "Contacts des services de terrain" in page
-    assert "1 sur 9, 1 en partie, 7 manquent" in page and "0 sur 4, 1 à revoir, 3 manquent" in page
+    assert "1 sur 9, 1 en partie, 7 manquants" in page and "0 sur 4, 1 à revoir, 3 manquent" in page
     english = read(plan, language="en")
     assert "1 of 31 points is covered, 1 in part, 1 overdue for review, 28 are missing" in english
     assert "Contacts of the services in the field" in english
@@ -110,7 +110,7 @@ def test_the_public_learns_that_a_draft_exists_and_not_its_title(plan: Plan) -> 
     plan_law_factories.tagged(plans_factories.draft(plan, title="Secret de brouillon"), "contacts-operational")
     page = read(plan)
     assert "Secret de brouillon" not in page and "une section en préparation" in page
-    assert "0 point sur 31 est couvert, 1 en partie, 30 manquent" in page
+    assert "0 point sur 31 est couvert, 1 en partie, 30 manquants" in page
     assert "Secret de brouillon" in read(plan, client_for(plans_factories.manager(plan)))
 
 
@@ -118,7 +118,7 @@ def test_an_archived_section_answers_nothing(plan: Plan) -> None:
     section = plan_law_factories.tagged(plans_factories.section(plan), "contacts-operational")
     by = lifecycle_rules.Principal(user=plans_factories.manager(plan))
     lifecycle_actions.archive(contribution=section.contribution, by=by, reason=Reason.OUTDATED)
-    assert "0 point sur 31 est couvert, 31 manquent" in read(plan)
+    assert "0 point sur 31 est couvert, 31 manquants" in read(plan)
 
 
 def test_an_open_page_is_the_same_for_everybody_and_the_staff_has_its_own(plan: Plan) -> None:
@@ -133,7 +133,7 @@ def test_an_unknown_checklist_is_reported_and_the_others_are_shown(plan: Plan) -
     plan_law_factories.stored(plan, "pcs", date(2020, 1, 1))
     page = read(plan)
     assert insert_no_break_spaces("Référentiel « psc » inconnu") in page
-    assert "La liste PCS n’a pas de version du 1er janvier 2020." in page
+    assert "Le référentiel PCS n’a pas de version du 1er janvier 2020." in page
     assert "0 point sur 31 est couvert" in page
     assert "Vérifier les contacts" in page
 
@@ -192,7 +192,7 @@ def test_clocks_show_the_time_left_and_what_is_late(plan: Plan) -> None:
         "exercise",
     ]
     page = read(plan)
-    assert f"depuis {found['debrief'].late_days} jours" in page
+    assert f"en retard de {found['debrief'].late_days} jours" in page
     assert f"dans {found['contacts'].reading.days} jours" in page
     assert "fait le" in page and "exercice inventé" in page
 
@@ -229,7 +229,10 @@ def test_a_manager_chooses_a_checklist(bare_plan: Plan) -> None:
         ("", "Choisissez un référentiel."),
         ("pcs", "Choisissez un référentiel et sa version."),
         ("psc:2022-12-10", "Référentiel « psc » inconnu. Référentiels disponibles : DICRIM, PCS"),
-        ("pcs:2020-01-01", "La liste PCS n’a pas de version du 1er janvier 2020. Ses versions : 16 septembre 2005"),
+        (
+            "pcs:2020-01-01",
+            "Le référentiel PCS n’a pas de version du 1er janvier 2020. Ses versions : 16 septembre 2005",
+        ),
     ],
 )
 def test_an_unknown_checklist_or_date_is_reported(bare_plan: Plan, chosen: str, sentence: str) -> None:
@@ -255,7 +258,7 @@ def test_an_unknown_version_is_rejected_with_a_message() -> None:
     plan = plan_law_factories.plan_with_checklist(code="pcs", version=NEWEST)
     client = client_for(plans_factories.manager(plan))
     for day, sentence in (
-        ("2020-01-01", "La liste PCS n’a pas de version du 1er janvier 2020."),
+        ("2020-01-01", "Le référentiel PCS n’a pas de version du 1er janvier 2020."),
         ("hier", "Date non valide : hier."),
     ):
         answer = client.post(plan_url(plan, "law_version", "pcs", day), follow=True)
@@ -277,7 +280,7 @@ def test_a_version_that_this_installation_lost_can_be_left(bare_plan: Plan) -> N
         insert_no_break_spaces("La version suivie par le plan n’est plus disponible : la comparaison est impossible.")
         in page
     )
-    assert "La liste PCS n’a pas de version du 1er janvier 2020." in client.get(plan_url(plan, "law_lists")).text
+    assert "Le référentiel PCS n’a pas de version du 1er janvier 2020." in client.get(plan_url(plan, "law_lists")).text
     client.post(plan_url(plan, "law_version", "pcs", NEWEST))
     assert Regime.objects.get().version == NEWEST
 
@@ -340,9 +343,9 @@ def test_a_section_is_tagged_and_the_count_moves(plan: Plan) -> None:
         ("contacts-operational", False),
         ("risks-overview", True),
     ]
-    assert "0 point sur 31 est couvert, 2 en partie, 29 manquent" in read(plan)  # its list is empty
+    assert "0 point sur 31 est couvert, 2 en partie, 29 manquants" in read(plan)  # its list is empty
     plan_entries.entry(section)
-    assert "2 points sur 31 sont couverts, 1 en partie, 28 manquent" in read(plan)  # one of them without a tag
+    assert "2 points sur 31 sont couverts, 1 en partie, 28 manquants" in read(plan)  # one of them without a tag
     client.post(points_url(section), {"pgui-contacts-operational": ""})
     assert not section.points.exists()
 
@@ -351,11 +354,11 @@ def test_what_is_empty_is_not_covered_whatever_was_ticked() -> None:
     plan = plan_law_factories.plan_with_checklist()
     empty = plan_law_factories.tagged(plans_factories.section(plan, text=""), "discipline-d3")
     plan_law_factories.tagged(plans_factories.section(plan), "living-exercise", "discipline-d4")
-    assert "2 points sur 31 sont couverts, 29 manquent" in read(plan)
+    assert "2 points sur 31 sont couverts, 29 manquants" in read(plan)
     sections_actions.add_measure(
         section=empty, user=plans_factories.manager(plan), title="Tenir le carrefour", role="Police"
     )
-    assert "3 points sur 31 sont couverts, 28 manquent" in read(plan)
+    assert "3 points sur 31 sont couverts, 28 manquants" in read(plan)
 
 
 def test_points_of_another_version_are_not_lost() -> None:
@@ -441,7 +444,7 @@ def test_the_pages_of_a_plan_and_of_a_section_may_include_what_is_covered(
     with django_assert_num_queries(3):
         of_plan = render_to_string("plans/law/covered.html", {"plan": plan})
     assert (
-        "1 point sur 31 est couvert, 1 en partie, 29 manquent" in of_plan
+        "1 point sur 31 est couvert, 1 en partie, 29 manquants" in of_plan
         and "Obligations légales couvertes" not in of_plan
     )
     with django_assert_num_queries(3):

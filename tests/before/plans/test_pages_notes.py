@@ -262,7 +262,7 @@ def test_an_adopted_change_becomes_the_next_section_version_with_a_link(section:
     link = Link.objects.get()
     assert (link.source, link.target, link.type) == (note.contribution, section.contribution, LinkType.CHANGES)
     html = plan_pages.page(plan_pages.client_for(), f"/n/{note.contribution.reference}/")
-    assert ["Reprise" in html, "Nouveau texte de la section" in html, "Merci." in html] == [True, True, True]
+    assert ["Intégrée au plan" in html, "Nouveau texte de la section" in html, "Merci." in html] == [True, True, True]
     beside = plan_pages.page(plan_pages.client_for(), f"/s/{section.contribution.reference}/")
     assert "D’après une note : « Mesuré mardi. »" in beside
     assert client.get(path).status_code == 302

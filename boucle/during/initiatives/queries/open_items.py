@@ -15,7 +15,7 @@ def list_report_sources() -> list[ItemSource]:
     return [
         ItemSource(
             kind="fiche_report",
-            label=_("Urgent messages about a listing"),
+            label=_("Urgent messages about a fiche"),
             rows=Report.objects.filter(urgent, handled_at=None).select_related("contribution").order_by("at", "id"),
             build=_build_report_item,
             territory_field="contribution__territory",
