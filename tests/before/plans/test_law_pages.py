@@ -76,7 +76,7 @@ def test_everybody_reads_what_an_open_plan_covers(plan: Plan) -> None:
     assert "Annuaire inventé" in page and "Contacts des services de terrain" in page
     assert "1 sur 9, 1 en partie, 7 manquants" in page and "0 sur 4, 1 à revoir, 3 manquants" in page
     english = read(plan, language="en")
-    assert "1 of 31 points is covered, 1 in part, 1 overdue for review, 28 are missing" in english
+    assert "1 of 31 points is covered, 1 in part, 1 overdue for review, 28 missing" in english
     assert "Contacts of the services in the field" in english
 
 

@@ -35,6 +35,9 @@ EMERGENCY_NUMBER_REPLACEMENTS = {
         "le **15** ou le **112**": "le **112**",
         "le **18** ou le **112**": "le **112**",
         "le **15**": "le **112**",
+        "appelez le **115**": "appelez le CPAS de la commune",
+        "le **3919**, jour et nuit, ou envoyez un SMS au **114**": "le **0800 30 030**, jour et nuit",
+        # Templates stored by earlier releases hold these two.
         "Appelez le **115**": "Appelez le CPAS de la commune",
         "Le **3919** répond jour et nuit ; par SMS, le **114**": "Le **0800 30 030** répond jour et nuit",
     }
