@@ -44,7 +44,7 @@ ABOUT_LINKS = (
     Entry(_("Who does what"), "directory:list"),
     Entry(_("Legal notice"), "site:about", in_territory=False),
     Entry(_("Personal data"), "site:rights", in_territory=False),
-    Entry(_("How fiches are reviewed"), "site:charter", in_territory=False),
+    Entry(_("How listings are reviewed"), "site:charter", in_territory=False),
     Entry(MENTION, "site:accessibility", in_territory=False),
 )
 READING_LINKS = (

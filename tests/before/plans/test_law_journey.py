@@ -35,13 +35,13 @@ def sign_in(page: Page, live_server: LiveServer, somebody: User) -> None:
 
 def choose_a_list(page: Page, plan: Plan) -> None:
     page.goto(f"/plans/{plan.slug}/law/")
-    page.get_by_role("link", name="Choisir une liste").click()
-    page.get_by_role("button", name="Utiliser cette liste").click()
-    expect(page.get_by_role("alert")).to_contain_text("Choisissez une liste.")
-    page.get_by_label("Liste et version").select_option("pgui:2019-07-07")
-    page.get_by_role("button", name="Utiliser cette liste").click()
-    expect(page.get_by_role("status")).to_contain_text("Le plan répond à la liste PGUI.")
-    expect(page.get_by_text("0 point sur 31 est couvert, 31 manquent")).to_be_visible()
+    page.get_by_role("link", name="Choisir un référentiel").click()
+    page.get_by_role("button", name="Utiliser ce référentiel").click()
+    expect(page.get_by_role("alert")).to_contain_text("Choisissez un référentiel.")
+    page.get_by_label("Référentiel et version").select_option("pgui:2019-07-07")
+    page.get_by_role("button", name="Utiliser ce référentiel").click()
+    expect(page.get_by_role("status")).to_contain_text("Le plan suit le référentiel PGUI.")
+    expect(page.get_by_text("0 point sur 31 est couvert, 31 manquants")).to_be_visible()
 
 
 def tag_a_section(page: Page) -> None:
@@ -49,11 +49,11 @@ def tag_a_section(page: Page) -> None:
     page.get_by_role("link", name="Annuaire inventé").click()
     page.get_by_label("Contacts des services de terrain").select_option("oui")
     page.get_by_label("Contacts des autorités concernées").select_option("oui")
-    page.get_by_label("Qui alerte qui, dans quel ordre").select_option("en partie")
+    page.get_by_label("Schéma d’alerte").select_option("en partie")
     page.get_by_role("button", name="Enregistrer").click()
-    expect(page.get_by_role("status")).to_contain_text("la liste compte cette section")
+    expect(page.get_by_role("status")).to_contain_text("Les points couverts par cette section sont enregistrés")
     expect(
-        page.get_by_text("0 point sur 31 est couvert, 3 en partie, 28 manquent")
+        page.get_by_text("0 point sur 31 est couvert, 3 en partie, 28 manquants")
     ).to_be_visible()  # the directory is still empty
 
 
@@ -63,7 +63,7 @@ def write_a_date(page: Page) -> None:
     page.get_by_label("Quand").fill(str(clock.today() - timedelta(days=170)))
     page.get_by_role("button", name="Enregistrer cette date").click()
     expect(page.get_by_role("region", name="Échéances légales")).to_contain_text(
-        "Vérifier les contacts, deux fois par an"
+        "Vérifier les contacts deux fois par an"
     )
     expect(page.get_by_role("region", name="Échéances légales")).to_contain_text("dans ")
 
@@ -71,7 +71,7 @@ def write_a_date(page: Page) -> None:
 def narrow(page: Page, plan: Plan) -> None:
     page.goto(f"/plans/{plan.slug}/law/")
     points = page.get_by_role("navigation", name="Points affichés")
-    points.get_by_role("link", name="Manque 28").click()
+    points.get_by_role("link", name="Manquant 28").click()
     expect(page.get_by_role("listitem").filter(has_text="Contacts des services de terrain")).to_have_count(0)
     expect(page.get_by_role("listitem").filter(has_text="Contacts des services spécialisés")).to_be_visible()
 
