@@ -4,11 +4,7 @@ Injects are scripted events. Visitors can restart the exercise from its scenario
 schedule.
 """
 
-import json
-from collections.abc import Callable
 from datetime import timedelta
-
-from django.db import transaction
 
 from boucle.before.plans.activation.actions import activations, injects, scenarios
 from boucle.before.plans.models import Activation, Measure, Plan
@@ -24,13 +20,13 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.addresses import actions as addresses_actions
 from boucle.foundation.territories.models import Territory
 
-TROOZ = "BE-62122"
+DATA_DIR = seed.DATA_DIR / "liege"
 OPERATE_RIGHTS, DECIDE_RIGHTS = frozenset({Right.SEE, Right.OPERATE}), frozenset({Right.SEE, Right.DECIDE})
 MEMBERS = (
-    seed.Member("telephone@boucle.example", "Odile, au téléphone", TROOZ, rights=OPERATE_RIGHTS),
-    seed.Member("verification@boucle.example", "Karim, à la vérification", TROOZ, rights=DECIDE_RIGHTS),
-    seed.Member("bourgmestre@boucle.example", "Anne, bourgmestre", TROOZ, post=Post.COORDINATOR),
-    seed.Member("communication@boucle.example", "Léa, à la communication", TROOZ, rights=DECIDE_RIGHTS),
+    seed.Member("telephone@boucle.example", "Odile, au téléphone", rights=OPERATE_RIGHTS),
+    seed.Member("verification@boucle.example", "Karim, à la vérification", rights=DECIDE_RIGHTS),
+    seed.Member("bourgmestre@boucle.example", "Anne, bourgmestre", post=Post.COORDINATOR),
+    seed.Member("communication@boucle.example", "Léa, à la communication", rights=DECIDE_RIGHTS),
 )
 SUBSCRIBERS = (  # French numbers, because ARCEP reserves these ranges for fiction
     ("Jeanne Exemple", AlertChannel.SMS, "+33639980101", "12 rue de la Gare"),
@@ -41,18 +37,12 @@ SUBSCRIBERS = (  # French numbers, because ARCEP reserves these ranges for ficti
 )
 
 
-@transaction.atomic
-def seed_exercise(plan: Plan, progress: Callable[[str], object] = lambda message: None) -> Activation:
-    content = json.loads((seed.DATA_DIR / "evening.json").read_text(encoding="utf-8"))
-    existing = Activation.objects.filter(scenario__plan=plan, scenario__name=content["scenario"]["name"]).first()
-    if existing is not None:
-        return existing
-    progress(content["name"])
+def seed_exercise(plan: Plan, coordinator: User) -> None:
+    content = seed.load_json(DATA_DIR / "evening.json")
     # Fictional points, to locate the injects on the map.
-    addresses_actions.load_addresses(paths=[seed.DATA_DIR / "trooz.csv"])
-    coordinator = User.objects.get(email="liege@boucle.example")
+    addresses_actions.load_addresses(paths=[DATA_DIR / "trooz.csv"])
     for member in MEMBERS:
-        seed.create_member(member, plan.territory, {TROOZ: plan.territory})
+        seed.create_member(member, plan.territory)
     _seed_subscribers(plan.territory, coordinator)
     scenario = scenarios.create_scenario(
         plan=plan,
@@ -72,7 +62,6 @@ def seed_exercise(plan: Plan, progress: Callable[[str], object] = lambda message
         plays_alone=True,
     )
     _seed_shelter(activation, coordinator)
-    return activation
 
 
 def _seed_shelter(activation: Activation, coordinator: User) -> None:

@@ -1,19 +1,11 @@
-"""Seed the demo's directory: fictional people and organisations (actors), ties between them and one accepted meeting.
+"""Seed a directory: fictional people and organisations (actors), ties between them and one accepted meeting."""
 
-The water research team and the water utility have no tie, so that the site suggests that they meet.
-"""
-
-import json
 import uuid
 from collections.abc import Callable
 from datetime import timedelta
-from pathlib import Path
 from typing import Any
 
-from django.db import transaction
 from django.urls import reverse
-from django.utils import translation
-from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.actors.actions import meetings, submission, ties
@@ -23,36 +15,21 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.models import Territory
 
-DATA_FILE = Path(__file__).parent / "data" / "actors.json"
 COPIED_FIELDS = ("title", "text", "role", "knows", "seeks", "offers", "knows_themes", "seeks_themes", "offers_themes")
-TIES = (("works", "list", "liens"), ("warm", "list", "liens"), ("warm", "school", "chaleur"), ("works", "school", ""))
-MEETING = ("warm", "power")
-MEETING_MESSAGE = (
-    "Bonjour, nous ouvrons soixante places au chaud le vendredi soir, et la salle tombe dans le noir une semaine sur"
-    " trois. Pourrions-nous voir ensemble ce qu’il faudrait pour tenir de 17 h à 20 h ?"
-)
 TIED_AGO, MET_AGO = timedelta(days=12), timedelta(days=8)
 SeededActor = tuple[Actor, rules.Principal]
 
 
-@transaction.atomic
-def seed_actors(*, territory: Territory, user: User, progress: Callable[[str], object] = lambda message: None) -> None:
-    """Seed the directory, unless the territory already has profiles.
-
-    The territory must contain the communes named in the data file, and `user` must be its coordinator.
-    """
-    if Actor.objects.filter(contribution__territory__in=territories_queries.list_descendant_ids(territory)).exists():
-        return
-    with translation.override("fr"):
-        actors = {row["key"]: _seed_actor(row, user) for row in json.loads(DATA_FILE.read_text(encoding="utf-8"))}
-        with clock.freeze(clock.now() - TIED_AGO):
-            for first, second, theme in TIES:
-                _seed_tie(actors[first], actors[second], theme)
-        with clock.freeze(clock.now() - MET_AGO):
-            _seed_meeting(actors[MEETING[0]], actors[MEETING[1]])
-    progress(_("Directory: %(count)d") % {"count": len(actors)})
+def seed_actors(content: dict[str, Any], *, user: User) -> None:
+    """Seed the directory. `user` must coordinate the communes that the profiles name."""
+    actors = {row["key"]: _seed_actor(row, user) for row in content["profiles"]}
+    with clock.freeze(clock.now() - TIED_AGO):
+        for first, second, theme in content["ties"]:
+            _seed_tie(actors[first], actors[second], theme)
+    asker, asked, message = content["meeting"]
+    with clock.freeze(clock.now() - MET_AGO):
+        _seed_meeting(actors[asker], actors[asked], message)
 
 
 def _seed_actor(row: dict[str, Any], user: User) -> SeededActor:
@@ -94,11 +71,11 @@ def _seed_tie(first: SeededActor, second: SeededActor, slug: str) -> None:
     ties.accept_tie(tie=asked)
 
 
-def _seed_meeting(first: SeededActor, second: SeededActor) -> None:
+def _seed_meeting(first: SeededActor, second: SeededActor, message: str) -> None:
     meeting = meetings.request_meeting(
         asker=first[0],
         asked=second[0],
-        words=MEETING_MESSAGE,
+        words=message,
         by=first[1],
         form_key=uuid.uuid4(),
         answer=_make_url_builder("answer_meeting"),

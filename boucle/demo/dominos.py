@@ -1,12 +1,11 @@
 """Seed the demo's inventory of services and their dependencies, with fictional rotating power cuts near Liège."""
 
 import io
-from collections.abc import Callable
+from collections.abc import Iterable
+from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 from typing import BinaryIO
-
-from django.db import transaction
 
 from boucle.before.dominos.challenges import actions as challenges_actions
 from boucle.before.dominos.files import actions as files_actions
@@ -32,11 +31,33 @@ DATA_DIR = Path(__file__).parent / "data" / "dominos"
 SEASON = "Hiver 2026-2027"
 FIRST_DAY = date(2026, 11, 16)
 DAYS = 7
-GENERATOR_ARRIVAL_MINUTE = 18 * 60
 INTRODUCTION = (
     "**Tout ceci est inventé**, sauf les communes : un hiver où le courant manque, et où chaque tranche est coupée à"
     " son tour de 17 h à 20 h. Les chiffres servent à montrer comment une coupure en entraîne d’autres. Aucun ne décrit"
     " un réseau réel."
+)
+
+
+@dataclass(frozen=True)
+class DemoMeasure:
+    """A measure that lets a service last `hours` without its supplier. Both are given by their codes."""
+
+    name: str
+    cost: int
+    delay: str
+    service: str
+    supplier: str
+    hours: float
+    start: int = 0  # minutes after midnight
+
+
+MEASURES = (
+    DemoMeasure("Batteries de 4 h au relais du Ry", 18_000, "au printemps", "m-ry", "f-trooz", 4),
+    DemoMeasure("Groupe mobile au pompage", 0, "demain", "p-ness", "f-trooz", 6),
+    DemoMeasure("Remplir le réservoir avant 17 h", 0, "ce soir", "r-thier", "p-ness", 1.6),
+    DemoMeasure("Quatorze batteries prêtées", 4_200, "trois semaines", "d-trooz", "f-trooz", 6),
+    DemoMeasure("Groupe loué, livré à 18 h au relais du Ry", 350, "le jour même", "m-ry", "f-trooz", 6, start=18 * 60),
+    DemoMeasure("Groupe au pompage de Méry", 26_000, "l’été prochain", "p-mery", "f-esneux", 6),
 )
 
 
@@ -51,15 +72,8 @@ def seed_basin() -> Territory:
     return territories_actions.open_territory(territory=basin)
 
 
-@transaction.atomic
-def seed_dominos(
-    *, territory: Territory, user: User, progress: Callable[[str], object] = lambda message: None
-) -> Inventory:
+def seed_dominos(*, territory: Territory, user: User) -> Inventory:
     """Seed the inventory. `territory` must contain the six communes, and `user` must coordinate it."""
-    existing = Inventory.objects.filter(territory=territory, name=INVENTORY_NAME).first()
-    if existing is not None:
-        return existing
-    progress(INVENTORY_NAME)
     inventory = inventory_actions.create_inventory(
         territory=territory, user=user, name=INVENTORY_NAME, introduction=INTRODUCTION
     )
@@ -77,7 +91,7 @@ def seed_dominos(
         inventory, None, None, "annonce inventée pour la démonstration", _open_demo_file("schedules.csv")
     )
     files_actions.import_files(inventory=inventory, user=user, parsed=announced)
-    _seed_measures(inventory, user)
+    seed_measures(inventory, user, MEASURES)
     inventory_actions.open_to_public(inventory=inventory, user=user)
     _seed_challenges(inventory, user)
     return inventory
@@ -87,28 +101,13 @@ def _open_demo_file(name: str) -> BinaryIO:
     return io.BytesIO((DATA_DIR / name).read_bytes())
 
 
-def _seed_measures(inventory: Inventory, user: User) -> None:
+def seed_measures(inventory: Inventory, user: User, measures: Iterable[DemoMeasure]) -> None:
     services = {service.code: service for service in inventory.services.all()}
-
-    def add_measure(name: str, cost: int, delay: str, *changes: tuple[str, str, float, str], start: int = 0) -> None:
-        parts = [
-            MeasureChange(services[code], change, value, services[supplier], start)
-            for code, change, value, supplier in changes
-        ]
-        measures_actions.save_measure(inventory=inventory, user=user, name=name, changes=parts, cost=cost, delay=delay)
-
-    add_measure("Batteries de 4 h au relais du Ry", 18_000, "au printemps", ("m-ry", "autonomy", 4, "f-trooz"))
-    add_measure("Groupe mobile au pompage", 0, "demain", ("p-ness", "autonomy", 6, "f-trooz"))
-    add_measure("Remplir le réservoir avant 17 h", 0, "ce soir", ("r-thier", "autonomy", 1.6, "p-ness"))
-    add_measure("Quatorze batteries prêtées", 4_200, "trois semaines", ("d-trooz", "autonomy", 6, "f-trooz"))
-    add_measure(
-        "Groupe loué, livré à 18 h au relais du Ry",
-        350,
-        "le jour même",
-        ("m-ry", "autonomy", 6, "f-trooz"),
-        start=GENERATOR_ARRIVAL_MINUTE,
-    )
-    add_measure("Groupe au pompage de Méry", 26_000, "l’été prochain", ("p-mery", "autonomy", 6, "f-esneux"))
+    for each in measures:
+        change = MeasureChange(services[each.service], "autonomy", each.hours, services[each.supplier], each.start)
+        measures_actions.save_measure(
+            inventory=inventory, user=user, name=each.name, changes=[change], cost=each.cost, delay=each.delay
+        )
 
 
 def _seed_challenges(inventory: Inventory, user: User) -> None:

@@ -1,26 +1,17 @@
-"""Seed the demo's testimonies, review meetings and lessons.
+"""Seed the demo's testimonies, review meetings and lessons."""
 
-Each lesson is at a different stage. One is verified and changes a plan section. Another is refused with a reason. A
-third is an error that a service chose to publish.
-"""
-
-import json
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from functools import partial
-from pathlib import Path
 from typing import Any
-
-from django.db import transaction
-from django.utils import translation
 
 from boucle.after.lessons.enums import Channel, Method, ReviewFormat, Speaker, Target, Verdict
 from boucle.after.lessons.models import Lesson, Testimony
 from boucle.after.lessons.reviews import actions as reviews_actions
 from boucle.after.lessons.steps.actions import changes, decisions, lessons
 from boucle.after.lessons.testimonies import actions as testimonies_actions
-from boucle.before.plans.models import Activation, Plan
+from boucle.before.plans.models import Plan
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.demo.plans.context import days_ago
 from boucle.foundation.accounts.models import User
@@ -33,14 +24,13 @@ from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories import queries as territories_queries
 
-DATA_FILE = Path(__file__).parent / "data" / "learning.json"
 ANALYSIS_FIELDS = ("text", "expected", "happened", "why", "next", "novelty", "severity", "loop")
 TimedStep = tuple[datetime, Callable[[], object]]
 
 
 @dataclass
 class SeedContext:
-    plan: Plan
+    plan: Plan | None
     user: User
     task_owner: User
     event: Situation
@@ -51,30 +41,19 @@ class SeedContext:
         return Lesson.objects.select_related("contribution__territory").get(pk=self.lessons[key].pk)
 
 
-def _is_seeded(plan: Plan) -> bool:
-    return Lesson.objects.filter(contribution__territory=plan.territory).exists()
-
-
-@transaction.atomic
-def seed_lessons(*, plan: Plan, users: tuple[User, User], path: Path = DATA_FILE) -> None:
-    """Seed the lessons, unless they exist or the plan has no finished exercise.
-
-    `users` is (coordinator, task owner).
-    """
-    past = Activation.objects.filter(scenario__plan=plan, ended_at__isnull=False).select_related("situation").first()
-    if past is None or _is_seeded(plan):
-        return
-    content = json.loads(path.read_text(encoding="utf-8"))
-    context = SeedContext(plan, *users, event=past.situation)
-    with translation.override("fr"):
-        steps = [
-            *_iter_review_steps(context, content["reviews"]),
-            *_iter_testimony_steps(context, content["testimonies"]),
-            *_iter_lesson_steps(context, content["lessons"]),
-        ]
-        for at, act in sorted(steps, key=lambda step: step[0]):
-            with clock.freeze(at):
-                act()
+def seed_lessons(
+    content: dict[str, Any], *, event: Situation, users: tuple[User, User], plan: Plan | None = None
+) -> None:
+    """Seed what was learnt from `event`. `users` is (coordinator, task owner); `plan` has the sections that change."""
+    context = SeedContext(plan, *users, event=event)
+    steps = [
+        *_iter_review_steps(context, content["reviews"]),
+        *_iter_testimony_steps(context, content["testimonies"]),
+        *_iter_lesson_steps(context, content["lessons"]),
+    ]
+    for at, act in sorted(steps, key=lambda step: step[0]):
+        with clock.freeze(at):
+            act()
 
 
 def _iter_review_steps(context: SeedContext, content: list[dict[str, Any]]) -> Iterator[TimedStep]:
@@ -86,7 +65,7 @@ def _seed_review(context: SeedContext, content: dict[str, Any]) -> None:
     """Seed a review. An intra-action review is not linked to the exercise, because the exercise is already closed."""
     is_intra_action = content["format"] == ReviewFormat.INTRA
     created = reviews_actions.create_review(
-        territory=context.plan.territory,
+        territory=context.event.territory,
         user=context.user,
         review_format=ReviewFormat(content["format"]),
         held_on=clock.today(),
@@ -107,7 +86,7 @@ def _iter_testimony_steps(context: SeedContext, content: list[dict[str, Any]]) -
 def _seed_testimony(context: SeedContext, content: dict[str, Any]) -> None:
     channel = Channel(content.get("channel", Channel.FORM))
     created = testimonies_actions.submit_testimony(
-        territory=context.plan.territory,
+        territory=context.event.territory,
         words=content["words"],
         speaker=Speaker(content["speaker"]),
         may_quote=content["quote"],

@@ -2,12 +2,9 @@
 
 import json
 import uuid
-from collections.abc import Callable
 from datetime import timedelta
 from pathlib import Path
 from typing import Any
-
-from django.utils.translation import gettext as _
 
 from boucle.after.library.articles import actions as articles_actions
 from boucle.after.library.models import Article
@@ -32,10 +29,8 @@ NOTEBOOK_ENTRIES = (
 SESSIONS_AGO, ARTICLES_AGO = timedelta(days=6), timedelta(days=20)
 
 
-def seed_demo(*, territory: Territory, user: User, progress: Callable[[str], object] = lambda message: None) -> None:
-    """Seed the library, unless the territory already has articles. `user` must coordinate the territory."""
-    if Article.objects.filter(contribution__territory=territory).exists():
-        return
+def seed_demo(*, territory: Territory, user: User) -> None:
+    """Seed the library. `user` must coordinate the territory."""
     for row in json.loads((DATA_DIR / "sheets.json").read_text(encoding="utf-8")):
         with clock.freeze(clock.now() - ARTICLES_AGO):
             first = _seed_article(territory, user, row)
@@ -45,8 +40,6 @@ def seed_demo(*, territory: Territory, user: User, progress: Callable[[str], obj
     with clock.freeze(clock.now() - SESSIONS_AGO):
         _seed_sessions(territory, user)
     _seed_notebook(territory, user)
-    articles = Article.objects.filter(contribution__territory=territory)
-    progress(_("Library: %(count)d") % {"count": articles.count()})
 
 
 def _seed_article(territory: Territory, user: User, row: dict[str, Any], reuse_of: Article | None = None) -> Article:

@@ -11,7 +11,7 @@ from boucle.after.lessons.models import Change
 from boucle.before.dominos.models import Schedule
 from boucle.demo import roles
 from boucle.foundation.situations.models import Situation
-from boucle.together.consultations.enums import Method
+from boucle.together.consultations.enums import Method, Stage
 from boucle.together.consultations.models import Consultation
 
 PARAMETER = "tour"  # in the URL, not the session, because public pages are cached for everybody
@@ -23,11 +23,11 @@ class Stop:
     hint: Any
     icon: str
     role: str  # a key of `roles.ROLES`
-    find_url: Callable[[Situation], str]  # "" if a visitor has deleted its subject
+    find_url: Callable[[Situation], str]  # "" until its subject is seeded, or if a visitor has deleted it
 
 
 def _find_results(flood: Situation) -> str:
-    surveys = Consultation.objects.filter(method=Method.DELPHI).order_by("pk")
+    surveys = Consultation.objects.filter(method=Method.DELPHI, stage=Stage.DECIDED).order_by("pk")
     return _reverse("consultations:results", surveys.values_list("contribution__reference").first())
 
 
@@ -52,30 +52,48 @@ def _reverse(route: str, arguments: tuple[str, ...] | None) -> str:
 
 STOPS = {
     "1": Stop(
-        _("Consult"), _("A Delphi survey shows where people agree."), "messages-square", "resident", _find_results
+        _("Consult"),
+        _("After January’s power cuts, a Delphi survey shows where people agree."),
+        "messages-square",
+        "resident",
+        _find_results,
     ),
-    "2": Stop(_("Write the plan"), _("Draft it, then check it against the law."), "book-open", "mayor", _find_plan),
+    "2": Stop(
+        _("Write the plan"),
+        _("The town writes its plan, then checks it against the law."),
+        "book-open",
+        "mayor",
+        _find_plan,
+    ),
     "3": Stop(
         _("Anticipate"), _("See what stops without electricity, hour by hour."), "zap-off", "resident", _find_simulation
     ),
     "4": Stop(
         _("Live through the crisis"),
-        _("Instructions, open places and mutual aid, as residents see them."),
+        _("Today, a flood: alerts, open places and mutual aid, as residents see them."),
         "life-buoy",
         "resident",
         lambda flood: roles.build_landing_url("resident", flood),
     ),
     "5": Stop(
         _("Run the crisis"),
-        _("Calls, teams, map and alerts, as the town hall sees them."),
+        _("Calls, teams and an evacuation, as the town hall sees them."),
         "siren",
         "mayor",
         lambda flood: roles.build_landing_url("mayor", flood),
     ),
     "6": Stop(
-        _("Learn from it"), _("A lesson ends in a visible change to the plan."), "lightbulb", "mayor", _find_lesson
+        _("Learn from it"),
+        _("The shelter opened on time today, because an exercise changed the plan."),
+        "lightbulb",
+        "mayor",
+        _find_lesson,
     ),
 }
+
+
+def list_ready_numbers(flood: Situation) -> list[str]:
+    return [number for number, stop in STOPS.items() if stop.find_url(flood)]
 
 
 def find_stop_url(number: str, flood: Situation) -> str:

@@ -15,16 +15,18 @@ from boucle.site.templatetags.components import TONES
 
 
 @never_cache
-@csrf_exempt  # checked by `_switch_role`, so that outside the demo every request gets a 404
+@csrf_exempt  # checked below, so that outside the demo every request gets a 404
 def try_role(request: HttpRequest, role: str) -> HttpResponse:
     """Sign in to the demo account of a role. The resident role has no account, so choosing it signs out."""
     if not settings.BOUCLE["DEMO"] or role not in roles.ROLES:
         raise Http404
-    return _switch_role(request, role)
+    # The tour's banner is on cached pages, which cannot carry a token. Other sites cannot forge the Origin header.
+    if request.headers.get("Origin") == f"{request.scheme}://{request.get_host()}":
+        return _switch_role(request, role)
+    return csrf_protect(_switch_role)(request, role)
 
 
 @require_POST
-@csrf_protect
 def _switch_role(request: HttpRequest, role: str) -> HttpResponse:
     flood, member = or_404(roles.find_flood()), roles.ROLES[role].member
     if member is None:

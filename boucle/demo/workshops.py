@@ -6,18 +6,15 @@ regular actions, with fictional participants and the clock set back.
 
 import json
 from collections import Counter
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import timedelta
 from pathlib import Path
 from random import Random
 from typing import Any
 
-from django.db import transaction
-
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.together.workshops.cards.actions import cards, marks, projects
 from boucle.together.workshops.models import Card, Participant, Step, Workshop
@@ -51,27 +48,13 @@ class DemoWorkshop:
             cards.create_card(step=step, text=text, place=cards.Place(lane, subjects[subject[0]] if subject else None))
 
 
-def _is_seeded(territory: Territory) -> bool:
-    return Workshop.objects.filter(contribution__territory=territory).exists()
-
-
-@transaction.atomic
-def seed_workshops(
-    *,
-    territory: Territory,
-    situation: Situation | None,
-    user: User,
-    log: Callable[[str], object] = lambda message: None,
-) -> None:
-    if _is_seeded(territory):
-        return
-    log("Ateliers…")
+def seed_workshops(*, territory: Territory, user: User) -> None:
     with clock.freeze(clock.now() - timedelta(days=DAYS_AGO + 10)):
-        _seed_models_workshop(_create_demo_workshop(territory, situation, user, "models"))
+        _seed_models_workshop(_create_demo_workshop(territory, user, "models"))
     with clock.freeze(clock.now() - timedelta(days=DAYS_AGO)):
-        _seed_questions_workshop(_create_demo_workshop(territory, situation, user, "innovation"))
+        _seed_questions_workshop(_create_demo_workshop(territory, user, "innovation"))
     with clock.freeze(clock.now() - timedelta(days=DAYS_AGO - 10)):
-        _seed_foresight_workshop(_create_demo_workshop(territory, None, user, "foresight"))
+        _seed_foresight_workshop(_create_demo_workshop(territory, user, "foresight"))
 
 
 def _load_data(chain: str) -> dict[str, Any]:
@@ -80,7 +63,7 @@ def _load_data(chain: str) -> dict[str, Any]:
     return content
 
 
-def _create_demo_workshop(territory: Territory, situation: Situation | None, user: User, chain: str) -> DemoWorkshop:
+def _create_demo_workshop(territory: Territory, user: User, chain: str) -> DemoWorkshop:
     content = _load_data(chain)
     workshop = steps_workshop.create_workshop(
         territory=territory,
@@ -88,7 +71,6 @@ def _create_demo_workshop(territory: Territory, situation: Situation | None, use
         title=content["title"],
         text=content["text"],
         chain=chain,
-        situation=situation,
         held_at=clock.now(),
         where=content["where"],
     )

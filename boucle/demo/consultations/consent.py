@@ -15,7 +15,6 @@ from boucle.together.consultations.enums import Access, Method, ObjectionOutcome
 from boucle.together.consultations.models import Consultation, Objection, Participant, Remark
 from boucle.together.consultations.rounds.actions import rounds
 
-NAME = "Consentement…"
 TITLE = "Prêter les clés des halls frais aux voisins pendant la canicule"
 CODE = "DEM0-C0DE-0002"
 STARTED_DAYS_AGO, REACTED_DAYS_AGO, OBJECTED_DAYS_AGO, AMENDED_DAYS_AGO, CLOSED_DAYS_AGO, DECIDED_DAYS_AGO = (

@@ -10,7 +10,6 @@ from typing import Any
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import rules as lifecycle_rules
-from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import Access, Method
 from boucle.together.consultations.models import Consultation
@@ -23,7 +22,6 @@ MIN_SCORE, MAX_SCORE = 1, 9
 @dataclass(frozen=True)
 class SeedContext:
     territory: Territory
-    situation: Situation | None
     coordinator: User
     facilitator: User
 

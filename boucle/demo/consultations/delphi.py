@@ -30,10 +30,9 @@ from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.rounds.actions import rounds
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
 
-NAME = "Delphi…"
 TITLE = "Délestage : que faire avant une coupure ?"
 SEED = 37
-STARTED_DAYS_AGO, SECOND_ROUND_DAYS_AGO, CLOSED_DAYS_AGO, DECIDED_DAYS_AGO = 62, 40, 26, 19
+STARTED_DAYS_AGO, SECOND_ROUND_DAYS_AGO, CLOSED_DAYS_AGO, DECIDED_DAYS_AGO = 135, 118, 104, 97  # before the plan
 NO_OPINION_RATE = 0.03
 CODING_ERROR_RATE = 0.12  # share of answers that the second coder gets wrong
 

@@ -19,7 +19,6 @@ from boucle.together.consultations.models import Consultation, Item, Round
 from boucle.together.consultations.rounds.actions import rounds
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
 
-NAME = "Voix et gommettes…"
 TITLE = "Trois jours à quarante degrés : par quoi commencer ?"
 SEED = 33
 STARTED_DAYS_AGO, CLOSED_DAYS_AGO, DECIDED_DAYS_AGO, OPEN_STARTED_DAYS_AGO = 31, 24, 22, 3

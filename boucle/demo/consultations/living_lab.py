@@ -3,8 +3,6 @@
 from datetime import timedelta
 from typing import Any
 
-from django.db import transaction
-
 from boucle.demo.consultations.context import SeedContext, get_deadline_in_days, load_data
 from boucle.demo.plans.context import days_ago
 from boucle.foundation.core import clock
@@ -19,18 +17,14 @@ from boucle.together.consultations.surveys import actions as surveys_actions
 from boucle.together.consultations.surveys import queries as surveys_queries
 from boucle.together.workshops.enums import LabGroup
 from boucle.together.workshops.lab import actions as lab_actions
-from boucle.together.workshops.models import Lab
 from boucle.together.workshops.steps.actions import workshop as steps_workshop
 
 BUDGET = 100_000
 BASKETS = [(0, 1)] * 8 + [(0, 2)] * 3  # indexes of projects
 
 
-@transaction.atomic
 def seed(context: SeedContext) -> None:
     territory, user, content = context.territory, context.coordinator, load_data("living_lab")
-    if Lab.objects.filter(territory=territory).exists():
-        return
     with clock.freeze(days_ago(300)):
         lab = lab_actions.save_lab(territory=territory, user=user, purpose=content["purpose"], is_recruiting=True)
         for number, (name, group, role) in enumerate(content["members"], 1):

@@ -20,7 +20,6 @@ from boucle.together.consultations.opinions import actions as opinions_actions
 from boucle.together.consultations.rounds.actions import rounds
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
 
-NAME = "Carte d’opinions…"
 TITLE = "Couper qui, protéger qui ?"
 SEED = 2027
 STARTED_DAYS_AGO, PUBLISHED_DAYS_AGO, PENDING_DAYS_AGO = 6, 4, 0.6
@@ -36,7 +35,6 @@ def seed(context: SeedContext) -> None:
             content,
             Method.OPINIONS,
             Access.PUBLIC,
-            situation=context.situation,
             is_hidden=False,
             is_open_to_statements=True,
         )

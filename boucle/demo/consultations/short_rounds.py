@@ -12,7 +12,6 @@ from boucle.together.consultations.models import Item, Participant
 from boucle.together.consultations.rounds.actions import rounds
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
 
-NAME = "Delphi ouvert…"
 TITLE = "Crue rapide : les douze premières heures"
 CODE = "DEM0-C0DE-0001"
 SEED = 12

@@ -13,10 +13,6 @@ CREATED_DAYS_AGO, OPENED_DAYS_AGO = 410, 400
 CHECKLIST_CODE, CHECKLIST_VERSION = "pgui", date(2019, 7, 7)
 
 
-def get_plan_name() -> str:
-    return str(load_data("sections")["name"])
-
-
 def seed_plan(territory: Territory, basin: Territory, coordinator: User, section_owner: User) -> SeedContext:
     content = load_data("sections")
     with clock.freeze(days_ago(CREATED_DAYS_AGO)):

@@ -1,4 +1,4 @@
-"""Template tags of the demo: its first page, and the way back to it."""
+"""Template tags of the demo: its first page, and the tour's banner."""
 
 from typing import Any
 
@@ -6,7 +6,7 @@ from django import template
 from django.conf import settings
 from django.template import Context
 
-from boucle.demo import roles, tour
+from boucle.demo import liege_basin, roles, story, tour
 
 register = template.Library()
 
@@ -14,14 +14,36 @@ register = template.Library()
 @register.inclusion_tag("demo/offer.html")
 def demo_offer() -> dict[str, Any]:
     """Render the tour and the roles, in the demo only. The forms carry a CSRF token, so the page must not be cached."""
-    if not settings.BOUCLE["DEMO"] or roles.find_flood() is None:
+    flood = roles.find_flood() if settings.BOUCLE["DEMO"] else None
+    if flood is None:
         return {}
-    return {"stops": tour.STOPS, "roles": roles.ROLES}
+    missing = story.list_missing()
+    return {
+        "stops": tour.STOPS,
+        "ready_numbers": tour.list_ready_numbers(flood),
+        "roles": roles.ROLES,
+        "basin": liege_basin.find_basin(),
+        "is_seeding": bool(missing),
+        "done": len(story.PARTS) - len(missing),
+        "total": len(story.PARTS),
+    }
 
 
 @register.inclusion_tag("demo/banner.html", takes_context=True)
 def demo_banner(context: Context) -> dict[str, Any]:
-    """Render the hint of the tour's current stop."""
+    """Render the hint of the tour's current stop, and buttons to the nearest stops that are ready."""
     request = context.get("request")
     number = request.GET.get(tour.PARAMETER, "") if request and settings.BOUCLE["DEMO"] else ""
-    return {"number": number, "stop": tour.STOPS.get(number), "total": len(tour.STOPS)}
+    flood = roles.find_flood() if number in tour.STOPS else None
+    if flood is None:
+        return {}
+    ready = [(each, tour.STOPS[each]) for each in tour.list_ready_numbers(flood)]
+    earlier = [(each, stop) for each, stop in ready if int(each) < int(number)]
+    later = [(each, stop) for each, stop in ready if int(each) > int(number)]
+    return {
+        "number": number,
+        "stop": tour.STOPS[number],
+        "total": len(tour.STOPS),
+        "previous": earlier[-1:],
+        "following": later[:1],
+    }

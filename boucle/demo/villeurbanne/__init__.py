@@ -1,30 +1,41 @@
-"""Seed the whole cycle in Villeurbanne: a plan, dominoes, an exercise and its lesson, a flood and a workshop."""
+"""Seed Villeurbanne's year: load shedding in January, a Delphi survey, a plan, an exercise, then today's flood."""
 
 from collections.abc import Callable
 
-from django.db import transaction
-from django.utils import translation
-
-from boucle.demo import lessons, seed
-from boucle.demo.villeurbanne import context, flood, plan, power_cut
-from boucle.foundation.accounts.models import User
+from boucle.demo import directory, lessons, research, seed, workshops
+from boucle.demo.consultations.context import SeedContext
+from boucle.demo.villeurbanne import context, outage, plan, shedding
+from boucle.foundation.core import clock
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.addresses import actions as addresses_actions
-from boucle.foundation.territories.models import Territory
 
 
-@transaction.atomic
-def seed_cycle(progress: Callable[[str], object] = lambda message: None) -> None:
-    """Seed Villeurbanne, unless it is already seeded. The Lyon basin must be seeded first."""
-    if User.objects.filter(email=context.MAYOR.email).exists():
-        return
-    progress("Villeurbanne…")
-    basin, town = Territory.objects.get(name=seed.BASIN_NAME), Territory.objects.get(code=context.CODE)
-    mayor, dispatcher, facilitator = (seed.create_member(each, basin, {town.code: town}) for each in context.MEMBERS)
+def open_town() -> None:
+    with clock.freeze(shedding.get_start()):
+        town = territories_actions.open_territory(territory=context.get_town())
+        for member in context.MEMBERS:
+            seed.create_member(member, town)
+    territories_actions.import_outlines(features=context.load_outline()["features"])
     addresses_actions.load_addresses(paths=[context.DATA_DIR / "addresses.csv"])
-    with translation.override("fr"):
-        scenario = plan.seed_plan(town, mayor)
-        power_cut.seed_dominos(town, mayor)
-        plan.seed_past_exercise(scenario, mayor)
-        lessons.seed_lessons(plan=scenario.plan, users=(mayor, mayor), path=context.DATA_DIR / "learning.json")
-        flood.seed_crisis(scenario, mayor, dispatcher)
-        flood.seed_open_workshop(basin, facilitator)
+
+
+def seed_preparation() -> None:
+    town, mayor = context.get_town(), context.MAYOR.get_user()
+    scenario = plan.seed_plan(town, mayor)
+    outage.seed_dominos(town, mayor)
+    exercise = plan.seed_past_exercise(scenario, mayor)
+    lessons.seed_lessons(context.load_data("learning"), event=exercise, plan=scenario.plan, users=(mayor, mayor))
+
+
+def seed_consultation(seed_method: Callable[[SeedContext], None]) -> None:
+    seed_method(SeedContext(context.get_town(), context.COORDINATOR.get_user(), context.FACILITATOR.get_user()))
+
+
+def seed_workshops() -> None:
+    workshops.seed_workshops(territory=context.get_town(), user=context.COORDINATOR.get_user())
+
+
+def seed_actors() -> None:
+    coordinator = context.COORDINATOR.get_user()
+    directory.seed_actors(context.load_data("actors"), user=coordinator)
+    research.seed_research(context.load_data("research"), territory=context.get_town(), user=coordinator)

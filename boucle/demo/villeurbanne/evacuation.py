@@ -2,6 +2,7 @@
 
 from datetime import timedelta
 
+from boucle.demo.villeurbanne import alerts
 from boucle.demo.villeurbanne.context import load_data
 from boucle.during.crisis.enums import PartyKind, PartyStatus, StatusSource, ZoneKind
 from boucle.during.crisis.maps import address_base
@@ -23,6 +24,7 @@ def seed_evacuation(room: Room, mayor: User) -> None:
         shape = address_base.locate_streets(town, [street])[0]
         draft = zones_actions.ZoneDraft(ids.uuid7(), ZoneKind.EVACUATED, street, [street], shape)
         zones_actions.create_zone(room=room, user=mayor, draft=draft, is_public=True)
+        alerts.publish_alert(room, content["alert"])
         orders.assign_streets(room=room, user=mayor, name=team, streets=[street])
         name, address, size, counts = content["site"]
         site = reports.add_party(

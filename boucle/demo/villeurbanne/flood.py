@@ -1,14 +1,13 @@
 """Seed the flood under way in Villeurbanne, and a workshop that is waiting for its facilitator."""
 
-from datetime import datetime, timedelta
+from datetime import timedelta
 from typing import Any
 
 from boucle.before.plans.activation.actions import call_out
 from boucle.before.plans.models import Recipient, Refuge, Scenario
-from boucle.demo.villeurbanne import evacuation, plan
-from boucle.demo.villeurbanne.context import load_data
+from boucle.demo.villeurbanne import alerts, context, evacuation, listings, mutual_aid, plan
+from boucle.demo.villeurbanne.context import load_data, minutes_ago
 from boucle.during.crisis import actions as crisis_actions
-from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.enums import AlertChannel, ZoneKind
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Room
@@ -17,41 +16,45 @@ from boucle.during.crisis.signals.actions import attention, calls
 from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.during.crisis.team.actions import tasks
 from boucle.during.crisis.workspace import actions as workspace_actions
-from boucle.during.crisis.workspace import queries as workspace_queries
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks.actions import TaskDraft
-from boucle.foundation.territories.models import Territory
 from boucle.together.workshops.cards.actions import cards
 from boucle.together.workshops.people import actions as people_actions
 from boucle.together.workshops.steps.actions import workshop as workshop_actions
 
 STARTED_MINUTES_AGO, SHELTER_MINUTES_AGO, ALERT_MINUTES_AGO = 80, 40, 55
-ALERT_DURATION = timedelta(hours=24)
+TASK_DELAY = timedelta(hours=2)
 
 
-def seed_crisis(scenario: Scenario, mayor: User, dispatcher: User) -> None:
-    content = load_data("flood")
-    with clock.freeze(_minutes_ago(STARTED_MINUTES_AGO)):
+def seed_crisis() -> None:
+    content, mayor, dispatcher = load_data("flood"), context.MAYOR.get_user(), context.DISPATCHER.get_user()
+    scenario = plan.get_flood_scenario()
+    with clock.freeze(minutes_ago(STARTED_MINUTES_AGO)):
         room = _start_crisis(scenario, mayor, content)
-    with clock.freeze(_minutes_ago(STARTED_MINUTES_AGO - 2)):
+    with clock.freeze(minutes_ago(STARTED_MINUTES_AGO - 2)):
         for recipient in Recipient.objects.filter(activation__situation=room.pk):
             call_out.record_answer(recipient=recipient, is_coming=True)
     for zone in content["zones"]:
         _seed_zone(room, mayor, zone)
-    with clock.freeze(_minutes_ago(SHELTER_MINUTES_AGO)):
+    with clock.freeze(minutes_ago(SHELTER_MINUTES_AGO)):
         refuge = Refuge.objects.get(section__plan=scenario.plan)
         shelter = opening.open_refuge(room=room, user=mayor, refuge=refuge)[0]
         households = [register.HouseholdDraft(*household) for household in content["households"]]
         register.check_in(shelter=shelter, user=mayor, drafts=households, form_key=ids.uuid7())
-    _seed_alert(room, mayor, dispatcher, content)
+    _seed_alert(room, mayor, content)
     evacuation.seed_evacuation(room, mayor)
     plan.finish_tasks_due(room.situation, mayor, before=clock.now())
     for number, call in enumerate(content["calls"]):
-        with clock.freeze(_minutes_ago(call["ago"])):
+        with clock.freeze(minutes_ago(call["ago"])):
             _seed_call(room, mayor if "task" in call else dispatcher, call, phone=f"+3363998021{number}")
+    for email, title in content["own_tasks"]:
+        draft = TaskDraft(title, owner=User.objects.get(email=email), due_at=clock.now() + TASK_DELAY)
+        tasks.add_task(room=room, user=mayor, draft=draft)
+    listings.seed_for_crisis(room.situation, "flood")
+    mutual_aid.seed_mutual_aid(town=room.situation.territory, user=context.COORDINATOR.get_user())
 
 
 def _seed_call(room: Room, user: User, call: dict[str, Any], phone: str) -> None:
@@ -60,14 +63,14 @@ def _seed_call(room: Room, user: User, call: dict[str, Any], phone: str) -> None
     if "task" in call:
         role, title = call["task"]
         signal = room.signals.latest("pk")
-        draft = TaskDraft(title, role, due_at=clock.now() + timedelta(hours=2), place=call["place"])
+        draft = TaskDraft(title, role, due_at=clock.now() + TASK_DELAY, place=call["place"])
         signal.tasks.add(tasks.add_task(room=room, user=user, draft=draft))
         attention.mark_read(signal)
 
 
-def _seed_alert(room: Room, mayor: User, writer: User, content: dict[str, Any]) -> None:
+def _seed_alert(room: Room, mayor: User, content: dict[str, Any]) -> None:
     town = room.situation.territory
-    with clock.freeze(_minutes_ago(ALERT_MINUTES_AGO)):
+    with clock.freeze(minutes_ago(ALERT_MINUTES_AGO)):
         for number, (name, address) in enumerate(content["subscribers"]):
             details = subscriptions.Details(
                 territory=town,
@@ -78,42 +81,27 @@ def _seed_alert(room: Room, mayor: User, writer: User, content: dict[str, Any]) 
                 language="fr",
             )
             subscriptions.enrol(details, user=mayor)
-        draft = publication.AlertDraft(
-            ids.uuid7(), [content["alert"]], clock.now(), clock.now() + ALERT_DURATION, event="flood"
-        )
-        publication.approve_alert(alert=publication.create_alert(room=room, user=writer, draft=draft), user=mayor)
-
-
-def _minutes_ago(minutes: int) -> datetime:
-    return clock.now() - timedelta(minutes=minutes)
+        alerts.publish_alert(room, content["alert"])
 
 
 def _start_crisis(scenario: Scenario, mayor: User, content: dict[str, Any]) -> Room:
-    town = scenario.plan.territory
-    other = workspace_queries.find_same_crisis(town, Nature.REAL, scenario)  # a visitor may have started one
-    draft = workspace_actions.CrisisDraft(
-        content["name"],
-        Nature.REAL,
-        ids.uuid7(),
-        scenario,
-        phone=content["phone"],
-        distinct_from=other.pk if other else None,
-    )
-    return crisis_actions.get_or_create_room(workspace_actions.start_crisis(territory=town, user=mayor, draft=draft))
+    draft = workspace_actions.CrisisDraft(content["name"], Nature.REAL, ids.uuid7(), scenario, phone=content["phone"])
+    situation = workspace_actions.start_crisis(territory=scenario.plan.territory, user=mayor, draft=draft)
+    return crisis_actions.get_or_create_room(situation)
 
 
 def _seed_zone(room: Room, user: User, zone: dict[str, Any]) -> None:
     shape = shapes.load_shape(zone["shape"])
     draft = zones_actions.ZoneDraft(ids.uuid7(), ZoneKind(zone["kind"]), zone["where"], shape=shape, is_drawn=True)
-    with clock.freeze(_minutes_ago(zone["ago"])):
+    with clock.freeze(minutes_ago(zone["ago"])):
         zones_actions.create_zone(room=room, user=user, draft=draft, is_public=True)
 
 
-def seed_open_workshop(territory: Territory, facilitator: User) -> None:
-    content = load_data("flood")["workshop"]
+def seed_open_workshop() -> None:
+    content, facilitator = load_data("flood")["workshop"], context.FACILITATOR.get_user()
     fields = {name: content[name] for name in ("title", "text", "where")}
     workshop = workshop_actions.create_workshop(
-        territory=territory, user=facilitator, chain="innovation", held_at=clock.now(), **fields
+        territory=context.get_town(), user=facilitator, chain="innovation", held_at=clock.now(), **fields
     )
     workshop = workshop_actions.go_to_step(workshop=workshop, user=facilitator, number=1)
     step = workshop.steps.get(number=1)

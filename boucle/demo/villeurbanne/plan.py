@@ -10,7 +10,7 @@ from boucle.before.plans.models import Plan, Scenario
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.commons.moderation.actions import close
 from boucle.demo.plans.context import days_ago
-from boucle.demo.villeurbanne.context import load_data
+from boucle.demo.villeurbanne.context import CODE, load_data
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
@@ -35,10 +35,15 @@ def seed_plan(town: Territory, mayor: User) -> Scenario:
             for section in each.sections.select_related("contribution").order_by("pk"):
                 sections_actions.publish_section(section=section, user=mayor)
         actions.add_milestone(plan=plan, user=mayor, type=MilestoneType.ADOPTED, on=clock.today())
-    return Scenario.objects.select_related("plan__territory", "template").get(plan=plan, hazard=Hazard.FLOOD)
+    return get_flood_scenario()
 
 
-def seed_past_exercise(scenario: Scenario, mayor: User) -> None:
+def get_flood_scenario() -> Scenario:
+    scenarios = Scenario.objects.select_related("plan__territory", "template")
+    return scenarios.get(plan__territory__code=CODE, hazard=Hazard.FLOOD)
+
+
+def seed_past_exercise(scenario: Scenario, mayor: User) -> Situation:
     start = days_ago(EXERCISE_DAYS_AGO)
     with clock.freeze(start):
         activation = activations.activate_scenario(
@@ -53,7 +58,7 @@ def seed_past_exercise(scenario: Scenario, mayor: User) -> None:
     with clock.freeze(end):
         dropped = list(tasks.values_list("pk", flat=True))
         activations.end_activation(activation=activation, user=mayor, dropped=dropped, reason="Fin de l’exercice.")
-        close.close_situation(situation=activation.situation, by=mayor)
+        return close.close_situation(situation=activation.situation, by=mayor)
 
 
 def finish_tasks_due(situation: Situation, user: User, *, before: datetime) -> None:

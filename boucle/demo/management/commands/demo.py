@@ -1,18 +1,26 @@
-"""`boucle demo`: seed the demo on first use, then serve it."""
+"""`boucle demo`: seed what the tour needs, serve it, and seed the rest meanwhile."""
 
+import multiprocessing
+import os
+import signal
+import socket
+import time
 from argparse import ArgumentParser
+from collections.abc import Iterable
 from typing import Any
 
 from django.conf import settings
 from django.core.management import call_command
 from django.core.management.base import BaseCommand, CommandError
+from django.db import connections
 from django.utils.translation import gettext as _
 
-from boucle.demo import liege_basin, seed, villeurbanne
+from boucle.demo import seed, story
 from boucle.foundation.core import progress
-from boucle.foundation.lifecycle import jobs
 from boucle.foundation.server import schema
 from boucle.foundation.territories.basemap import loader, tilefile
+
+PAUSE_SECONDS = 0.25  # a writer that waits for SQLite's lock tries again every 0.1 s
 
 
 class Command(BaseCommand):
@@ -26,27 +34,60 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         if not settings.BOUCLE["DEMO"]:
             raise CommandError(_("The demo has a database of its own. Run: make demo, or set BOUCLE_DEMO=1."))
-        schema.migrate(on_progress=progress.print_to(self.stdout))
-        if not seed.is_seeded():
-            self.seed()
-        if tilefile.get_basemap() is None:
-            loader.load_basemap(seed.DATA_DIR / "streets.geojson.gz", lambda step, done, whole: None)
-        seed.seed_participation(progress=self.stdout.write)
-        villeurbanne.seed_cycle(progress=self.stdout.write)
-        liege_basin.seed_all(progress=self.stdout.write)
-        while jobs.process_outbox():
-            pass
-        self.print_introduction(options["host"], options["port"])
-        if not options["only_make"]:
-            call_command("serve", host=options["host"], port=options["port"])
+        host, port = options["host"], options["port"]
+        self.print_line = progress.print_to(self.stdout)
+        schema.migrate(on_progress=self.print_line)
+        if story.has_other_data():
+            message = _("This demo comes from an earlier version. Delete %(folder)s to get the current one.")
+            self.print_line(message % {"folder": settings.DATA})
+        if options["only_make"]:
+            self.seed(story.PARTS)
+            _load_streets()
+            story.run_queued_jobs()
+            return
+        self.seed(story.FIRST_PARTS)
+        self.print_introduction(host, port)
+        connections.close_all()  # a forked process must open its own
+        seeder = multiprocessing.get_context("fork").Process(
+            target=self.seed_while_serving, args=[host, port, os.getpid()], name="seeder", daemon=True
+        )
+        seeder.start()
+        call_command("serve", host=host, port=port)
 
-    def seed(self) -> None:
-        self.stdout.write("Communes, themes…")
-        call_command("territories", "load", verbosity=0)
-        call_command("themes", "load", verbosity=0)
-        self.stdout.write("Fiches…")
-        seed.seed_fiches(progress=self.stdout.write)
+    def seed(self, parts: Iterable[story.Part]) -> None:
+        for part in story.list_missing(parts):
+            position = {"done": story.PARTS.index(part) + 1, "total": len(story.PARTS)}
+            self.print_line(_("Demo data: %(done)d of %(total)d") % position)
+            story.seed_part(part)
+
+    def seed_while_serving(self, host: str, port: int, server_pid: int) -> None:
+        signal.signal(signal.SIGINT, signal.SIG_IGN)  # the server handles Ctrl-C, and ends this process as it exits
+        _load_streets()
+        # The server writes to the database as it starts, and must not wait for a part.
+        while os.getppid() == server_pid and not _is_listening(host, port):
+            time.sleep(PAUSE_SECONDS)
+        missing = story.list_missing()
+        for part in missing:
+            if os.getppid() != server_pid:
+                return
+            story.seed_part(part)
+            time.sleep(PAUSE_SECONDS)
+        if missing:
+            self.print_line(_("The demo is complete."))
 
     def print_introduction(self, host: str, port: int) -> None:
-        self.stdout.write("\n" + _("Open %(address)s and choose a role.") % {"address": f"http://{host}:{port}/"})
-        self.stdout.write(_("Mail stays here: %(address)s") % {"address": f"http://{host}:{port}/mailbox/"} + "\n\n")
+        self.print_line("\n" + _("Open %(address)s and choose a role.") % {"address": f"http://{host}:{port}/"})
+        self.print_line(_("Mail stays here: %(address)s") % {"address": f"http://{host}:{port}/mailbox/"} + "\n\n")
+
+
+def _load_streets() -> None:
+    if tilefile.get_basemap() is None:
+        loader.load_basemap(seed.DATA_DIR / "streets.geojson.gz", lambda step, done, whole: None)
+
+
+def _is_listening(host: str, port: int) -> bool:
+    try:
+        socket.create_connection((host, port), timeout=1).close()
+    except OSError:
+        return False
+    return True

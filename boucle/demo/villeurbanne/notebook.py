@@ -1,11 +1,8 @@
 """Seed the demo's kit, and its parents' space with one sheet per age range."""
 
-from django.db import transaction
-
 from boucle.after.library.enums import AgeRange, ArticleType, NotebookPreset
 from boucle.after.library.notebooks import actions
-from boucle.foundation.accounts.models import User
-from boucle.foundation.territories.models import Territory
+from boucle.demo.villeurbanne import context
 
 TITLE = "Parents pendant les coupures"
 INTRODUCTION = "Il fait nuit à 17 h, l’école ferme plus tôt, le lait est froid. Voici qui peut vous aider."
@@ -17,11 +14,8 @@ SHEETS = {
 }
 
 
-@transaction.atomic
-def seed_notebooks(*, territory: Territory, user: User) -> None:
-    """Seed both notebooks, unless the territory already has one."""
-    if territory.notebooks.exists():
-        return
+def seed_notebooks() -> None:
+    territory, user = context.get_town(), context.COORDINATOR.get_user()
     actions.start_preset(territory=territory, user=user, preset=NotebookPreset.KIT)
     notebook = actions.start_preset(territory=territory, user=user, preset=NotebookPreset.PARENTS)
     for age, (title, text) in SHEETS.items():

@@ -4,6 +4,7 @@ from boucle.before.dominos.files import actions as files_actions
 from boucle.before.dominos.files import parser
 from boucle.before.dominos.inventory import actions as inventory_actions
 from boucle.before.dominos.schedules import actions as schedules_actions
+from boucle.demo import dominos
 from boucle.demo.villeurbanne.context import DATA_DIR
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -11,6 +12,12 @@ from boucle.foundation.territories.models import Territory
 
 INTRODUCTION = "**Tout ceci est inventé** : aucun chiffre ne décrit un réseau réel."
 CUT_MINUTES = (17 * 60, 22 * 60)
+MEASURES = (
+    dominos.DemoMeasure("Batteries de 6 h au relais des Buers", 18_000, "au printemps", "m-nord", "f-nord", 6),
+    dominos.DemoMeasure("Groupe mobile au surpresseur", 0, "le jour même", "p-nord", "f-nord", 6),
+    dominos.DemoMeasure("Réserve de carburant à l’EHPAD", 900, "une semaine", "h-parc", "f-nord", 8),
+    dominos.DemoMeasure("Onze batteries prêtées par la pharmacie", 3_300, "trois semaines", "d-nord", "f-nord", 6),
+)
 
 
 def seed_dominos(town: Territory, mayor: User) -> None:
@@ -24,4 +31,5 @@ def seed_dominos(town: Territory, mayor: User) -> None:
         inventory=inventory, user=mayor, name="Cinq heures sans courant aux Buers", day=clock.today()
     )
     schedules_actions.add_cut(schedule=schedule, user=mayor, start=CUT_MINUTES[0], end=CUT_MINUTES[1], tranche="A")
+    dominos.seed_measures(inventory, mayor, MEASURES)
     inventory_actions.open_to_public(inventory=inventory, user=mayor)

@@ -1,19 +1,14 @@
-"""Seed fictional needs and offers of help during a power cut, and a campaign of welfare calls."""
+"""Seed fictional needs and offers of help during the flood, and a campaign of welfare calls."""
 
-import json
-from collections.abc import Callable
-from datetime import timedelta
-from pathlib import Path
 from typing import Any
 
-from django.db import transaction
-
+from boucle.demo.villeurbanne.context import load_data, minutes_ago
 from boucle.during.mutual_aid.actions import claim_need, lower_urgency
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.enums import ANY_TIME_SLOT, NOT_SENSITIVE, Outcome, Stage, TrustLevel
 from boucle.during.mutual_aid.matching.actions import workflow
 from boucle.during.mutual_aid.matching.actions.notifications import record_call
-from boucle.during.mutual_aid.models import Campaign, Need, Offer
+from boucle.during.mutual_aid.models import Campaign, Offer
 from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.during.mutual_aid.offers import actions as offers_actions
 from boucle.during.mutual_aid.register.actions import import_people
@@ -24,27 +19,17 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.territories.models import Territory
 
-DATA_PATH = Path(__file__).parent / "data" / "mutual_aid.json"
 CALLS_MADE = 14  # out of the campaign's thirty people
+OFFERS_MINUTES_AGO, CAMPAIGN_MINUTES_AGO = 68, 30
 
 
-@transaction.atomic
-def seed_mutual_aid(
-    *, territory: Territory, user: User, progress: Callable[[str], object] = lambda message: None
-) -> None:
-    if Need.objects.filter(contribution__territory__outward__outside=territory).exists():
-        return
-    progress("Voisins…")
-    data = json.loads(DATA_PATH.read_text(encoding="utf-8"))
-    communes = {row["commune"] for part in ("needs", "offers") for row in data[part]}
-    places = {
-        commune.name: commune for commune in Territory.objects.filter(name__in=communes, outward__outside=territory)
-    }
-    offers = [_seed_offer(places[row["commune"]], user, row) for row in data["offers"]]
+def seed_mutual_aid(*, town: Territory, user: User) -> None:
+    data = load_data("mutual_aid")
+    offers = [_seed_offer(town, user, row) for row in data["offers"]]
     for row in data["needs"]:
-        with clock.freeze(clock.now() - timedelta(hours=row["hours_ago"])):
-            _seed_need(places[row["commune"]], user, row, offers)
-    _seed_campaign(territory, user, data["calls"])
+        with clock.freeze(minutes_ago(row["ago"])):
+            _seed_need(town, user, row, offers)
+    _seed_campaign(town, user, data["calls"])
 
 
 def _build_point(commune: Territory, row: dict[str, Any]) -> dict[str, Any]:
@@ -66,7 +51,7 @@ def _seed_offer(commune: Territory, user: User, row: dict[str, Any]) -> Offer:
         **_build_point(commune, row),
     }
     contact = ContactDetails(name=row["name"], email=row["email"], phone=row["phone"])
-    with clock.freeze(clock.now() - timedelta(days=3)):
+    with clock.freeze(minutes_ago(OFFERS_MINUTES_AGO)):
         result = offers_actions.create_offer(
             territory=commune, content=content, contact=contact, follow=lambda secret: ""
         )
@@ -108,7 +93,7 @@ def _seed_campaign(territory: Territory, user: User, data: dict[str, Any]) -> Ca
         ListedPerson(name, street, (f"04 65 71 09 {number:02}",), remarks)
         for number, (name, street, remarks) in enumerate(data["people"])
     ]
-    with clock.freeze(clock.now() - timedelta(hours=2)):
+    with clock.freeze(minutes_ago(CAMPAIGN_MINUTES_AGO)):
         rows = import_people(territory=territory, user=user, people=people)
         campaign = calls_actions.start_campaign(
             territory=territory,
