@@ -15,7 +15,7 @@ from benchmarks import figures, ground, web
 
 TARGET_SECONDS = 3
 NETWORK = {"offline": False, "latency": 300, "downloadThroughput": 20_000, "uploadThroughput": 20_000}
-PATHS = ("/t/villeurbanne/", "/t/bassin-lyonnais/alerts/", "/t/bassin-lyonnais/neighbours/ask/")
+PATHS = ("/t/villeurbanne/", "/t/villeurbanne/alerts/", "/t/villeurbanne/neighbours/ask/")
 # Links and forms need no script, so a page is usable once it is painted and wholly parsed.
 USABLE_AT = """() => new Promise(done => new PerformanceObserver(paints => done(Math.max(
     paints.getEntries().at(-1).startTime, performance.getEntriesByType("navigation")[0].domInteractive,

@@ -33,7 +33,12 @@ SQL_OF_OUR_OWN = {
     "boucle/together/consultations": ("tests/together/consultations/test_votes_export.py",),
     "boucle/together/directory": ("tests/together/directory/test_directory.py",),
 }
-END_TO_END = ("tests/site/test_demo.py", "tests/site/test_planted_secrets.py", "tests/journeys/test_kill.py")
+END_TO_END = (
+    "tests/site/test_demo.py",
+    "tests/site/test_demo_story.py",
+    "tests/site/test_planted_secrets.py",
+    "tests/journeys/test_kill.py",
+)
 PATTERNS = ("tests/during/crisis/test_log_pages.py",)  # each engine has its own regular expressions
 WRITTEN_SQL = re.compile(r"connection\.vendor|\.execute(many)?\(|RawSQL|\.raw\(")
 # Source text that reveals a test of constraints, threads or real transactions.

@@ -48,7 +48,6 @@ def _load_all_communes() -> None:
 
 FIRST_PARTS = (  # what the roles and the tour need, apart from the Delphi survey
     Part("territories", _open_territories),
-    Part("shedding", shedding.seed_crisis),
     Part("preparation", villeurbanne.seed_preparation),
     Part("flood", flood.seed_crisis),
     Part("open-workshop", flood.seed_open_workshop),
@@ -57,6 +56,7 @@ ALL_COMMUNES = Part("communes", _load_all_communes)
 PARTS = (
     *FIRST_PARTS,
     Part("delphi", partial(villeurbanne.seed_consultation, delphi.seed)),
+    Part("shedding", shedding.seed_crisis),
     Part("listings", listings.seed_permanent),
     Part("notebooks", notebook.seed_notebooks),
     Part("actors", villeurbanne.seed_actors),

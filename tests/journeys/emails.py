@@ -19,7 +19,8 @@ from boucle.before.plans.models import Note, Section
 from boucle.before.plans.notes import actions as notes_actions
 from boucle.commons.moderation import jobs as moderation_jobs
 from boucle.commons.moderation.actions import situation_review
-from boucle.demo import liege_basin, seed
+from boucle.demo import liege_basin
+from boucle.demo.villeurbanne import context as villeurbanne
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.enums import AlertChannel, FirstHand
@@ -80,14 +81,14 @@ class ReceivedEmail:
 
 def send_sample_emails() -> Iterator[ReceivedEmail]:
     """Send some of each kind, the demo's included, except those of a crisis room."""
-    basin = Territory.objects.get(name=seed.BASIN_NAME)
-    coordinator = User.objects.get(email=seed.MEMBERS[0].email)
-    queue_fiche_emails(basin, rules.Principal(user=coordinator))
-    queue_visitor_emails(basin, coordinator)
-    queue_plan_and_lesson_emails(User.objects.get(email=liege_basin.MEMBERS[0].email))
-    queue_member_emails(basin, coordinator)
-    queue_panel_emails(basin)
-    queue_workshop_emails(basin, coordinator)
+    town = villeurbanne.get_town()
+    coordinator = villeurbanne.COORDINATOR.get_user()
+    queue_fiche_emails(town, rules.Principal(user=coordinator))
+    queue_visitor_emails(town, coordinator)
+    queue_plan_and_lesson_emails(liege_basin.COORDINATOR.get_user())
+    queue_member_emails(town, coordinator)
+    queue_panel_emails(town)
+    queue_workshop_emails(town, coordinator)
     while jobs.process_outbox():
         pass
     Subscription.objects.filter(confirmed_at__isnull=False).update(next_at=clock.now())
@@ -98,12 +99,12 @@ def send_sample_emails() -> Iterator[ReceivedEmail]:
 
 
 def send_room_emails() -> Iterator[ReceivedEmail]:
-    basin = Territory.objects.get(name=seed.BASIN_NAME)
-    coordinator = User.objects.get(email=seed.MEMBERS[0].email)
+    town = villeurbanne.get_town()
+    coordinator = villeurbanne.COORDINATOR.get_user()
     OutgoingEmail.objects.all().delete()
-    queue_observation_emails(basin, coordinator)
-    queue_report_emails(basin, coordinator)
-    queue_alert_emails(basin, coordinator)
+    queue_observation_emails(town, coordinator)
+    queue_report_emails(town, coordinator)
+    queue_alert_emails(town, coordinator)
     return read_mailbox()
 
 
@@ -181,22 +182,22 @@ def queue_observation_emails(territory: Territory, coordinator: User) -> None:
     )
 
 
-def queue_fiche_emails(basin: Territory, by: rules.Principal) -> None:
+def queue_fiche_emails(town: Territory, by: rules.Principal) -> None:
     """Queue a fiche's receipt, the decisions on it and its edits, and its review request."""
-    proposed = initiatives_factories.proposed(basin)
+    proposed = initiatives_factories.proposed(town)
     row, author = proposed.contribution, rules.Principal(secret=proposed.secret)
     lifecycle_actions.publish(contribution=row, by=by)
     lifecycle_actions.revise(contribution=row, content={"text": "De 9 h à midi."}, by=author)
     lifecycle_actions.publish(contribution=row, by=by)
     lifecycle_actions.revise(contribution=row, content={"text": "Le soir aussi."}, by=author)
     lifecycle_actions.reject(contribution=row, by=by, reason=Reason.UNVERIFIABLE)
-    lifecycle_actions.merge(contribution=initiatives_factories.proposed(basin).contribution, into=row, by=by)
-    initiatives_factories.proposed(basin)  # left undecided, so it escalates
+    lifecycle_actions.merge(contribution=initiatives_factories.proposed(town).contribution, into=row, by=by)
+    initiatives_factories.proposed(town)  # left undecided, so it escalates
     Contribution.objects.filter(pk=row.pk).update(review_on=clock.today())
     moderation_jobs.run_reviews()
 
 
-def queue_visitor_emails(basin: Territory, user: User) -> None:
+def queue_visitor_emails(town: Territory, user: User) -> None:
     reachable = Contact.objects.filter(purpose=Purpose.AUTHOR).exclude(email="")
     rows = Contribution.objects.filter(kind="initiative", state=State.PUBLISHED, contacts__in=reachable).order_by("-pk")
     row, claimed = rows[:2]  # whoever claims a fiche replaces its author and gets their emails
@@ -216,7 +217,7 @@ def queue_visitor_emails(basin: Territory, user: User) -> None:
     )
     for email in ("awa@boucle.example", "lea@boucle.example"):
         made = messages_actions.subscribe(
-            email=email, territory=basin, theme=None, rhythm=Frequency.HOURLY, language="fr"
+            email=email, territory=town, theme=None, rhythm=Frequency.HOURLY, language="fr"
         )
     assert made is not None
     messages_actions.confirm_subscription(subscription=made)

@@ -8,7 +8,6 @@ from playwright.sync_api import Page, expect
 from boucle.after.lessons.models import Lesson, Review
 from boucle.before.plans.models import Activation, Plan
 from boucle.demo import liege_basin, seed
-from tests.factories import demo as demo_factories
 from tests.site import axe
 from tests.site.form_delay import backdate_form
 
@@ -19,7 +18,7 @@ SEEN = "Au 22, la pression était faible pendant tout l’essai."
 
 @pytest.fixture
 def plan(own_demo: None) -> Plan:
-    return demo_factories.get_demo_plan()
+    return liege_basin.get_plan()
 
 
 def learn(page: Page, plan: Plan) -> None:
@@ -79,7 +78,7 @@ def read_the_section(page: Page, plan: Plan) -> None:
 def decide_lesson(page: Page, place: str) -> None:
     """The coordinator has a lesson decided; a refusal without its reason is sent back."""
     page.goto(f"/account/login/?next=/t/{place}/lessons/work/")
-    page.fill("input[name=login]", liege_basin.MEMBERS[0].email)
+    page.fill("input[name=login]", liege_basin.COORDINATOR.email)
     page.fill("input[name=password]", seed.PASSWORD)
     page.locator("form:has([name=password]) button").first.click()
     page.get_by_role("link", name="Le dernier bus passe avant l’ouverture de la salle").click()

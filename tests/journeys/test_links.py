@@ -1,6 +1,6 @@
 """Every link, button and email of the demo works for every role.
 
-Covers a running situation, an open exercise, an ended exercise and a closed flood.
+Covers a running situation, an open exercise, an ended exercise and a closed crisis.
 """
 
 from collections.abc import Callable, Iterator
@@ -17,6 +17,7 @@ from boucle.before.dominos.models import Schedule
 from boucle.before.plans.models import Plan
 from boucle.demo import liege_basin, seed
 from boucle.demo.consultations import consent, short_rounds
+from boucle.demo.villeurbanne import context as villeurbanne
 from boucle.during.crisis.models import Signal
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
@@ -53,27 +54,23 @@ def visitor() -> Reader:
     ]
 
 
-def member(email: str) -> User:
-    return User.objects.get(email=email)
-
-
 def referent() -> Reader:
-    """In charge of one commune, which has no home of its own."""
-    return member(seed.MEMBERS[1].email), [reverse("moderation:queue")]
+    """Moderates the town, and does not coordinate it."""
+    return villeurbanne.REFERENT.get_user(), [reverse("moderation:queue")]
 
 
 def coordinator() -> Reader:
-    return member(seed.MEMBERS[0].email), [reverse("moderation:queue")]
+    return villeurbanne.COORDINATOR.get_user(), [reverse("moderation:queue")]
 
 
 def plan_manager() -> Reader:
     """The coordinator of the basin that has the demo's plan, exercises and lessons."""
-    return member(liege_basin.MEMBERS[0].email), [reverse("moderation:queue")]
+    return liege_basin.COORDINATOR.get_user(), [reverse("moderation:queue")]
 
 
 def facilitator() -> Reader:
     """The coordinator's walk through the pages of consultations and workshops."""
-    slug = Territory.objects.get(name=seed.BASIN_NAME).slug
+    slug = villeurbanne.get_town().slug
     return coordinator()[0], [reverse(f"consultations:{name}", args=[slug]) for name in ("prepared", "list")]
 
 
@@ -93,7 +90,7 @@ def list_plan_urls() -> list[str]:
 
 
 def service() -> Reader:
-    return member(liege_basin.MEMBERS[1].email), [reverse("tasks:mine")]
+    return liege_basin.REFERENT.get_user(), [reverse("tasks:mine")]
 
 
 def staff() -> Reader:
@@ -110,9 +107,9 @@ def staff() -> Reader:
 
 def crisis_room() -> Reader:
     """The others stop at the door of a room; this walk goes through one that has a signal and a report."""
-    basin, user = Territory.objects.get(name=seed.BASIN_NAME), member(seed.MEMBERS[0].email)
-    emails.queue_observation_emails(basin, user)
-    emails.queue_report_emails(basin, user)
+    town, user = villeurbanne.get_town(), villeurbanne.COORDINATOR.get_user()
+    emails.queue_observation_emails(town, user)
+    emails.queue_report_emails(town, user)
     return user, [reverse("crisis:board", args=[Signal.objects.latest("pk").room_id])]
 
 

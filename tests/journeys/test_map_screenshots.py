@@ -13,10 +13,9 @@ from playwright.sync_api import Page, expect
 from pytest_django import Settings
 
 from boucle.demo import seed
-from boucle.foundation.lifecycle import jobs
+from boucle.demo.villeurbanne import context as villeurbanne
 from boucle.foundation.territories.basemap import loader, tilefile
 from boucle.foundation.territories.models import Territory
-from tests.factories import demo as demo_factories
 from tests.journeys.test_screenshots import FOLDER, IS_FOR_README, PLAIN
 
 GAP, COLOURS, HEIGHT = 6, 96, 350
@@ -26,17 +25,10 @@ FORMS = {"desk": 900, "phone": 375}  # widths of a window
 
 
 @pytest.fixture
-def territory(request: pytest.FixtureRequest, settings: Settings, tmp_path: Path) -> Iterator[Territory]:
-    if IS_FOR_README:
-        request.getfixturevalue("transactional_db")
-        demo_factories.seed_fiches(None)
-        while jobs.process_outbox():
-            pass
-    else:
-        request.getfixturevalue("own_demo")
+def territory(own_demo: None, settings: Settings, tmp_path: Path) -> Iterator[Territory]:
     settings.DATA = tmp_path
     loader.load_basemap(seed.DATA_DIR / "streets.geojson.gz", lambda *said: None)
-    yield Territory.objects.get(name=seed.BASIN_NAME)
+    yield villeurbanne.get_town()
     tilefile.clear_basemap_cache()
 
 

@@ -9,7 +9,6 @@ from boucle.before.plans.models import Activation, Plan
 from boucle.demo import liege_basin, seed
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
-from tests.factories import demo as demo_factories
 
 pytestmark = pytest.mark.django_db(transaction=True)
 TASK = "Amener et essayer le groupe n° 2"
@@ -17,7 +16,7 @@ TASK = "Amener et essayer le groupe n° 2"
 
 @pytest.fixture
 def plan(own_demo: None) -> Plan:
-    return demo_factories.get_demo_plan()
+    return liege_basin.get_plan()
 
 
 def prepare(page: Page, plan: Plan) -> None:
@@ -45,7 +44,7 @@ def tick(page: Page, plan: Plan) -> None:
     """The coordinator opens the board of the exercise and ticks a task."""
     activation = Activation.objects.get(scenario__plan=plan, ended_at=None, plays_alone=False)
     page.goto(f"/account/login/?next=/activations/{activation.pk}/board/")
-    page.fill("input[name=login]", liege_basin.MEMBERS[0].email)
+    page.fill("input[name=login]", liege_basin.COORDINATOR.email)
     page.fill("input[name=password]", seed.PASSWORD)
     page.locator("form:has([name=password]) button").first.click()
     expect(page.get_by_text("Fait : 2 sur 11.")).to_be_visible()

@@ -12,15 +12,11 @@ from playwright.sync_api import Page
 from pytest_django import Settings
 
 from boucle.before.dominos.models import Schedule
-from boucle.before.plans.models import Plan
-from boucle.demo import liege_basin, roles, seed, tour, villeurbanne
-from boucle.foundation.lifecycle import jobs
+from boucle.demo import liege_basin, roles, seed, tour
+from boucle.demo.villeurbanne import context as villeurbanne
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.basemap import loader, tilefile
-from boucle.foundation.territories.models import Territory
-from config import translations
-from tests.factories import demo as demo_factories
 
 IS_FOR_README = os.environ.get("BOUCLE_SCREENSHOTS") == "1"
 FOLDER = Path(__file__).parents[2] / "docs" / "screenshots"
@@ -29,23 +25,7 @@ PLAIN = 100  # colours: fewer is no page but a blank or an error
 
 
 @pytest.fixture
-def plan(request: pytest.FixtureRequest, transactional_db: None) -> Plan:
-    """The plan of a seeded demo; with every fiche when writing the README's screenshots."""
-    if not IS_FOR_README:
-        request.getfixturevalue("own_demo")
-        return demo_factories.get_demo_plan()
-    translations.compile_all()
-    demo_factories.seed_fiches(None)
-    seed.seed_participation()
-    villeurbanne.seed_cycle()
-    made = demo_factories.seed_plan_demo()
-    while jobs.process_outbox():
-        pass
-    return made
-
-
-@pytest.fixture
-def streets(settings: Settings, tmp_path: Path) -> Iterator[None]:
+def streets(own_demo: None, settings: Settings, tmp_path: Path) -> Iterator[None]:
     settings.DATA = tmp_path
     loader.load_basemap(seed.DATA_DIR / "streets.geojson.gz", lambda *said: None)
     yield
@@ -55,11 +35,9 @@ def streets(settings: Settings, tmp_path: Path) -> Iterator[None]:
 @pytest.mark.look
 @pytest.mark.exhaustive
 @pytest.mark.usefixtures("streets")
-def test_the_readme_screenshots_come_from_the_demo_data(
-    page: Page, settings: Settings, tmp_path: Path, plan: Plan
-) -> None:
+def test_the_readme_screenshots_come_from_the_demo_data(page: Page, settings: Settings, tmp_path: Path) -> None:
     settings.BOUCLE = {**settings.BOUCLE, "DEMO": True}
-    territory, flood = Territory.objects.get(name=seed.BASIN_NAME), roles.find_flood()
+    territory, flood = villeurbanne.get_town(), roles.find_flood()
     page.set_viewport_size({"width": WIDTH, "height": HEIGHT})
     folder = FOLDER if IS_FOR_README else tmp_path
     capture(page, try_role(page, "resident"), folder / "home.png")
@@ -71,8 +49,8 @@ def test_the_readme_screenshots_come_from_the_demo_data(
     page.context.clear_cookies()
     capture(page, tour.STOPS["2"].find_url(flood), folder / "plan.png")
     capture(page, reverse("dominos:run", args=[dominos_slug(), liege_basin.SCHEDULE_SLUG]), folder / "dominos.png")
-    basin = plan.shared_with.get()
-    capture(page, reverse("lessons:loop", args=[basin.slug]), folder / "loop.png")
+    capture(page, reverse("lessons:loop", args=[territory.slug]), folder / "loop.png")
+    basin = liege_basin.get_plan().shared_with.get()
     capture(page, reverse("library:list", args=[basin.slug]), folder / "library.png")
 
 

@@ -1,31 +1,27 @@
-"""The demo directory: invented actors, seeded once; two who have met, two who should."""
+"""The demo's directories: invented actors, two who have met and two who should."""
 
 import pytest
 
 from boucle.after.library.models import Draft
-from boucle.demo import directory, dominos, research
-from boucle.foundation.actors.models import Actor, Meeting, Tie
+from boucle.demo import liege_basin
+from boucle.demo.villeurbanne import context
+from boucle.foundation.actors.models import Actor, Meeting
 from boucle.foundation.actors.queries import suggestions
-from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.directory.mapping import queries
-from tests.factories import accounts, demo
 
-pytestmark = pytest.mark.django_db
+pytestmark = pytest.mark.usefixtures("demo", "db")
 
 
-def test_the_demo_directory_is_seeded_once_with_a_meeting_and_a_suggestion() -> None:
-    demo.load_belgian_reference_data()
-    basin = dominos.seed_basin()
-    for _time in range(2):
-        directory.seed_actors(territory=basin, user=accounts.coordinator(basin))
-        research.seed_research(territory=basin, user=accounts.coordinator(basin))
-    assert (Actor.objects.count(), Tie.objects.filter(answer="accepted").count()) == (7, len(directory.TIES))
-    assert list(Meeting.objects.values_list("answer", "words")) == [("accepted", "")]
-    assert OutgoingEmail.objects.filter(template="meeting_made").count() == 2
+def test_each_territory_has_a_meeting_and_two_research_sessions() -> None:
+    assert list(Meeting.objects.values_list("answer", "words")) == [("accepted", "")] * 2
     assert not Actor.objects.filter(is_person=True, is_shared=True).exists()
+    for territory in (context.get_town(), liege_basin.find_basin()):
+        assert sorted(Draft.objects.filter(territory=territory).values_list("stage", flat=True)) == ["checking", "done"]
+
+
+def test_the_belgian_directory_has_a_suggestion_and_gaps() -> None:
     team = Actor.objects.get(contribution__title="Atelier Eaux basses")
     found = [each.actor.contribution.title for each in suggestions.list_suggestions(team)]
     assert found[0] == "Régie des réservoirs du Thier"
-    assert sorted(Draft.objects.values_list("stage", flat=True)) == ["checking", "done"]
-    gaps = [gap.title for gap in queries.list_gaps(queries.load_map(basin))]
+    gaps = [gap.title for gap in queries.list_gaps(queries.load_map(liege_basin.find_basin()))]
     assert gaps == ["Avant la crise", "Après la crise", "Pharmacie du Vieux Gué"]

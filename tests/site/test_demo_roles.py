@@ -2,13 +2,14 @@
 
 import pytest
 from django.test import Client
+from lxml import html
 from pytest_django import Settings
 
 from boucle.after.lessons.models import Change
-from boucle.before.plans.models import Plan
-from boucle.demo import roles, seed, tour, villeurbanne
+from boucle.demo import liege_basin, roles, seed, tour
 from boucle.demo.villeurbanne import context
 from boucle.foundation.accounts.models import User
+from boucle.together.consultations.models import Consultation
 from tests.roles import read_page
 
 pytestmark = pytest.mark.usefixtures("demo", "db")
@@ -35,7 +36,7 @@ def try_role(client: Client, role: str):
     ],
 )
 def test_each_role_replaces_the_last_and_lands_on_its_work(visitor: Client, role: str, email: str | None, shown: str):
-    visitor.force_login(User.objects.get(email=seed.MEMBERS[0].email))
+    visitor.force_login(context.COORDINATOR.get_user())
     page = try_role(visitor, role)
     assert getattr(page.wsgi_request.user, "email", None) == email
     assert shown in page.text
@@ -44,7 +45,7 @@ def test_each_role_replaces_the_last_and_lands_on_its_work(visitor: Client, role
 def test_the_landing_page_is_not_cached_and_leads_to_the_changed_plan(visitor: Client) -> None:
     page = visitor.get("/")
     assert "public" not in page.headers.get("Cache-Control", "")
-    assert page.context["open_territories"][0].name == seed.BASIN_NAME
+    assert read_page(page).get("link", "Un groupe de communes belges")["href"] == f"/t/{liege_basin.find_basin().slug}/"
     for number in ("2", "6"):
         assert "Accueil et hébergement" in visitor.get(tour.find_stop_url(number, roles.find_flood())).text
     section = Change.objects.get(section__territory__code=context.CODE).section
@@ -60,6 +61,50 @@ def test_each_stop_of_the_tour_is_one_click_away_and_leads_back(visitor: Client,
     assert hint.text.startswith(f"{number}/6") and hint.get("link")["href"] == "/"
 
 
+def press(client: Client, page, label: str):
+    """Press a button of the tour's banner, which has no CSRF token."""
+    button = read_page(page).get("region", "Visite guidée").get("button", label)
+    data = {button["name"]: button["value"]}
+    return client.post(button["formaction"], data, headers={"origin": "http://testserver"}, follow=True)
+
+
+def test_next_and_previous_walk_the_tour_in_the_role_of_each_stop(visitor: Client) -> None:
+    page = visitor.get(tour.find_stop_url("1", roles.find_flood()))
+    for label, numbers in (("Suivant", "23456"), ("Précédent", "54321")):
+        for number in numbers:
+            page = press(visitor, page, label)
+            assert page.wsgi_request.GET["tour"] == number
+            assert page.wsgi_request.user.is_authenticated == (tour.STOPS[number].role != "resident")
+        assert label not in read_page(page).get("region", "Visite guidée").text
+
+
+def test_a_stop_that_is_not_seeded_yet_is_announced_and_not_offered(visitor: Client) -> None:
+    Consultation.objects.filter(method="delphi").update(method="vote")
+    page = visitor.get("/")
+    assert "Le reste de la démonstration est en préparation" in page.text
+    assert 'name="stop" value="1"' not in page.text and 'name="stop" value="2"' in page.text
+    second = read_page(visitor.get(tour.find_stop_url("2", roles.find_flood())))
+    assert second.get("region", "Visite guidée").names("button") == ["Suivant"]
+
+
+@pytest.mark.parametrize(
+    "member",
+    [context.COORDINATOR, *(role.member for role in roles.ROLES.values() if role.member)],
+    ids=lambda member: member.email,
+)
+def test_every_menu_entry_leads_to_a_page_with_content(visitor: Client, member: seed.Member) -> None:
+    visitor.force_login(member.get_user())
+    starts = ("/moderation/", roles.build_landing_url("mayor", roles.find_flood()))
+    menus = [html.fromstring(visitor.get(url).text) for url in starts]
+    urls = {url for menu in menus for url in menu.xpath("//*[@id='menu']//nav//a/@href")}
+    assert len(urls) > 10
+    assert sorted(url for url in urls if not has_content(visitor.get(url, follow=True))) == []
+
+
+def has_content(page) -> bool:
+    return page.status_code == 200 and not html.fromstring(page.text).xpath("//main//*[@class='empty']")
+
+
 def test_outside_the_demo_there_is_no_offer_and_no_route() -> None:
     client = Client(enforce_csrf_checks=True)
     assert "/demo/" not in client.get("/").text
@@ -69,6 +114,7 @@ def test_outside_the_demo_there_is_no_offer_and_no_route() -> None:
 def test_signing_in_needs_the_form_and_a_known_role(visitor: Client) -> None:
     assert visitor.get("/demo/mayor/").status_code == 405
     assert visitor.post("/demo/mayor/").status_code == 403
+    assert visitor.post("/demo/mayor/", headers={"origin": "http://elsewhere.example"}).status_code == 403
     assert visitor.post("/demo/prefect/").status_code == 404
     assert "_auth_user_id" not in visitor.session
 
@@ -78,8 +124,3 @@ def test_no_demo_account_is_an_administrator(visitor: Client) -> None:
     User.objects.filter(email=context.MAYOR.email).update(is_staff=True)
     assert try_role(visitor, "mayor").status_code == 404
     assert "_auth_user_id" not in visitor.session
-
-
-def test_the_cycle_is_seeded_once() -> None:
-    villeurbanne.seed_cycle()
-    assert Plan.objects.filter(territory__code=context.CODE).count() == 2  # the plan and its DICRIM

@@ -16,6 +16,7 @@ from boucle.during.crisis.enums import EntryKind
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.workspace import actions as workspace_actions
+from boucle.during.crisis.workspace import queries as workspace_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.situations.enums import Nature
@@ -58,9 +59,12 @@ def seed_crisis() -> None:
 
 
 def _start_crisis(name: str, mayor: User) -> Room:
-    template = Template.objects.get(slug="coupures-electricite")
-    draft = workspace_actions.CrisisDraft(name, Nature.REAL, ids.uuid7(), template=template)
-    situation = workspace_actions.start_crisis(territory=context.get_town(), user=mayor, draft=draft)
+    town, template = context.get_town(), Template.objects.get(slug="coupures-electricite")
+    other = workspace_queries.find_same_crisis(town, Nature.REAL, None)  # today's flood is seeded first
+    draft = workspace_actions.CrisisDraft(
+        name, Nature.REAL, ids.uuid7(), template=template, distinct_from=other.pk if other else None
+    )
+    situation = workspace_actions.start_crisis(territory=town, user=mayor, draft=draft)
     return crisis_actions.get_or_create_room(situation)
 
 

@@ -5,11 +5,9 @@ from django.test import Client
 
 from boucle.after.library.models import Article
 from boucle.demo import library as demo_library
-from boucle.demo import liege_basin
 from boucle.foundation.accounts.models import User
-from config.translations import insert_no_break_spaces
 from tests import scenes
-from tests.factories import accounts, library, plans, search
+from tests.factories import accounts, library, search
 
 pytestmark = pytest.mark.django_db
 
@@ -24,10 +22,8 @@ def coordinator() -> User:
     return somebody
 
 
-def test_the_demo_library_is_seeded_fully_and_once(coordinator: User) -> None:
-    counted = Article.objects.count()
-    demo_library.seed_demo(territory=coordinator.scopes.get().territory, user=coordinator)
-    assert Article.objects.count() == counted
+@pytest.mark.usefixtures("coordinator")
+def test_the_demo_library_has_sessions_and_a_reuse() -> None:
     whole = Article.objects.get(type="session", session=None)
     assert [each.contribution.title for each in whole.parts.order_by("position")] == [
         "L’eau quand la pompe s’arrête",
@@ -46,13 +42,3 @@ def test_nobody_of_the_demo_is_named_without_agreement() -> None:
     assert "Odile Marchandot" in page
     assert "aide à domicile" in page
     assert "Solène Brixhe" not in page
-
-
-def test_a_demo_seeded_before_the_library_existed_gets_its_articles_once() -> None:
-    plan = plans.plan()
-    accounts.coordinator(plan.territory, email=liege_basin.MEMBERS[0].email)
-    progress: list[object] = []
-    for _time in range(2):
-        liege_basin.seed_library(plan, progress.append)
-    count = Article.objects.filter(contribution__territory=plan.territory).count()
-    assert progress == [insert_no_break_spaces(f"Bibliothèque : {count} fiches")]

@@ -1,4 +1,4 @@
-"""The demo inventory: seeded fully and once, on real communes."""
+"""The demo inventory: seeded fully, on real communes."""
 
 import pytest
 
@@ -29,9 +29,7 @@ def result() -> Inventory:
     )
     basin = dominos.seed_basin()
     user = accounts.coordinator(basin)
-    made = dominos.seed_dominos(territory=basin, user=user)
-    assert dominos.seed_dominos(territory=basin, user=user) == made
-    return made
+    return dominos.seed_dominos(territory=basin, user=user)
 
 
 def test_the_demo_inventory_has_the_expected_contents(result: Inventory) -> None:

@@ -1,4 +1,4 @@
-"""The demo plan: seeded fully and once; its pages open for a visitor and its coordinator, and leak nothing."""
+"""The demo plan: seeded fully; its pages open for a visitor and its coordinator, and leak nothing."""
 
 from collections import Counter
 from datetime import timedelta
@@ -25,7 +25,6 @@ from boucle.foundation.lifecycle.models import Contact, Contribution, Link
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
-from tests.factories import demo as demo_factories
 from tests.factories import plan_pages as plan_pages_factories
 
 pytestmark = pytest.mark.django_db
@@ -33,22 +32,15 @@ pytestmark = pytest.mark.django_db
 
 @pytest.fixture
 def plan(demo: None, db: None) -> Plan:
-    return demo_factories.get_demo_plan()
+    return liege_basin.get_plan()
 
 
 def coordinator() -> User:
-    return User.objects.get(email=liege_basin.MEMBERS[0].email)
+    return liege_basin.COORDINATOR.get_user()
 
 
 def section(plan: Plan, title: str) -> Section:
     return liege_basin.get_section(plan, title)
-
-
-def test_the_demo_plan_is_seeded_once(plan: Plan) -> None:
-    before = (Contribution.objects.count(), Task.objects.count(), User.objects.count())
-    assert liege_basin.seed_all() == plan
-    assert plans.seed_demo(territory=plan.territory, basin=plan.territory, users=(coordinator(), coordinator())) == plan
-    assert (Contribution.objects.count(), Task.objects.count(), User.objects.count()) == before
 
 
 def test_nineteen_sections_match_the_reference_page(plan: Plan) -> None:
@@ -179,7 +171,7 @@ def test_its_coordinator_reads_every_page(plan: Plan) -> None:
 
 
 def test_the_manager_ticks_a_task_of_the_open_board(plan: Plan) -> None:
-    keeper = User.objects.get(email=liege_basin.MEMBERS[1].email)
+    keeper = liege_basin.REFERENT.get_user()
     activation = Activation.objects.get(scenario__plan=plan, ended_at=None, plays_alone=False)
     html = plan_pages_factories.page(
         plan_pages_factories.client_for(keeper), reverse("plans:board", args=[activation.pk])

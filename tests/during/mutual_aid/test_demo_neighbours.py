@@ -6,7 +6,6 @@ from django.test import Client
 from boucle.during.mutual_aid.enums import Outcome, Stage
 from boucle.during.mutual_aid.models import Campaign, Need
 from boucle.foundation.accounts.models import User
-from boucle.foundation.situations.models import Situation
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("demo")]
 
@@ -18,8 +17,7 @@ def test_one_need_is_met_one_stays_unmet_and_half_of_the_calls_are_made(client: 
     campaign = Campaign.objects.get()
     assert campaign.callees.count() == 30 and campaign.callees.exclude(outcome=Outcome.WAITING).count() == 14
     client.force_login(User.objects.get(email="coordination@boucle.example"))
-    place = Situation.objects.earliest("pk").territory
-    path = f"/t/{place.slug}/neighbours/board/"
+    path = "/t/villeurbanne/neighbours/board/"
     board = "".join(client.get(path, {"view": view}).text for view in ("open", "closed", "shortages"))
-    assert "Un repas chaud ce soir" in board and "chauffage d’appoint à prêter" in board
-    assert "Canaris" not in board and "04 65 71 08" not in board
+    assert "Un repas chaud ce soir" in board and "batardeau de cette taille" in board
+    assert "Raspail" not in board and "04 65 71 08" not in board

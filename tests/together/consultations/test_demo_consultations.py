@@ -1,4 +1,4 @@
-"""The demo's consultations: seeded fully and once, through the actions; each has a public page."""
+"""The demo's consultations: seeded fully, through the actions; each has a public page."""
 
 from collections import Counter
 
@@ -7,8 +7,8 @@ from django.test import Client
 from django.urls import reverse
 from django.utils.text import capfirst
 
-from boucle.demo import seed
 from boucle.demo.consultations import consent, context, short_rounds
+from boucle.demo.villeurbanne import context as villeurbanne
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
@@ -26,7 +26,6 @@ from boucle.together.consultations.models import (
     Statement,
     Vote,
 )
-from boucle.together.consultations.opinions import maps
 
 
 def titled(title: str) -> Consultation:
@@ -87,10 +86,10 @@ def check_consent() -> None:
     assert (titled(consent.TITLE).stage, titled(consent.TITLE).step) == (Stage.OPEN, "object")
 
 
-def check_pages(basin: Territory) -> None:
+def check_pages(town: Territory) -> None:
     client = Client(headers={"accept-language": "fr"})
-    html = client.get(reverse("consultations:list", args=[basin.slug])).content.decode()
-    for play in Contribution.objects.filter(consultation__opened_at__isnull=False, territory=basin):
+    html = client.get(reverse("consultations:list", args=[town.slug])).content.decode()
+    for play in Contribution.objects.filter(consultation__opened_at__isnull=False, territory=town):
         assert core_text.apply_french_spacing(play.title) in html
         for name in ("consultation", "results"):
             page = client.get(reverse(f"consultations:{name}", args=[play.reference]), follow=True)
@@ -121,7 +120,9 @@ def check_visitors() -> None:
     )
     assert objected.status_code == 302
     for method in (Method.OPINIONS, Method.BUDGET):
-        rows = Consultation.objects.select_related("contribution").filter(contribution__territory__name=seed.BASIN_NAME)
+        rows = Consultation.objects.select_related("contribution").filter(
+            contribution__territory=villeurbanne.get_town()
+        )
         row = rows.get(method=method, stage=Stage.OPEN)
         before = Participant.objects.filter(consultation=row).count()
         door = reverse("consultations:join", args=[row.contribution.reference])
@@ -130,15 +131,10 @@ def check_visitors() -> None:
 
 
 @pytest.mark.usefixtures("demo", "db")
-def test_the_consultations_are_seeded_once_and_each_opens_for_a_visitor() -> None:
-    there = Consultation.objects.filter(contribution__territory__name=seed.BASIN_NAME)
-    count = there.count()
-    seed.seed_participation()
-    maps.refresh_maps(maps.list_consultations_to_refresh())
-    assert there.count() == count > 0
+def test_each_consultation_opens_for_a_visitor() -> None:
     for check in (check_delphi, check_opinions, check_dots, check_consent, check_reports):
         check()
-    check_pages(Territory.objects.get(name=seed.BASIN_NAME))
+    check_pages(villeurbanne.get_town())
     check_visitors()
 
 

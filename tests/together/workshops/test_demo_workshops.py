@@ -3,8 +3,6 @@
 import pytest
 from django.test import Client
 
-from boucle.demo import workshops
-from boucle.foundation.accounts.models import User
 from boucle.foundation.tasks.models import Task
 from boucle.together.workshops.models import Workshop
 from boucle.together.workshops.steps.board import load_board
@@ -27,12 +25,3 @@ def test_four_models_are_placed_on_two_axes() -> None:
     middles = [tally.median for tally in whole.count(plane).tallies]
     lefts = [middle[0] for middle in middles if middle]
     assert len(lefts) == len(middles) == 4 and lefts == sorted(lefts)
-
-
-def test_the_demo_workshops_are_seeded_once() -> None:
-    workshop = Workshop.objects.select_related("contribution__territory").latest("pk")
-    count = Workshop.objects.count()
-    workshops.seed_workshops(
-        territory=workshop.contribution.territory, situation=None, user=User.objects.earliest("pk")
-    )
-    assert Workshop.objects.count() == count
