@@ -14,9 +14,13 @@ from django.utils import translation
 from boucle.demo import liege_basin, villeurbanne
 from boucle.demo.consultations import consent, delphi, dots, living_lab, opinions, short_rounds
 from boucle.demo.villeurbanne import flood, listings, notebook, shedding
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
+from boucle.foundation.lifecycle.models import Delivery
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.server.models import StoredSetting
 from boucle.foundation.situations import actions as situations_actions
+from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories import data as territories_data
 from boucle.foundation.territories.models import Territory
@@ -98,12 +102,20 @@ def seed_part(part: Part) -> None:
         return
     with translation.override("fr"):
         part.seed()
+    _make_queues_due_now()
     names = " ".join([*seeded, part.name])
     StoredSetting.objects.update_or_create(name=SEEDED_PARTS_SETTING, defaults={"value": names})
 
 
+def _make_queues_due_now() -> None:
+    """Work that was queued with the clock set back looks overdue, and staff pages would warn of a stalled queue."""
+    now = clock.now()
+    for model in (Delivery, OutgoingEmail, OutgoingSms):
+        model.objects.filter(next_at__lt=now).update(next_at=now)
+
+
 def run_queued_jobs() -> None:
-    """Index the data and compute the opinion maps. A served demo leaves this to its worker."""
+    """Index the data and compute the opinion maps, without waiting for a worker."""
     while jobs.process_outbox():
         pass
     maps.refresh_maps(maps.list_consultations_to_refresh())

@@ -4,9 +4,12 @@ from datetime import timedelta
 
 from boucle.demo.villeurbanne import alerts
 from boucle.demo.villeurbanne.context import load_data
-from boucle.during.crisis.enums import PartyKind, PartyStatus, StatusSource, ZoneKind
+from boucle.during.crisis.enums import OrderKind, PartyKind, PartyStatus, StatusSource, ZoneKind
 from boucle.during.crisis.maps import address_base
 from boucle.during.crisis.models import Room
+from boucle.during.crisis.orders import actions as orders_actions
+from boucle.during.crisis.orders import queries as orders_queries
+from boucle.during.crisis.orders import wording
 from boucle.during.crisis.people.actions import calls, orders, reports
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.mutual_aid.register.actions import import_people
@@ -25,6 +28,7 @@ def seed_evacuation(room: Room, mayor: User) -> None:
         draft = zones_actions.ZoneDraft(ids.uuid7(), ZoneKind.EVACUATED, street, [street], shape)
         zones_actions.create_zone(room=room, user=mayor, draft=draft, is_public=True)
         alerts.publish_alert(room, content["alert"])
+        _issue_order(room, mayor)
         orders.assign_streets(room=room, user=mayor, name=team, streets=[street])
         name, address, size, counts = content["site"]
         site = reports.add_party(
@@ -40,3 +44,18 @@ def seed_evacuation(room: Room, mayor: User) -> None:
     reports.record_counts(site=site, expected=size, counts=counts, user=mayor, seen_at=site.status_at)
     for party in parties.filter(status=PartyStatus.TRANSPORT):
         calls.claim(party=party, user=mayor)
+
+
+def _issue_order(room: Room, mayor: User) -> None:
+    """Issue the municipal order as its form suggests it."""
+    data = orders_queries.build_initial(room, OrderKind.EVACUATION)
+    draft = orders_actions.OrderDraft(
+        form_key=ids.uuid7(),
+        kind=OrderKind.EVACUATION,
+        commune=data["commune"],
+        subject=data["subject"],
+        reason=data["reason"],
+        text=wording.build_text(room.situation.territory, OrderKind.EVACUATION, data, None),
+        signatory="Claire Exemple",
+    )
+    orders_actions.issue_order(room=room, user=mayor, role="", draft=draft)

@@ -11,6 +11,8 @@ from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.enums import AlertChannel, ZoneKind
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Room
+from boucle.during.crisis.reports import engine as reports_engine
+from boucle.during.crisis.reports.actions import drafts, signatures
 from boucle.during.crisis.shelters.actions import opening, register
 from boucle.during.crisis.signals.actions import attention, calls
 from boucle.during.crisis.subscribers.actions import subscriptions
@@ -46,6 +48,8 @@ def seed_crisis() -> None:
         register.check_in(shelter=shelter, user=mayor, drafts=households, form_key=ids.uuid7())
     _seed_alert(room, mayor, content)
     evacuation.seed_evacuation(room, mayor)
+    listings.seed_for_crisis(room.situation, "flood")
+    mutual_aid.seed_mutual_aid(town=room.situation.territory, user=context.COORDINATOR.get_user())
     plan.finish_tasks_due(room.situation, mayor, before=clock.now())
     for number, call in enumerate(content["calls"]):
         with clock.freeze(minutes_ago(call["ago"])):
@@ -53,8 +57,16 @@ def seed_crisis() -> None:
     for email, title in content["own_tasks"]:
         draft = TaskDraft(title, owner=User.objects.get(email=email), due_at=clock.now() + TASK_DELAY)
         tasks.add_task(room=room, user=mayor, draft=draft)
-    listings.seed_for_crisis(room.situation, "flood")
-    mutual_aid.seed_mutual_aid(town=room.situation.territory, user=context.COORDINATOR.get_user())
+    _seed_report(room, mayor, content["report"])
+
+
+def _seed_report(room: Room, mayor: User, texts: dict[str, str]) -> None:
+    writer = context.COORDINATOR.get_user()
+    report = drafts.get_or_create_draft(room=room, user=writer)
+    edits = {name: drafts.SectionEdit(text, reports_engine.hash_text("")) for name, text in texts.items()}
+    drafts.update_draft(report=report, user=writer, draft=drafts.ReportDraft(edits))
+    report.refresh_from_db()
+    signatures.sign_report(report=report, user=mayor, version=report.version)
 
 
 def _seed_call(room: Room, user: User, call: dict[str, Any], phone: str) -> None:

@@ -32,8 +32,14 @@ def list_rows() -> list[dict[str, str]]:
 def seed_permanent() -> None:
     _seed_listings("", None, clock.now() - PERMANENT_AGE)
     published = Contribution.objects.filter(kind="initiative", situation=None, state=State.PUBLISHED)
-    visitors.create_report(
-        contribution=published.earliest("pk"), text="Le numéro indiqué ne répond plus.", form_key=ids.uuid7()
+    reported, claimed = published.order_by("pk")[:2]
+    visitors.create_report(contribution=reported, text="Le numéro indiqué ne répond plus.", form_key=ids.uuid7())
+    visitors.create_claim(
+        contribution=claimed,
+        organisation=claimed.initiative.organisation,
+        reason="Nous tenons ce lieu, et voudrions mettre ses horaires à jour nous-mêmes.",
+        contact=lifecycle_actions.ContactDetails(name="Personne inventée", email="association@boucle.example"),
+        form_key=ids.uuid7(),
     )
 
 

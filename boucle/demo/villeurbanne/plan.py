@@ -20,7 +20,7 @@ from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 
 ADOPTED_DAYS_AGO, EXERCISE_DAYS_AGO = 90, 45
-EXERCISE_NAME = "Exercice inondation"
+EXERCISE_NAME = "Orage sur les Buers"
 EXERCISE_DURATION = timedelta(hours=3)
 
 

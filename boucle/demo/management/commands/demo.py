@@ -16,11 +16,11 @@ from django.db import connections
 from django.utils.translation import gettext as _
 
 from boucle.demo import seed, story
-from boucle.foundation.core import progress
+from boucle.foundation.core import progress, write_lock
 from boucle.foundation.server import schema
 from boucle.foundation.territories.basemap import loader, tilefile
 
-PAUSE_SECONDS = 0.25  # a writer that waits for SQLite's lock tries again every 0.1 s
+POLL_SECONDS = 0.25
 
 
 class Command(BaseCommand):
@@ -62,16 +62,17 @@ class Command(BaseCommand):
 
     def seed_while_serving(self, host: str, port: int, server_pid: int) -> None:
         signal.signal(signal.SIGINT, signal.SIG_IGN)  # the server handles Ctrl-C, and ends this process as it exits
+        write_lock.enable_write_pauses()
         _load_streets()
         # The server writes to the database as it starts, and must not wait for a part.
         while os.getppid() == server_pid and not _is_listening(host, port):
-            time.sleep(PAUSE_SECONDS)
+            time.sleep(POLL_SECONDS)
         missing = story.list_missing()
         for part in missing:
             if os.getppid() != server_pid:
                 return
             story.seed_part(part)
-            time.sleep(PAUSE_SECONDS)
+            story.run_queued_jobs()  # the worker is slow while it computes the domino effects
         if missing:
             self.print_line(_("The demo is complete."))
 
