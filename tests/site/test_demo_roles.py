@@ -70,7 +70,7 @@ def press(client: Client, page, label: str):
 
 def test_next_and_previous_walk_the_tour_in_the_role_of_each_stop(visitor: Client) -> None:
     page = visitor.get(tour.find_stop_url("1", roles.find_flood()))
-    for label, numbers in (("Suivant", "23456"), ("Précédent", "54321")):
+    for label, numbers in (("Suivante", "23456"), ("Précédente", "54321")):
         for number in numbers:
             page = press(visitor, page, label)
             assert page.wsgi_request.GET["tour"] == number
@@ -84,7 +84,7 @@ def test_a_stop_that_is_not_seeded_yet_is_announced_and_not_offered(visitor: Cli
     assert "Le reste de la démonstration est en préparation" in page.text
     assert 'name="stop" value="1"' not in page.text and 'name="stop" value="2"' in page.text
     second = read_page(visitor.get(tour.find_stop_url("2", roles.find_flood())))
-    assert second.get("region", "Visite guidée").names("button") == ["Suivant"]
+    assert second.get("region", "Visite guidée").names("button") == ["Suivante"]
 
 
 @pytest.mark.parametrize(
@@ -97,11 +97,20 @@ def test_every_menu_entry_leads_to_a_page_with_content(visitor: Client, member: 
     starts = ("/moderation/", roles.build_landing_url("mayor", roles.find_flood()))
     menus = [html.fromstring(visitor.get(url).text) for url in starts]
     urls = {url for menu in menus for url in menu.xpath("//*[@id='menu']//nav//a/@href")}
+    urls = {url for url in urls if not url.endswith("/neighbour-sites/")}  # its content needs a second server
     assert len(urls) > 10
     assert sorted(url for url in urls if not has_content(visitor.get(url, follow=True))) == []
 
 
+def test_every_entry_of_the_public_menu_leads_to_a_page_with_content(visitor: Client) -> None:
+    urls = html.fromstring(visitor.get("/t/villeurbanne/").text).xpath("//header//nav//a/@href")
+    assert len(urls) > 3
+    assert [url for url in urls if not has_content(visitor.get(url, follow=True))] == []
+
+
 def has_content(page) -> bool:
+    if page.streaming:  # an export
+        return bool(page.getvalue())
     return page.status_code == 200 and not html.fromstring(page.text).xpath("//main//*[@class='empty']")
 
 

@@ -26,6 +26,7 @@ from boucle.together.consultations.models import (
     Statement,
     Vote,
 )
+from boucle.together.consultations.opinions import maps
 
 
 def titled(title: str) -> Consultation:
@@ -132,6 +133,7 @@ def check_visitors() -> None:
 
 @pytest.mark.usefixtures("demo", "db")
 def test_each_consultation_opens_for_a_visitor() -> None:
+    maps.refresh_maps(maps.list_consultations_to_refresh())  # maps are in the cache, not in the database
     for check in (check_delphi, check_opinions, check_dots, check_consent, check_reports):
         check()
     check_pages(villeurbanne.get_town())
