@@ -64,6 +64,7 @@ from tests.factories import consultations, tasks
 from tests.factories import initiatives as initiatives_factories
 
 AWA = lifecycle_actions.ContactDetails(email="awa@boucle.example")
+IN_TOWN = {"territory": villeurbanne.CODE, "lat": 45.7667, "lon": 4.8803}
 
 
 @dataclass(frozen=True)
@@ -184,15 +185,15 @@ def queue_observation_emails(territory: Territory, coordinator: User) -> None:
 
 def queue_fiche_emails(town: Territory, by: rules.Principal) -> None:
     """Queue a fiche's receipt, the decisions on it and its edits, and its review request."""
-    proposed = initiatives_factories.proposed(town)
+    proposed = initiatives_factories.proposed(town, **IN_TOWN)
     row, author = proposed.contribution, rules.Principal(secret=proposed.secret)
     lifecycle_actions.publish(contribution=row, by=by)
     lifecycle_actions.revise(contribution=row, content={"text": "De 9 h à midi."}, by=author)
     lifecycle_actions.publish(contribution=row, by=by)
     lifecycle_actions.revise(contribution=row, content={"text": "Le soir aussi."}, by=author)
     lifecycle_actions.reject(contribution=row, by=by, reason=Reason.UNVERIFIABLE)
-    lifecycle_actions.merge(contribution=initiatives_factories.proposed(town).contribution, into=row, by=by)
-    initiatives_factories.proposed(town)  # left undecided, so it escalates
+    lifecycle_actions.merge(contribution=initiatives_factories.proposed(town, **IN_TOWN).contribution, into=row, by=by)
+    initiatives_factories.proposed(town, **IN_TOWN)  # left undecided, so it escalates
     Contribution.objects.filter(pk=row.pk).update(review_on=clock.today())
     moderation_jobs.run_reviews()
 
@@ -210,7 +211,7 @@ def queue_visitor_emails(town: Territory, user: User) -> None:
     visitors.approve_claim(claim=claim, user=user)
     proposals.create_pending_proposal(
         territory=row.territory,
-        content=initiatives_factories.content(),
+        content=initiatives_factories.content(**IN_TOWN),
         contact=AWA,
         situation=None,
         form_key=uuid.uuid4(),
