@@ -70,7 +70,7 @@ def press(client: Client, page, label: str):
 
 def test_next_and_previous_walk_the_tour_in_the_role_of_each_stop(visitor: Client) -> None:
     page = visitor.get(tour.find_stop_url("1", roles.find_flood()))
-    for label, numbers in (("Suivante", "23456"), ("Précédente", "54321")):
+    for label, numbers in (("Suivant", "23456"), ("Précédent", "54321")):
         for number in numbers:
             page = press(visitor, page, label)
             assert page.wsgi_request.GET["tour"] == number
@@ -84,7 +84,7 @@ def test_a_stop_that_is_not_seeded_yet_is_announced_and_not_offered(visitor: Cli
     assert "Le reste de la démonstration est en préparation" in page.text
     assert 'name="stop" value="1"' not in page.text and 'name="stop" value="2"' in page.text
     second = read_page(visitor.get(tour.find_stop_url("2", roles.find_flood())))
-    assert second.get("region", "Visite guidée").names("button") == ["Suivante"]
+    assert second.get("region", "Visite guidée").names("button") == ["Suivant"]
 
 
 @pytest.mark.parametrize(
