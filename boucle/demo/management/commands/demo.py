@@ -3,7 +3,6 @@
 import multiprocessing
 import os
 import signal
-import socket
 import time
 from argparse import ArgumentParser
 from collections.abc import Iterable
@@ -18,6 +17,7 @@ from django.utils.translation import gettext as _
 from boucle.demo import seed, story
 from boucle.foundation.core import progress, write_lock
 from boucle.foundation.server import schema
+from boucle.foundation.server.queries import health
 from boucle.foundation.territories.basemap import loader, tilefile
 
 POLL_SECONDS = 0.25
@@ -49,7 +49,7 @@ class Command(BaseCommand):
         self.print_introduction(host, port)
         connections.close_all()  # a forked process must open its own
         seeder = multiprocessing.get_context("fork").Process(
-            target=self.seed_while_serving, args=[host, port, os.getpid()], name="seeder", daemon=True
+            target=self.seed_while_serving, args=[os.getpid()], name="seeder", daemon=True
         )
         seeder.start()
         call_command("serve", host=host, port=port)
@@ -60,12 +60,12 @@ class Command(BaseCommand):
             self.print_line(_("Demo data: %(done)d of %(total)d") % position)
             story.seed_part(part)
 
-    def seed_while_serving(self, host: str, port: int, server_pid: int) -> None:
+    def seed_while_serving(self, server_pid: int) -> None:
         signal.signal(signal.SIGINT, signal.SIG_IGN)  # the server handles Ctrl-C, and ends this process as it exits
         write_lock.enable_write_pauses()
         _load_streets()
-        # The server writes to the database as it starts, and must not wait for a part.
-        while os.getppid() == server_pid and not _is_listening(host, port):
+        # The server and then its worker write to the database as they start, and must not wait for a part.
+        while os.getppid() == server_pid and not health.is_worker_alive():
             time.sleep(POLL_SECONDS)
         missing = story.list_missing()
         for part in missing:
@@ -84,11 +84,3 @@ class Command(BaseCommand):
 def _load_streets() -> None:
     if tilefile.get_basemap() is None:
         loader.load_basemap(seed.DATA_DIR / "streets.geojson.gz", lambda step, done, whole: None)
-
-
-def _is_listening(host: str, port: int) -> bool:
-    try:
-        socket.create_connection((host, port), timeout=1).close()
-    except OSError:
-        return False
-    return True
