@@ -68,4 +68,4 @@ def test_rival_columns_are_asked_about_and_an_undo_removes_only_the_new_rows(cli
 def test_the_menu_marks_plans_during_an_import(client, db):
     _address, page = preview(client, Content.MEANS, "Nom;Quantité\nPompe;1")
     marked = {each.text_content().strip() for each in html.fromstring(page.text).xpath("//nav//a[@aria-current]")}
-    assert "Plans" in marked and "À modérer" not in marked
+    assert "Plan de sauvegarde" in marked and "À modérer" not in marked
