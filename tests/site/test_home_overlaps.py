@@ -118,4 +118,4 @@ def test_a_crisis_with_an_alert_leads_the_home_and_the_banner(basin: Territory, 
     home = client.get("/t/vallee/")
     assert home.context["situation"].name == "Crue du Thier" and read_main(home).text.count("Crue du Thier") == 1
     page = client.get("/t/vallee/list/").text
-    assert page.index("Crue du Thier") < page.index("Coupures")
+    assert test_alerts.LOUD in page and "Coupures" not in page

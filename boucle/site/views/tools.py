@@ -13,7 +13,7 @@ from boucle.foundation.accounts.views.current_user import MemberRequest, member_
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.territories import actions as territories_actions
-from boucle.site.registry import tools
+from boucle.site.registry import staff_menu, tools
 
 TOOLS_BY_KEY = {tool.key: tool for tool in tools.TOOLS}
 
@@ -32,7 +32,7 @@ def tool_list(request: MemberRequest, slug: str) -> HttpResponseBase:
         tool = or_404(TOOLS_BY_KEY.get(data["tool"]))
         territories_actions.switch_tool(territory=territory, key=tool.key, is_on=data["is_on"])
         if data["is_on"]:
-            messages.success(request, _("“%(tool)s” is now in the menu.") % {"tool": tool.label})
+            messages.success(request, _format_added(tool))
         return redirect(request.path)
     holding_data = tools.find_holding_data(tools.TOOLS, [territory.pk])
     switched_on = territory.tools.split()
@@ -45,3 +45,8 @@ def tool_list(request: MemberRequest, slug: str) -> HttpResponseBase:
         ],
     }
     return render(request, "site/tools.html", context)
+
+
+def _format_added(tool: tools.Tool) -> str:
+    group = next(each for each in staff_menu.STAFF_MENU if any(item.tool is tool for item in each.items))
+    return _("“%(tool)s” is now in the menu, under “%(group)s”.") % {"tool": tool.label, "group": group.label}

@@ -243,7 +243,7 @@ def test_a_finished_task_moves_to_its_own_tab_after_the_undo_period(
 
 def test_the_readers_own_role_comes_first(activation: Activation) -> None:
     shown = board.build_board(activation.situation, plans.manager(activation.scenario.plan), is_staff=True)
-    lanes = board.select_lanes(shown, {"Mairie"}, shows_finished=False)
+    lanes = board.select_lanes(shown, {"Mairie"})
     assert [lane.role for lane in lanes] == ["Mairie", "Réserve citoyenne", "Logistique"]
 
 

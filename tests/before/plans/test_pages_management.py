@@ -368,7 +368,7 @@ def test_a_measure_of_another_section_is_not_found(plan: Plan) -> None:
 
 def test_the_menu_item_appears_in_the_staff_navigation_of_coordinators(plan: Plan) -> None:
     html = plan_pages.page(coordinator(plan), f"/t/{plan.territory.slug}/plans/work/")
-    current = [link for link in read_page(html).all("link", "Plans") if link["aria-current"] == "page"]
+    current = [link for link in read_page(html).all("link", "Plan de sauvegarde") if link["aria-current"] == "page"]
     assert {link["href"] for link in current} == {f"/t/{plan.territory.slug}/plans/work/"}
     referent = plan_pages.page(plan_pages.client_for(plan_pages.staff(plan)), f"/plans/{plan.slug}/")
     assert "/plans/work/" not in referent

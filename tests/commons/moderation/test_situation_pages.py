@@ -175,7 +175,7 @@ def test_a_situation_is_managed_where_it_was_activated(signed_in: SignedIn) -> N
     made = situations.situation(outer)
     client = signed_in(accounts.coordinator(outer))
     assert client.get(moderation_url(inner, "situation", made.slug)).status_code == 404
-    assert made.name in client.get(moderation_url(inner, "situations")).content.decode()
+    assert made.name in client.get(moderation_url(inner, "situations"), follow=True).text
 
 
 def test_the_public_page_shows_instructions_and_available_fiches(place: Territory, signed_in: SignedIn) -> None:

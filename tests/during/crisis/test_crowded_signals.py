@@ -15,7 +15,8 @@ from boucle.foundation.core import clock, formatting
 from tests import scenes
 from tests.during.crisis.test_backlog import send_twice
 from tests.during.crisis.test_observations import send
-from tests.factories import mutual_aid, rooms
+from tests.factories import mutual_aid, rooms, tasks
+from tests.roles import read_main
 
 
 @scenes.scene
@@ -72,6 +73,22 @@ def test_a_closed_crisis_says_so_with_the_time_of_closing(crew, mayor):
         assert "est fermée" in send(crew)
         page = mayor.get(reverse("crisis:board", args=[crew.room.pk])).text
     assert re.search(f"depuis le [^<]*{formatting.format_time(closed.closed_at)}", page) and "data-closed" in page
+
+
+def test_the_map_frames_the_crisis_and_not_the_towns_listings(crew):
+    territory, signal = crew.room.situation.territory, places.Place("signal", "", "Arbre", "/", 45.73, 4.91)
+    alone, with_listing = (places.build_map(territory, [signal], points) for points in ([], [(45.75, 4.95)]))
+    assert with_listing.marks == alone.marks
+
+
+def test_overdue_tasks_have_their_own_tab(crew, mayor):
+    situation = crew.room.situation
+    with clock.freeze(clock.now() - timedelta(hours=2)):
+        late = tasks.task(situation.territory, situation=situation, due_at=clock.now() + timedelta(hours=1))
+    other = tasks.task(situation.territory, situation=situation)
+    board = reverse("crisis:tasks", args=[crew.room.pk])
+    page = read_main(mayor.get(read_main(mayor.get(board)).get("link", "En retard")["href"])).text
+    assert late.title in page and other.title not in page
 
 
 def test_the_marker_of_a_communes_needs_does_not_count_their_themes(crew):

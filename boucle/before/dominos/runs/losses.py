@@ -132,7 +132,7 @@ def _format_timeline_headline(run: Run, affected_services: list[AffectedService]
     if last >= run.horizon:
         message = _("The cut lasts %(time)s, and not everything comes back")
         return message % {"time": formatting.format_duration(minutes)}
-    message = _("The cut lasts %(time)s, something is missing until %(end)s")
+    message = _("The cut lasts %(time)s, and some services are down until %(end)s")
     return message % {"time": formatting.format_duration(minutes), "end": wording.format_clock(last)}
 
 

@@ -72,12 +72,14 @@ def build_board(situation: Situation, user: User, *, is_staff: bool, role: str =
     )
 
 
-def select_lanes(board: Board, own_roles: set[str], *, shows_finished: bool) -> list[Lane]:
-    """Keep the open or the finished tasks. Order the lanes: open rescues, then `own_roles`, then late ones."""
+def select_lanes(board: Board, own_roles: set[str], *, show: str = "") -> list[Lane]:
+    """Keep the open, "finished" or "late" tasks. Order the lanes: open rescues, then `own_roles`, then late ones."""
 
     def is_shown(task: Task) -> bool:
-        if shows_finished:
+        if show == "finished":
             return not task.is_open
+        if show == "late":
+            return engine.is_late(task, board.now)
         return task.is_open or task.ended_at is None or board.now - task.ended_at < UNDO_PERIOD
 
     def rank(lane: Lane) -> tuple[bool, bool, bool]:

@@ -258,9 +258,9 @@ def list_published_coordinates(room: Room) -> list[Point]:
 def build_map(territory: Territory, places: list[Place], help_points: list[Point]) -> Map | None:
     """Build a map that frames every item, or the territory if there is none; None if there is nothing to draw.
 
-    `help_points` are drawn small, under the markers.
+    `help_points` are drawn small, under the markers. They cover the whole town, so they frame only a map without items.
     """
-    if points := [*(point for place in places for point in _list_corners(place)), *help_points]:
+    if points := [point for place in places for point in _list_corners(place)] or help_points:
         return _draw_map(territory, _round_outwards(background.compute_padded_box(points)), places, help_points)
     communes = background.list_largest_communes(territory)
     box = territories_queries.get_outlines_box(communes) or clusters.find_territory_box(territory)

@@ -14,7 +14,7 @@ from boucle.during.crisis.models import Party, Zone
 from boucle.during.crisis.people import engine, queries
 from boucle.during.mutual_aid.models import Callee
 from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, URGENT_CALLEE
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, phones
 from boucle.foundation.core.open_items import ItemSource, OpenItem, Person, if_past
 
 MAX_IDLE = timedelta(minutes=30)  # of an evacuation in which nobody is marked
@@ -61,9 +61,9 @@ def _build_party_source() -> ItemSource:
     gravest = Case(*(When(status=status, then=at) for at, status in enumerate(engine.GRAVE)))
     return ItemSource(
         kind="party",
-        label=_("People in difficulty"),
+        label=_("Households and sites in difficulty"),
         rows=parties.filter(Q(situation__closed_at=None) | Q(status__in=engine.EMERGENCIES))
-        .select_related("situation", "taken_by")
+        .select_related("situation__territory", "taken_by")
         .order_by(Case(When(IS_URGENT, then=0), default=1), gravest, "status_at", "pk"),
         build=_build_party_item,
         territory_field="situation__territory",
@@ -82,7 +82,9 @@ def _build_party_item(party: Party) -> OpenItem:
     public_part = party.address if party.kind == PartyKind.ADDRESS else party.street
     is_named = party.kind not in (PartyKind.SITE, PartyKind.ADDRESS)
     title = _join_title(need, party.name, party.address or party.street)
-    person = Person(title=title, phone=", ".join(party.phones.split()), record=party)
+    country = party.situation.territory.country
+    numbers = ", ".join(phones.format_for_display(each, country) for each in party.phones.splitlines())
+    person = Person(title=title, phone=numbers, record=party)
     return OpenItem(
         key=f"party:{party.pk}",
         title=_join_title(need, "" if is_named else party.name, public_part),

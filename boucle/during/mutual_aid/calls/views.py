@@ -91,6 +91,7 @@ def campaign_list(request: MemberRequest, slug: str) -> HttpResponseBase:
         "place": territory,
         "form": form,
         "campaigns": campaigns,
+        "is_running": any(campaign.ended_at is None for campaign, _counts in campaigns),
         "registered": _select_register(territory).count(),
     }
     return render(request, "mutual_aid/calls/campaigns.html", context, status=form_actions.get_form_status(form))

@@ -75,15 +75,16 @@ def _build_live_board_context(
         if activation and shows_calls
         else []
     )
-    shows_finished = request.GET.get("show") == "finished"
+    show = request.GET.get("show", "")
     own_roles = {name for each in people if each.user_id == user.pk for name in each.roles}
     return {
         "situation": situation,
         "activation": activation,
         "plan": activation.plan if activation else None,
         "board": shown,
-        "lanes": board.select_lanes(shown, own_roles, shows_finished=shows_finished),
-        "shows_finished": shows_finished,
+        "lanes": board.select_lanes(shown, own_roles, show=show),
+        "shows_finished": show == "finished",
+        "shows_late": show == "late",
         "finished_count": shown.tally.done + shown.tally.dropped,
         "role": role,
         "here": request.get_full_path(),
