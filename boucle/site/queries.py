@@ -5,13 +5,13 @@ from collections import defaultdict
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from django.db.models import Q, prefetch_related_objects
+from django.db.models import Exists, Q, Subquery, prefetch_related_objects
 
+from boucle.after.library.enums import NotebookPreset
 from boucle.after.library.models import Notebook
 from boucle.before.plans import queries as plans_queries
-from boucle.before.plans.models import Risk
+from boucle.before.plans.models import Plan, Risk
 from boucle.during.crisis.alerts import banner
-from boucle.foundation.core.counts import exist_together
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
@@ -127,8 +127,12 @@ class PublicContent(NamedTuple):
 @territories_queries.cache_by_revision
 def get_public_content(place: Territory) -> PublicContent:
     """Return what residents' menus may offer. A commune without its own kit gets its group's."""
-    own_plans = plans_queries.list_territory_plans(place).exclude(opened_at=None)
-    has_plan = any(exist_together([own_plans, plans_queries.list_inner_public_plans(place)]))
-    notebooks = Notebook.objects.filter(territory__inward__inside=place, is_open=True).exclude(preset="")
-    nearest_last = notebooks.order_by("-territory__inward__distance")
-    return PublicContent(has_plan, dict(nearest_last.values_list("preset", "slug")))
+    plans = plans_queries.list_territory_plans(place).exclude(opened_at=None)
+    if place.level != Level.COMMUNE:
+        plans |= Plan.objects.filter(pk__in=plans_queries.list_inner_public_plans(place).values("pk"))
+    notebooks = Notebook.objects.filter(territory__inward__inside=place, is_open=True)
+    nearest = notebooks.order_by("territory__inward__distance").values("slug")
+    slugs = [Subquery(nearest.filter(preset=preset)[:1]) for preset in NotebookPreset.values]
+    has_plan, *found = Territory.objects.filter(pk=place.pk).values_list(Exists(plans), *slugs).get()
+    by_preset = zip(NotebookPreset.values, found, strict=True)
+    return PublicContent(has_plan, {preset: slug for preset, slug in by_preset if slug})

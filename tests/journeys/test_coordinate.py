@@ -36,7 +36,7 @@ def sign_in(page: Page, live_server: LiveServer, somebody: User) -> None:
 
 def activate(page: Page, place: Territory) -> Situation:
     page.goto(f"/t/{place.slug}/situations/")
-    page.get_by_role("main").get_by_text("Autres actions").click()
+    page.get_by_role("main").get_by_label("Autres actions").click()
     page.get_by_role("link", name="Partir d’un modèle").click()
     page.get_by_role("link", name="Coupures d’électricité tournantes").click()
     page.get_by_label("Nom de la situation").fill("Coupures de janvier")

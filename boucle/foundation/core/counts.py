@@ -8,20 +8,26 @@ from django.db import connection
 from django.db.models import QuerySet
 from django.db.models.sql import Query
 
+COUNT, EXISTS = "(SELECT COUNT(*) FROM ({}) AS counted)", "EXISTS ({})"
 
-def count_together(querysets: Mapping[str, QuerySet[Any]]) -> dict[str, int]:
-    queries = (rows.order_by().values("pk").query for rows in querysets.values())
-    return dict(zip(querysets, _select_each("(SELECT COUNT(*) FROM ({}) AS counted)", queries), strict=True))
+
+def count_together(
+    querysets: Mapping[str, QuerySet[Any]], *, tested: Mapping[str, QuerySet[Any]] | None = None
+) -> dict[str, int]:
+    """Count the rows of each queryset. Those of `tested` are not counted further than one."""
+    parts = {name: (COUNT, rows.order_by().values("pk").query) for name, rows in querysets.items()}
+    parts |= {name: (EXISTS, rows.query.exists()) for name, rows in (tested or {}).items()}
+    return dict(zip(parts, map(int, _select_each(parts.values())), strict=True))
 
 
 def exist_together(querysets: Sequence[QuerySet[Any]]) -> list[bool]:
-    return list(map(bool, _select_each("EXISTS ({})", (rows.query.exists() for rows in querysets))))
+    return list(map(bool, _select_each((EXISTS, rows.query.exists()) for rows in querysets)))
 
 
-def _select_each(template: str, queries: Iterable[Query]) -> Sequence[int]:
+def _select_each(parts: Iterable[tuple[str, Query]]) -> Sequence[int]:
     columns: list[str] = []
     params: list[Any] = []
-    for query in queries:
+    for template, query in parts:
         try:
             sql, values = query.sql_with_params()
         except EmptyResultSet:

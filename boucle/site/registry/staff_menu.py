@@ -1,10 +1,11 @@
 """The staff menu. A member sees what their scopes allow, without the tools that their territory does not use."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
+from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.urls import reverse
 from django.utils.module_loading import import_string
@@ -189,9 +190,11 @@ def build_staff_menu(request: HttpRequest) -> list[NavLink]:
     items = [item for item in items if getattr(request.user, "is_staff", False) or not item.is_for_administrators]
     urls = {item: url for item in items if (url := _build_item_url(item, home if item.is_public else place))}
     here = max((url for item, url in urls.items() if _is_current(item, url, request)), key=len, default="")
-    unused = _find_unused_tools(list(urls), scopes, place)
-    unused -= {item.tool for item in urls if urls[item] == here}
-    counts = _count_waiting(request, scopes) if urls else {}
+    territories = [scope.territory for scope in scopes] + ([place] if place else [])
+    doubtful = _find_switched_off(urls, territories) - {item.tool for item in urls if urls[item] == here}
+    records = tools.select_records(doubtful, [each.pk for each in territories])
+    counts = _count_waiting(request, scopes, records) if urls else {}
+    unused = {tool for tool in doubtful if not tools.holds_data(tool, counts)}
     links = {
         item: NavLink(item.label, url + item.query, url == here, counts.get(item.route, 0))
         for item, url in urls.items()
@@ -214,15 +217,13 @@ def _build_group_link(group: StaffMenuGroup, links: list[NavLink]) -> NavLink:
     )
 
 
-def _find_unused_tools(items: list[StaffMenuItem], scopes: Scopes, place: Territory | None) -> set[tools.Tool]:
-    territories = [scope.territory for scope in scopes] + ([place] if place else [])
+def _find_switched_off(items: Iterable[StaffMenuItem], territories: list[Territory]) -> set[tools.Tool]:
     switched_on = {key for each in territories for key in each.tools.split()}
-    candidates = {item.tool for item in items if item.tool and item.tool.key not in switched_on}
-    return candidates - tools.find_holding_data(candidates, [each.pk for each in territories])
+    return {item.tool for item in items if item.tool and item.tool.key not in switched_on}
 
 
-def _count_waiting(request: HttpRequest, scopes: Scopes) -> dict[str, int]:
-    """Return the number shown beside each menu item, by route name: open tasks, running situations and so on."""
+def _count_waiting(request: HttpRequest, scopes: Scopes, records: dict[str, QuerySet[Any]]) -> dict[str, int]:
+    """Return the number shown beside each menu item, by route name. The same statement looks for `records`."""
     user = current_user.get_member(request)
     visible = [scope.territory_id for scope in scopes if scope.can_see and scope.theme_id is None]
     counts = count_together(
@@ -230,7 +231,8 @@ def _count_waiting(request: HttpRequest, scopes: Scopes) -> dict[str, int]:
             "tasks:mine": Task.objects.open().filter(owner=user),
             "crisis:rooms": Situation.objects.running().filter(match_within(visible)),
             "mutual_aid:board": select_open_needs().filter(match_within(visible, "contribution__territory")),
-        }
+        },
+        tested=records,
     )
     return counts | {"moderation:pending": queue.count_assigned(user, scopes) if _can_decide(scopes) else 0}
 

@@ -1,8 +1,7 @@
 """The tools that a territory may do without. The staff menu shows one once it is switched on or holds data."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from itertools import compress
 from typing import Any
 
 from django.db.models import Model, QuerySet
@@ -12,7 +11,6 @@ from boucle.after.library.enums import ArticleType, NotebookPreset
 from boucle.after.library.models import Article, Draft, Notebook
 from boucle.before.dominos.models import Inventory
 from boucle.during.mutual_aid.models import Campaign, Circle, InterestCall, RegisteredPerson
-from boucle.foundation.core.counts import exist_together
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.together.consultations.models import Survey
 from boucle.together.workshops.models import Lab
@@ -155,9 +153,11 @@ TOOLS = (
 )
 
 
-def find_holding_data(tools: Iterable[Tool], places: Sequence[int]) -> set[Tool]:
-    """Return those of `tools` that have records in these territories, or inside them."""
-    pairs = [(tool, select(places)) for tool in tools for select in tool.records]
-    if not pairs:
-        return set()
-    return set(compress((tool for tool, _rows in pairs), exist_together([rows for _tool, rows in pairs])))
+def select_records(tools: Iterable[Tool], places: Sequence[int]) -> dict[str, QuerySet[Any]]:
+    """Select the tools' records in these territories or inside them, for `count_together`."""
+    return {f"{tool.key}.{at}": select(places) for tool in tools for at, select in enumerate(tool.records)}
+
+
+def holds_data(tool: Tool, counts: Mapping[str, int]) -> bool:
+    """`counts` has the counts of `select_records`."""
+    return any(counts[f"{tool.key}.{at}"] for at in range(len(tool.records)))

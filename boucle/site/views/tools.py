@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.commons.moderation.views import situation_context
 from boucle.during.crisis.workspace.menu import KEEP_MAIN_MENU
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.counts import count_together
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.territories import actions as territories_actions
@@ -34,7 +35,8 @@ def tool_list(request: MemberRequest, slug: str) -> HttpResponseBase:
         if data["is_on"]:
             messages.success(request, _format_added(tool))
         return redirect(request.path)
-    holding_data = tools.find_holding_data(tools.TOOLS, [territory.pk])
+    counts = count_together({}, tested=tools.select_records(tools.TOOLS, [territory.pk]))
+    holding_data = {tool for tool in tools.TOOLS if tools.holds_data(tool, counts)}
     switched_on = territory.tools.split()
     context = {
         "unused": [tool for tool in tools.TOOLS if tool not in holding_data and tool.key not in switched_on],

@@ -115,9 +115,9 @@ def test_with_mail_down_the_board_lists_whom_to_call_until_they_are_reached(clie
     plan_entries.entry(directory, ContactDetails(email=mayor.email, phone="06 39 98 00 01"), function="Mairie", rank=1)
     plan_entries.entry(directory, function="Logistique", public_phone="04 65 71 00 02")
     activation = plan_active_factories.activation(plan_active_factories.scenario(plan), nature=Nature.REAL)
-    assert list_open_titles() == ["Logistique"]  # no email address
+    assert list_open_titles() == ["Appeler Logistique"]  # no email address
     jobs.send_due()
-    assert list_open_titles() == ["Mairie", "Logistique"]
+    assert list_open_titles() == ["Appeler Mairie", "Appeler Logistique"]
     board = reverse("plans:board", args=[activation.pk])
     reached = f"/activations/{activation.pk}/reached/?recipient={activation.recipients.get(user=mayor).pk}"
     client.force_login(accounts.stranger())
@@ -128,7 +128,7 @@ def test_with_mail_down_the_board_lists_whom_to_call_until_they_are_reached(clie
     assert "Mairie" not in client.post(reached, follow=True).context["unreached"]
     assert (list_open_titles(), ContactReading.objects.count()) == (["Logistique"], 1)
     client.post(reached, {"undo": "1"})
-    assert list_open_titles() == ["Mairie", "Logistique"]
+    assert list_open_titles() == ["Appeler Mairie", "Appeler Logistique"]
 
 
 def test_a_task_whose_owner_was_not_notified_gives_their_number(client: Client, mail_down: None) -> None:

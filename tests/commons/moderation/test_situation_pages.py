@@ -104,15 +104,15 @@ def test_an_invalid_field_is_reported_and_all_input_preserved(
 def test_the_list_of_situations_takes_the_same_queries_with_one_or_ten(place: Territory, signed_in: SignedIn) -> None:
     client = signed_in(accounts.coordinator(place))
     situations.situation(place)
-    client.get(moderation_url(place, "situations"))
+    client.get(reverse("crisis:rooms"))
     with CaptureQueriesContext(connection) as few:
-        client.get(moderation_url(place, "situations"))
+        client.get(reverse("crisis:rooms"))
     for _ in range(9):
         situations.situation(place)
     with CaptureQueriesContext(connection) as many:
-        page = client.get(moderation_url(place, "situations"))
+        page = client.get(reverse("crisis:rooms"))
     assert len(many) == len(few)
-    assert page.content.decode().count('scope="row"') == 10
+    assert page.text.count("Crisis under way") == 10
 
 
 def test_texts_phase_and_end_review_change(place: Territory, signed_in: SignedIn) -> None:

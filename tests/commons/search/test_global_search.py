@@ -242,6 +242,7 @@ def test_query_count_does_not_grow_with_kinds(some: Territory, django_assert_max
     home = Territory.objects.get(pk=some.pk)
     banner.list_banner_alerts(home)  # the layout loads alerts and crises once per revision
     site_queries.rank_situations(home)
+    site_queries.get_public_content(home)
     by_words = {"?q=eau": 12, "?q=eau&vue=dates&tri=pertinence": 10, "?q=eau+clé+introuvable": 15}
     of_one_kind = {"?q=eau&quoi=sheet": 13, "?q=eau+clé+introuvable&quoi=sheet": 18}
     for query, most in {"": 7, "?vue=dates": 10, **by_words, **of_one_kind}.items():

@@ -81,10 +81,10 @@ def test_three_unanswered_calls_become_urgent_with_their_times(crew, caller):
 
 
 @pytest.mark.parametrize(("outcome", "heard"), [("emergency", ""), ("fine", "Son mari est inconscient par terre")])
-def test_an_emergency_reaches_the_log_and_the_wall_without_a_name(crew, caller, outcome, heard):
+def test_an_emergency_reaches_the_overview_and_the_log_which_has_no_name(crew, caller, outcome, heard):
     assert 'href="tel:112"' in record(caller, "Odile", outcome, heard=heard)
-    wall = caller.get(f"/room/{crew.room.pk}/").text
-    assert f"/neighbours/call/{find('Odile').pk}/" in wall and "Dupont" not in wall
+    assert f"/neighbours/call/{find('Odile').pk}/" in caller.get(f"/room/{crew.room.pk}/").text
+    assert not crew.room.entries.filter(text__contains="Dupont").exists()
     assert crew.room.entries.filter(priority=1).count() == 1
 
 

@@ -131,7 +131,7 @@ def test_the_list_has_what_is_prepared_and_what_runs(
     assert (page.context["drafts"], page.context["running"], page.context["over"]) == ([draft], [running], [])
     for _ in range(4):
         consultations_factories.consultation(territory=place, user=user)
-    with django_assert_max_num_queries(13):
+    with django_assert_max_num_queries(12):
         client.get(url)
 
 

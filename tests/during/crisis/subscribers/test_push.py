@@ -143,7 +143,7 @@ def test_the_button_registers_the_worker_and_sends_the_subscription(page_with_wo
         }};
     """)
     page.goto(f"{live_server.url}/t/bron/alerts/sign-up/")
-    page.get_by_role("button", name="notifications sur cet appareil").click()
+    page.get_by_role("button", name="Me prévenir sur cet appareil").click()
     page.get_by_role("heading", name="est confirmée").wait_for()
     assert page.evaluate("navigator.serviceWorker.getRegistration('/alerts/').then(found => Boolean(found.active))")
 
