@@ -12,13 +12,23 @@ import sys
 
 from benchmarks import figures
 
-HEADLINE = "start lists datasette export propose coordinators room connections".split()
-OTHERS = (
-    "actors addresses after_alert bad_week busy communes domino_page dominos dominos_cases equal_shares evacuation "
-    "failover grouping imports loop matching moving ogc opinions pages personal_data plan_import printing reading "
-    "recall related report signals slow_network sms standby streets uploads votes workshop zones"
+HEADLINE = [
+    "after_alert 120",
+    "after_alert 120 --scripts",
+    "sms",
+    "bad_week",
+    "evacuation",
+    "communes",
+    "slow_network",
+    "printing",
+    "datasette 20000",
+]
+NAMES = (
+    "actors addresses after_alert bad_week busy communes connections coordinators datasette domino_page dominos "
+    "dominos_cases equal_shares evacuation export failover grouping imports lists loop matching moving ogc opinions "
+    "pages personal_data plan_import printing propose reading recall related report room signals slow_network sms "
+    "standby start streets uploads votes workshop zones"
 ).split()
-NAMES = [*HEADLINE, *OTHERS]
 OUTCOMES = {0: "Met", figures.MISSED_STATUS: "Missed a target"}
 
 

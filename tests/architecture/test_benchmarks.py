@@ -10,11 +10,11 @@ from benchmarks import figures
 FOLDER = Path(runner.__file__).parent
 
 
-def test_every_benchmark_can_be_named_and_has_a_recorded_figure():
+def test_every_benchmark_can_be_named_and_each_headline_has_a_recorded_figure():
     found = {path.stem for path in FOLDER.glob("*.py") if "figures.run(" in path.read_text(encoding="utf-8")}
     assert found == set(runner.NAMES)
     readme = (FOLDER / "README.md").read_text(encoding="utf-8")
-    assert [name for name in found if f"| `{name}" not in readme] == []
+    assert [name for name in runner.HEADLINE if f"| `{name}`" not in readme] == []
 
 
 def test_a_miss_fails_a_benchmark_only_after_its_last_figure(monkeypatch, capsys):

@@ -126,7 +126,7 @@ def test_with_mail_down_the_board_lists_whom_to_call_until_they_are_reached(clie
     page = client.get(board)
     assert "tel:0639980001" in page.text and "tel:0465710002" in page.text and "Mairie" in page.context["unreached"]
     assert "Mairie" not in client.post(reached, follow=True).context["unreached"]
-    assert (list_open_titles(), ContactReading.objects.count()) == (["Logistique"], 1)
+    assert (list_open_titles(), ContactReading.objects.count()) == (["Appeler Logistique"], 1)
     client.post(reached, {"undo": "1"})
     assert list_open_titles() == ["Appeler Mairie", "Appeler Logistique"]
 
