@@ -141,6 +141,8 @@ def get_demo_path(extension: str) -> Path:
 
 
 def seed_sqlite_demo(path: Path) -> None:
+    for suffix in ("-wal", "-shm"):  # left by an interrupted run: SQLite would replay them on the new file
+        Path(f"{path}{suffix}").unlink(missing_ok=True)
     shutil.copyfile(ensure_sqlite_template(), path)
     seed_demo_database(str(path))
 
