@@ -19,7 +19,8 @@ def main() -> None:
     from django.test import Client
 
     from benchmarks.room import create_room
-    from boucle.before.plans.models import Person, Section
+    from boucle.before.plans.models import Section
+    from boucle.before.town.models import Person
 
     situation, client = create_room().situation, Client()
     client.force_login(situation.activated_by)

@@ -61,6 +61,7 @@ INSTALLED_APPS = [
     "boucle.commons.moderation",
     "boucle.commons.imports",
     "boucle.commons.opendata",
+    "boucle.before.town",
     "boucle.before.plans",
     "boucle.before.dominos",
     "boucle.during.initiatives",

@@ -23,6 +23,7 @@ routes: list[Route] = [
     # Closing a situation needs `crisis`, which `moderation` cannot import. The route stays in the moderation namespace.
     path("", include(([*moderation_urls.urlpatterns, *closure_urls.urlpatterns], moderation_urls.app_name))),
     path("", include("boucle.commons.opendata.urls")),
+    path("", include("boucle.before.town.urls")),
     path("", include("boucle.before.plans.urls")),
     path("", include("boucle.before.dominos.urls")),
     path("", include("boucle.during.initiatives.urls")),

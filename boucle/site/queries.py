@@ -2,17 +2,19 @@
 
 import math
 from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from django.db.models import Exists, Q, Subquery, prefetch_related_objects
+from django.db.models import Exists, F, Q, Subquery, prefetch_related_objects
 
 from boucle.after.library.enums import NotebookPreset
 from boucle.after.library.models import Notebook
 from boucle.before.plans import queries as plans_queries
-from boucle.before.plans.models import Plan, Risk
+from boucle.before.plans.entries import presets
+from boucle.before.plans.models import Plan
+from boucle.before.town.models import Risk
 from boucle.during.crisis.alerts import banner
-from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
@@ -109,13 +111,15 @@ def _list_running(place: Territory) -> list[Situation]:
     return situations
 
 
-def list_risks(territory: Territory) -> list[Risk]:
-    """Return the risks that public plans list for the territory. Risks with the same label appear once."""
+def list_risks(territory: Territory) -> Sequence[Risk]:
+    """Return the risks that public plans list for the territory. Each has the `reference` of its section.
+
+    Risks with the same label appear once.
+    """
     is_here = Q(territory__outward__outside=territory) | Q(
-        territories_queries.match_containing(territory.pk, "section__plan__territory"), territory=None
+        territories_queries.match_containing(territory.pk, "town"), territory=None
     )
-    risks = Risk.objects.filter(is_here, is_open=True, section__contribution__state=State.PUBLISHED)
-    public = risks.exclude(section__plan__opened_at=None).select_related("section__contribution")
+    public = Risk.objects.filter(is_here & presets.IS_PUBLIC).annotate(reference=F("section__contribution__reference"))
     return list({risk.label: risk for risk in public.order_by("position", "id")[:MAX_RISK_ROWS]}.values())[:MAX_RISKS]
 
 

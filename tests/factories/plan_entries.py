@@ -2,10 +2,11 @@
 
 from typing import Any
 
-from boucle.before.plans.entries import types
-from boucle.before.plans.entries.actions import editing as entries_editing
-from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Entry, Plan, Section
+from boucle.before.plans.entries.sets import SectionEntries
+from boucle.before.plans.models import Plan, Section
+from boucle.before.town.enums import Content
+from boucle.before.town.models import Entry, Record
+from boucle.before.town.records.actions import editing as entries_editing
 from boucle.foundation.lifecycle.actions import ContactDetails
 from tests.factories import plans
 
@@ -33,9 +34,13 @@ def entry(of: Section, contact: ContactDetails | None = None, **fields: Any) -> 
     """An entry with invented text."""
     content = Content(of.content)
     return entries_editing.add_entry(
-        section=of,
+        entry_set=SectionEntries(of),
         user=plans.manager(of.plan),
-        model=types.BY_CONTENT[content].model,
         fields={**SAMPLES[content], **fields},
         contact=contact,
     )
+
+
+def find_set(entry: Entry) -> SectionEntries:
+    """The list of the first section that shows this entry."""
+    return SectionEntries(entry.sections.earliest("pk") if isinstance(entry, Record) else entry.section)

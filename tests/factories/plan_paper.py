@@ -1,8 +1,8 @@
 """A plan as a mayor would carry it: sections of every content, measures for several roles, people, staff texts."""
 
-from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.town.enums import Content
 from tests.factories import plan_entries, plan_law, plans
 
 TEXT = """La station relève l’eau. **Elle n’a pas de courant de secours** : elle s’arrête dès la coupure.

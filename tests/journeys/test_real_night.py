@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
-from boucle.before.plans.enums import Content
+from boucle.before.town.enums import Content
 from boucle.during.crisis.models import LogEntry
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import clock

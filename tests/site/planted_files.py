@@ -4,9 +4,10 @@ import io
 
 from boucle.after.library.engine import formats
 from boucle.after.library.references import actions as references_actions
-from boucle.before.plans.entries import importer
-from boucle.before.plans.enums import Content
+from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.models import Plan
+from boucle.before.town.enums import Content
+from boucle.before.town.importing import importer
 from boucle.commons.opendata.actions import batches, runs
 from boucle.commons.opendata.queries import imports as opendata_imports
 from boucle.foundation.lifecycle import registry
@@ -68,7 +69,9 @@ def importable() -> list[registry.Kind]:
 def import_means(plan: Plan) -> str:
     """Import means; return the reference of their section."""
     section = plan_entries.section(Content.MEANS, of=plan)
-    importer.import_entries(section=section, user=plans.manager(plan), file=file(MEANS), is_dry_run=False)
+    importer.import_entries(
+        entry_set=SectionEntries(section), user=plans.manager(plan), file=file(MEANS), is_dry_run=False
+    )
     assert section.contribution is not None
     return section.contribution.reference
 

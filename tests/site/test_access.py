@@ -17,8 +17,9 @@ from django.urls import reverse
 
 from boucle.before.plans.activation import recipients
 from boucle.before.plans.activation.actions.call_out import ANSWER_SIGNER
-from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Person, Recipient, Section
+from boucle.before.plans.models import Recipient, Section
+from boucle.before.town.enums import Content
+from boucle.before.town.models import Person
 from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.models import ApiKey
 from boucle.during.crisis import actions as crisis_actions

@@ -8,7 +8,7 @@ import pytest
 from boucle.before.dominos.files import actions as dominos_actions
 from boucle.before.dominos.files import parser as dominos_parser
 from boucle.before.plans.entries import types
-from boucle.before.plans.enums import Content
+from boucle.before.town.enums import Content
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers.actions import importer as subscribers_importer
 from boucle.during.mutual_aid.models import RegisteredPerson

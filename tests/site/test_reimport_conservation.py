@@ -10,8 +10,10 @@ from django.utils.translation import gettext
 
 from boucle.before.dominos.files import actions as dominos_actions
 from boucle.before.dominos.files import parser as dominos_parser
-from boucle.before.plans.entries import importer, types
-from boucle.before.plans.enums import Content
+from boucle.before.plans.entries import types
+from boucle.before.plans.entries.sets import SectionEntries
+from boucle.before.town.enums import Content
+from boucle.before.town.importing import importer
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers.actions import importer as subscribers_importer
 from boucle.during.mutual_aid.models import RegisteredPerson
@@ -45,7 +47,7 @@ def plan_list(content):
     user = plans.manager(section.plan)
 
     def run(file):
-        report = importer.import_entries(section=section, user=user, file=file, is_dry_run=False)
+        report = importer.import_entries(entry_set=SectionEntries(section), user=user, file=file, is_dry_run=False)
         assert report.unused_columns == []
         return type_.model.objects.values(*type_.labels, *CONTACT), [row.sentence for row in report.rows]
 

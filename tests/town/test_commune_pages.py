@@ -10,7 +10,7 @@ from lxml import html
 from PIL import Image
 
 from boucle.before.plans.entries import presets
-from boucle.before.plans.enums import Content
+from boucle.before.town.enums import Content
 from boucle.commons.search.indexing.actions.update import index_contributions
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory

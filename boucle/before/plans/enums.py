@@ -7,38 +7,6 @@ from django.utils.translation import pgettext_lazy
 from boucle.foundation.situations.enums import Hazard as Hazard
 
 
-class Discipline(models.TextChoices):
-    """The five disciplines of Belgian emergency planning (royal decree of 22 May 2019)."""
-
-    D1 = "d1", _("D1 rescue")
-    D2 = "d2", _("D2 medical and psychosocial help")
-    D3 = "d3", _("D3 police")
-    D4 = "d4", _("D4 logistics")
-    D5 = "d5", _("D5 information")
-    COMMAND = "command", _("command and coordination")
-
-
-class Content(models.TextChoices):
-    TEXT = "text", _("text only")
-    RISKS = "risks", _("risks")
-    STAKES = "stakes", _("assets at risk: sensitive sites, populations")
-    DIRECTORY = "directory", _("directory, with the call order")
-    MEANS = "means", _("resources")
-    REFUGES = "refuges", _("shelters")
-    CARDS = "cards", _("action cards")
-    MESSAGES = "messages", _("message templates")
-    RESERVE = "reserve", _("reserve and volunteers")
-    RETURN = "return", _("return to normal")
-
-
-class EntryVerb(models.TextChoices):
-    ADDED = "added", pgettext_lazy("entry", "added")
-    CHANGED = "changed", pgettext_lazy("entry", "changed")
-    CHECKED = "checked", pgettext_lazy("entry", "checked")
-    MOVED = "moved", pgettext_lazy("entry", "moved")
-    REMOVED = "removed", pgettext_lazy("entry", "removed")
-
-
 class MilestoneType(models.TextChoices):
     """Events that fulfil a legal duty, or from which a deadline is counted."""
 
@@ -96,45 +64,6 @@ class Speaker(models.TextChoices):
     SERVICE = "service", _("service or association")
     BUSINESS = "business", _("business, farm, shop")
     OTHER = "other", _("other")
-
-
-class StakeType(models.TextChoices):
-    HOSPITAL = "hospital", _("hospital, clinic")
-    CARE = "care", _("care home")
-    SCHOOL = "school", _("school, nursery")
-    CROWD = "crowd", _("public-access building")
-    NETWORK = "network", _("network site")
-    INDUSTRY = "industry", _("industrial site")
-    FARM = "farm", _("farm, milking")
-    HERITAGE = "heritage", _("heritage")
-    CAMP = "camp", _("campsite, travellers’ site")
-    PRIORITY = "priority", _("priority site for electricity")
-    VULNERABLE = "vulnerable", _("vulnerable people at home")
-
-
-# No export, page or index may hold priority sites (order of 5 July 1990) or the register of vulnerable people (Code de
-# l'action sociale et des familles, L121-6-1).
-NEVER_OPEN_STAKES = (StakeType.PRIORITY, StakeType.VULNERABLE)
-
-
-class MeansType(models.TextChoices):
-    TRANSPORT = "transport", _("transport")
-    LODGING = "lodging", _("accommodation")
-    SUPPLY = "supply", _("meals and supplies")
-    ENERGY = "energy", _("electricity, heat")
-    WATER = "water", _("water")
-    MACHINE = "machine", _("machinery and tools")
-    SIGN = "sign", _("signs and barriers")
-    COMMUNICATION = "radio", _("communication")
-    CARE = "care", _("first aid")
-    PEOPLE = "people", _("people")
-    OTHER = "other", _("other")
-
-
-class Ownership(models.TextChoices):
-    OWN = "own", _("municipal resources")
-    PRIVATE = "private", _("private, by agreement")
-    POOLED = "pooled", _("pooled with neighbours")
 
 
 class Channel(models.TextChoices):

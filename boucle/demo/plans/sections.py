@@ -5,14 +5,15 @@ from functools import partial
 from typing import Any
 
 from boucle.before.plans import actions
-from boucle.before.plans.entries import types
-from boucle.before.plans.entries.actions import editing as entries_editing
-from boucle.before.plans.entries.actions import verification as entries_verification
+from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law.actions import adoption
-from boucle.before.plans.models import Person, Section
+from boucle.before.plans.models import Section
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections.actions import SECTION_FIELDS, reload_section
+from boucle.before.town.models import Person
+from boucle.before.town.records.actions import editing as entries_editing
+from boucle.before.town.records.actions import verification as entries_verification
 from boucle.demo.plans.context import SeedContext, SeedStep, build_contact, days_ago, insert_exercise_date, load_data
 from boucle.demo.plans.plan import CHECKLIST_CODE
 from boucle.foundation.core import clock
@@ -73,13 +74,11 @@ def _create_section(context: SeedContext, number: str, content: dict[str, Any]) 
 
 def _seed_entries(context: SeedContext, number: str, lines: list[dict[str, Any]]) -> None:
     section = context.sections[number]
-    model = types.BY_CONTENT[section.content].model
     for line in lines:
         fields = {name: value for name, value in line.items() if name != "contact"}
         entries_editing.add_entry(
-            section=section,
+            entry_set=SectionEntries(section),
             user=context.coordinator,
-            model=model,
             fields=_resolve_references(section, fields),
             contact=build_contact(line.get("contact")),
         )
@@ -115,7 +114,7 @@ def _verify_section(context: SeedContext, number: str) -> None:
 
 
 def _verify_entries(context: SeedContext, number: str) -> None:
-    entries_verification.verify_entries(section=context.sections[number], user=context.coordinator)
+    entries_verification.verify_entries(entry_set=SectionEntries(context.sections[number]), user=context.coordinator)
 
 
 def _archive_section(context: SeedContext, number: str, note: str) -> None:

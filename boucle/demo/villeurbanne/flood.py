@@ -4,7 +4,8 @@ from datetime import timedelta
 from typing import Any
 
 from boucle.before.plans.activation.actions import call_out
-from boucle.before.plans.models import Recipient, Refuge, Scenario
+from boucle.before.plans.models import Recipient, Scenario
+from boucle.before.town.models import Refuge
 from boucle.demo.villeurbanne import alerts, context, evacuation, listings, mutual_aid, plan
 from boucle.demo.villeurbanne.context import load_data, minutes_ago
 from boucle.during.crisis import actions as crisis_actions

@@ -16,8 +16,10 @@ class CrisisConfig(AppConfig):
 
     def ready(self) -> None:
         from boucle.before.plans.events import inject_played
+        from boucle.before.town.registry import USE_FINDERS
         from boucle.during.crisis.board import debrief
         from boucle.during.crisis.log import receivers
+        from boucle.during.crisis.resources import uses
         from boucle.during.crisis.signals import injects
         from boucle.during.crisis.signals.actions import dispatch, sms
         from boucle.during.crisis.team.actions import evidence, tasks
@@ -28,6 +30,7 @@ class CrisisConfig(AppConfig):
         from boucle.foundation.tasks.events import danger_noted, task_changed
 
         registry.register_kind(_build_observation_kind())
+        USE_FINDERS.append(uses.list_uses)
         registry.register_kind(_build_notice_kind())
         registry.register_facts("crisis", debrief.list_facts)
         inject_played.connect(injects.ingest_inject)

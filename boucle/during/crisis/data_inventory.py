@@ -3,7 +3,7 @@
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from boucle.before.plans.data_inventory import PLANS
+from boucle.before.town.data_inventory import PLANS
 from boucle.during.crisis import rules
 from boucle.during.crisis.closure.actions import erasure
 from boucle.during.crisis.people import engine as people_engine

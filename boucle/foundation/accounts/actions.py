@@ -213,10 +213,14 @@ def set_phone(*, user: User, phone: str) -> None:
     user.save(update_fields=["phone"])
 
 
+@transaction.atomic
 def update_profile(*, user: User, name: str, phone: str) -> None:
+    old_phone = user.phone
     user.name, user.phone = text.clean_line(name), phone
     user.full_clean(exclude=["password", "email"])
     user.save(update_fields=["name", "phone"])
+    if phone and phone != old_phone:
+        events.phone_changed.send(User, user=user, old_phone=old_phone)
 
 
 @transaction.atomic

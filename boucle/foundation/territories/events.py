@@ -3,3 +3,4 @@
 from django.dispatch import Signal
 
 territory_opened = Signal()  # sent in the transaction that opens it
+addresses_loaded = Signal()

@@ -87,6 +87,7 @@ DECLARED = {
         "sms": "test_link webhook",
         "standby": "api laptop laptop_sms sign_in",
         "tasks": "entrusted",
+        "town": "own_check",
         "crisis": (
             "confirm_subscription door doors erase_report follow join neighbour_inbox read_report read_report_file"
             " restore_report revise_report shelter_link subscription unsubscribe_reports withdraw_report"
@@ -121,6 +122,7 @@ DECLARED = {
         "site": "territory_logo",
         "moderation": "dashboard situation_close situation_merge situation_reopen situations",
         "plans": "conduct managed_plans notes removed_sections",
+        "town": "list overview",
         "crisis": (
             "choose_gauge debrief_publish neighbour_site new_neighbour_site people_accesses readers start "
             "subscribers write_notice write_order"

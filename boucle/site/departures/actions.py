@@ -4,8 +4,11 @@ from typing import Any
 
 from django.db import transaction
 
-from boucle.before.plans.entries.actions import editing
 from boucle.before.plans.models import Recipient
+from boucle.before.town.models import Person
+from boucle.before.town.records import types
+from boucle.before.town.records.actions import editing
+from boucle.before.town.records.sets import TownEntries
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Scope, User
@@ -32,7 +35,8 @@ def end_access(
         tasks_actions.assign_task(task=task, by=by, to=successor or by)
     for entry in queries.select_directory_entries(user, places) if leaves_directory else ():
         Recipient.objects.filter(contact__in=[entry.contact_id], activation__ended_at=None).delete()
-        editing.update_entry(entry=entry, user=by, fields={}, contact=ContactDetails())  # the post stays, vacant
+        directory = TownEntries(entry.town, types.BY_MODEL[Person])
+        editing.update_entry(entry_set=directory, entry=entry, user=by, fields={}, contact=ContactDetails())  # vacant
     for row, column in queries.list_shared_links(places) if renews_links else ():
         setattr(row, column, ids.generate_secret())
         row.save(update_fields=[column])

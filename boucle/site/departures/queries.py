@@ -7,7 +7,8 @@ from django.db.models import Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from boucle.before.plans.activation import recipients
-from boucle.before.plans.models import Person, Plan, Recipient, Section
+from boucle.before.plans.models import Recipient, Section
+from boucle.before.town.models import Person
 from boucle.commons.opendata.models import ApiKey
 from boucle.during.crisis.models import DoorTeam, Party, Reader, Room, Seat, Shelter, Signal
 from boucle.during.mutual_aid.models import Callee, Need
@@ -128,15 +129,15 @@ def select_report_readers(user: User, places: Places) -> QuerySet[Reader]:
 
 
 def select_directory_entries(user: User, places: Places) -> QuerySet[Person]:
-    """Select the user's lines in the plans' directories, through which an activation would still call them."""
+    """Select the user's roles in the towns' contacts, through which an activation would still call them."""
     found: set[int] = set()
-    for plan in Plan.objects.filter(territory__in=places).select_related("territory"):
-        people = recipients.list_people(plan)
-        accounts = list(dict.fromkeys([*recipients.list_crisis_staff(plan, plan.territory), user]))
-        for index, account in recipients.match_accounts(people, accounts, plan.territory.country).items():
+    for town in Territory.objects.filter(pk__in=Person.objects.filter(town__in=places).values("town")):
+        people = recipients.list_town_people(town)
+        accounts = list(dict.fromkeys([*recipients.list_crisis_staff(recipients.find_own_plan(town), town), user]))
+        for index, account in recipients.match_accounts(people, accounts, town.country).items():
             if account == user:
                 found |= people[index].entry_ids
-    return Person.objects.filter(pk__in=found).select_related("section__plan")
+    return Person.objects.filter(pk__in=found).select_related("town")
 
 
 def select_role_tasks(user: User, places: Places) -> QuerySet[Task]:

@@ -12,6 +12,8 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from boucle.before.town.checks.queries import select_pending_holders
+from boucle.before.town.models import Holder
 from boucle.commons.moderation.queries import queue
 from boucle.during.crisis.workspace.menu import KEEP_MAIN_MENU
 from boucle.during.mutual_aid.queries.needs import select_open_needs
@@ -95,6 +97,12 @@ STAFF_MENU = (
             StaffMenuItem(_("My tasks"), "tasks:mine", _is_member),
             StaffMenuItem(_("To moderate"), "moderation:pending", _is_member, pages=MODERATION_PAGES),
         ),
+    ),
+    StaffMenuGroup(
+        _("My commune"),
+        "landmark",
+        (_build_coordinator_item(_("My commune"), "town:overview"),),
+        short_label=pgettext_lazy("tab bar", "Commune"),
     ),
     StaffMenuGroup(
         _("Emergency plan"),
@@ -193,7 +201,7 @@ def build_staff_menu(request: HttpRequest) -> list[NavLink]:
     territories = [scope.territory for scope in scopes] + ([place] if place else [])
     doubtful = _find_switched_off(urls, territories) - {item.tool for item in urls if urls[item] == here}
     records = tools.select_records(doubtful, [each.pk for each in territories])
-    counts = _count_waiting(request, scopes, records) if urls else {}
+    counts = _count_waiting(request, scopes, records, place) if urls else {}
     unused = {tool for tool in doubtful if not tools.holds_data(tool, counts)}
     links = {
         item: NavLink(item.label, url + item.query, url == here, counts.get(item.route, 0))
@@ -222,7 +230,9 @@ def _find_switched_off(items: Iterable[StaffMenuItem], territories: list[Territo
     return {item.tool for item in items if item.tool and item.tool.key not in switched_on}
 
 
-def _count_waiting(request: HttpRequest, scopes: Scopes, records: dict[str, QuerySet[Any]]) -> dict[str, int]:
+def _count_waiting(
+    request: HttpRequest, scopes: Scopes, records: dict[str, QuerySet[Any]], place: Territory | None
+) -> dict[str, int]:
     """Return the number shown beside each menu item, by route name. The same statement looks for `records`."""
     user = current_user.get_member(request)
     visible = [scope.territory_id for scope in scopes if scope.can_see and scope.theme_id is None]
@@ -230,6 +240,7 @@ def _count_waiting(request: HttpRequest, scopes: Scopes, records: dict[str, Quer
         {
             "tasks:mine": Task.objects.open().filter(owner=user),
             "crisis:rooms": Situation.objects.running().filter(match_within(visible)),
+            "town:overview": select_pending_holders(place) if place else Holder.objects.none(),
             "mutual_aid:board": select_open_needs().filter(match_within(visible, "contribution__territory")),
         },
         tested=records,

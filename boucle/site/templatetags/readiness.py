@@ -16,6 +16,7 @@ from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law import coverage, deadlines
 from boucle.before.plans.law.engine import Status, Verdict
 from boucle.before.plans.models import Milestone, Plan
+from boucle.before.town.checks.queries import count_pending
 from boucle.during.crisis.subscribers import queries as subscribers_queries
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
@@ -39,7 +40,10 @@ class Figure:
 @register.inclusion_tag("site/readiness.html")
 def readiness(user: User) -> dict[str, Any]:
     scope = accounts_queries.list_scopes(user).filter(post=Post.COORDINATOR).first()
-    return {"figures": _list_figures(scope.territory) if scope else []}
+    if scope is None:
+        return {}
+    place = scope.territory
+    return {"figures": _list_figures(place), "place": place, "to_confirm": sum(count_pending(place).values())}
 
 
 def _list_figures(place: Territory) -> list[Figure]:

@@ -10,7 +10,7 @@ from django.urls import reverse
 from boucle.after.lessons.enums import Stage, Target, Verdict
 from boucle.after.lessons.steps.actions import changes
 from boucle.after.lessons.steps.actions import lessons as steps_lessons
-from boucle.before.plans.enums import Content
+from boucle.before.town.enums import Content
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.enums import Verb

@@ -9,8 +9,9 @@ from django.urls import reverse
 from boucle.before.dominos.inventory import actions as inventory_actions
 from boucle.before.dominos.models import PowerCut, Schedule, Service
 from boucle.before.dominos.power_cut import queries
-from boucle.before.plans.models import Plan, Refuge, StaffText, Stake
+from boucle.before.plans.models import Plan, StaffText
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.town.models import Refuge, Stake
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
@@ -32,7 +33,9 @@ def plan() -> Plan:
 
 
 def add_site(plan: Plan, variety: str, name: str) -> Stake:
-    return Stake.objects.create(section=plan.sections.get(content="stakes"), variety=variety, name=name, is_open=False)
+    return plan.sections.get(content="stakes").stakes.create(
+        town=plan.territory, variety=variety, name=name, is_open=False
+    )
 
 
 def post(plan: Plan, route: str = "power_cut", **data: Any) -> Any:

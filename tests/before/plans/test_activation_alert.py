@@ -8,10 +8,10 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.before.plans.activation import open_items
-from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Plan
 from boucle.before.plans.printing import content, documents, packs
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.town.enums import Content
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import ContactReading

@@ -9,9 +9,10 @@ from django.urls import reverse
 
 from boucle.before.plans.activation import open_items, replies
 from boucle.before.plans.activation.actions import call_out
-from boucle.before.plans.entries import engine, on_call
-from boucle.before.plans.entries.row_parser import RowParser
-from boucle.before.plans.enums import Content
+from boucle.before.town.enums import Content
+from boucle.before.town.importing import engine
+from boucle.before.town.importing.row_parser import RowParser
+from boucle.before.town.records import on_call
 from boucle.during.crisis.actions import get_or_create_room
 from boucle.during.crisis.handover import actions as handover
 from boucle.during.crisis.models import Signal

@@ -12,11 +12,13 @@ from boucle.before.dominos.models import Attachment, Computed
 from boucle.before.dominos.models.computed import Stage
 from boucle.before.dominos.sections import panel as sections_panel
 from boucle.before.plans.activation import queries as activation_queries
-from boucle.before.plans.enums import Content, Mark, NoteResolution
+from boucle.before.plans.entries import types
+from boucle.before.plans.enums import Mark, NoteResolution
 from boucle.before.plans.law import coverage, deadlines
 from boucle.before.plans.law.engine import Verdict
-from boucle.before.plans.models import PUBLIC_MODELS, Activation, Note, Plan, Section, StaffText
+from boucle.before.plans.models import Activation, Note, Plan, Section, StaffText
 from boucle.before.plans.sections import tree
+from boucle.before.town.enums import Content
 from boucle.demo import liege_basin, plans
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -140,7 +142,10 @@ def list_private_strings(plan: Plan) -> list[str]:
     """List what the public must never see: people, phone numbers, private entries, drafts, staff texts."""
     people = Contact.objects.filter(purpose=Purpose.DIRECTORY).values_list("name", "phone")
     lines = [
-        str(row) for model in PUBLIC_MODELS for row in model._default_manager.filter(section__plan=plan, is_open=False)
+        str(row)
+        for each in types.TYPES
+        if not each.is_never_public
+        for row in each.model._default_manager.filter(section__plan=plan, is_open=False)
     ]
     drafts = plan.sections.filter(contribution__state=State.PROPOSED).values_list("contribution__title", flat=True)
     staff = StaffText.objects.values_list("text", flat=True)

@@ -15,8 +15,9 @@ from boucle.before.plans import actions
 from boucle.before.plans.attachments import actions as attachments_actions
 from boucle.before.plans.importing import preview
 from boucle.before.plans.importing.engine import outline, personal_data, tables
-from boucle.before.plans.models import Attachment, Person, Plan, Refuge, StaffText
+from boucle.before.plans.models import Attachment, Plan, StaffText
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.town.models import Person, Refuge
 from boucle.foundation.core import clock
 from boucle.foundation.files.engine.documents import archives
 from boucle.foundation.lifecycle.rules import NotAllowedError

@@ -10,9 +10,10 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from boucle.before.plans.importing import preview
-from boucle.before.plans.models import Card, Person, Plan, Refuge, StaffText
+from boucle.before.plans.models import Card, Plan, StaffText
 from boucle.before.plans.printing import content, parts
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.town.models import Person, Refuge
 from boucle.foundation.documents.engine import render_markdown
 from tests import scenes
 from tests.before.plans.test_interview import draft_plan

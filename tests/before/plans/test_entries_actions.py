@@ -7,13 +7,18 @@ from typing import Any
 import pytest
 from django.db import DatabaseError, transaction
 
-from boucle.before.plans.entries import access, types
 from boucle.before.plans.entries import queries as entries_queries
-from boucle.before.plans.entries.actions import editing as entries_editing
-from boucle.before.plans.entries.actions import ordering as entries_ordering
-from boucle.before.plans.entries.actions import verification as entries_verification
-from boucle.before.plans.enums import Content, EntryVerb, MilestoneType, Ownership, StakeType
-from boucle.before.plans.models import Entry, EntryChange, Person, Section, Stake
+from boucle.before.plans.entries import types
+from boucle.before.plans.entries.actions import milestones
+from boucle.before.plans.entries.sets import SectionEntries
+from boucle.before.plans.enums import MilestoneType
+from boucle.before.plans.models import EntryChange, Section
+from boucle.before.town.enums import Content, EntryVerb, Ownership, StakeType
+from boucle.before.town.models import Entry, Person
+from boucle.before.town.records.actions import editing as entries_editing
+from boucle.before.town.records.actions import ordering as entries_ordering
+from boucle.before.town.records.actions import verification as entries_verification
+from boucle.before.town.records.actions.locking import StaleEntryError
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact, ContactReading
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
@@ -46,9 +51,11 @@ def test_an_entry_of_each_type_is_added_edited_and_removed(content: Content, db:
     first = types.BY_CONTENT[content].key[-1 if content == Content.RISKS else 0]
     entry = plan_entries.entry(section)
     assert (entry.position, entry.version, entry.checked_on) == (1, 1, None)
-    changed = entries_editing.update_entry(entry=entry, user=keeper, fields={first: "Autre chose"}, seen=1)
+    changed = entries_editing.update_entry(
+        entry_set=plan_entries.find_set(entry), entry=entry, user=keeper, fields={first: "Autre chose"}, seen=1
+    )
     assert (str(changed), changed.version) == ("Autre chose", 2)
-    entries_editing.remove_entry(entry=changed, user=keeper, seen=2)
+    entries_editing.remove_entry(entry_set=plan_entries.find_set(changed), entry=changed, user=keeper, seen=2)
     assert not type(entry)._default_manager.exists()
     assert [verb for verb, _name in history(section)] == ["added", "changed", "removed"]
 
@@ -65,16 +72,21 @@ def test_a_stranger_writes_nothing(db: None) -> None:
     stranger = accounts.stranger()
     with pytest.raises(ForbiddenError):
         entries_editing.add_entry(
-            section=section, user=stranger, model=type(entry), fields=plan_entries.SAMPLES[Content.MEANS]
+            entry_set=SectionEntries(section),
+            user=stranger,
+            model=type(entry),
+            fields=plan_entries.SAMPLES[Content.MEANS],
         )
     with pytest.raises(ForbiddenError):
-        entries_editing.update_entry(entry=entry, user=stranger, fields={"name": "Rien"})
+        entries_editing.update_entry(
+            entry_set=plan_entries.find_set(entry), entry=entry, user=stranger, fields={"name": "Rien"}
+        )
     with pytest.raises(ForbiddenError):
-        entries_ordering.move_entry(entry=entry, user=stranger, is_up=True)
+        entries_ordering.move_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=stranger, is_up=True)
     with pytest.raises(ForbiddenError):
-        entries_editing.remove_entry(entry=entry, user=stranger)
+        entries_editing.remove_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=stranger)
     with pytest.raises(ForbiddenError):
-        entries_verification.verify_entries(section=section, user=stranger)
+        entries_verification.verify_entries(entry_set=SectionEntries(section), user=stranger)
     assert history(section) == [("added", "Groupe de 15 kVA")]
 
 
@@ -82,7 +94,10 @@ def test_the_section_owner_can_edit_it_too(db: None) -> None:
     somebody = accounts.user()
     section = plan_entries.section(Content.RETURN, keeper=somebody)
     made = entries_editing.add_entry(
-        section=section, user=somebody, model=types.BY_CONTENT["return"].model, fields={"title": "Nettoyer"}
+        entry_set=SectionEntries(section),
+        user=somebody,
+        model=types.BY_CONTENT["return"].model,
+        fields={"title": "Nettoyer"},
     )
     assert made.section_id == section.pk
 
@@ -105,18 +120,22 @@ def test_a_section_rejects_entries_of_another_type(db: None) -> None:
     section = plan_entries.section(Content.RISKS)
     with pytest.raises(NotAllowedError, match="Cette section contient"):
         entries_editing.add_entry(
-            section=section, user=plans.manager(section.plan), model=Stake, fields={"name": "École"}
+            entry_set=SectionEntries(section), user=plans.manager(section.plan), fields={"name": "École"}
         )
 
 
 def test_a_stale_form_is_rejected(db: None) -> None:
     section = plan_entries.section(Content.RETURN)
     entry, keeper = plan_entries.entry(section), plans.manager(section.plan)
-    entries_editing.update_entry(entry=entry, user=keeper, fields={"service": "Travaux"}, seen=1)
-    with pytest.raises(access.StaleEntryError, match="depuis que vous l’avez ouverte"):
-        entries_editing.update_entry(entry=entry, user=keeper, fields={"service": "Voirie"}, seen=1)
-    with pytest.raises(access.StaleEntryError):
-        entries_editing.remove_entry(entry=entry, user=keeper, seen=1)
+    entries_editing.update_entry(
+        entry_set=plan_entries.find_set(entry), entry=entry, user=keeper, fields={"service": "Travaux"}, seen=1
+    )
+    with pytest.raises(StaleEntryError, match="depuis que vous l’avez ouverte"):
+        entries_editing.update_entry(
+            entry_set=plan_entries.find_set(entry), entry=entry, user=keeper, fields={"service": "Voirie"}, seen=1
+        )
+    with pytest.raises(StaleEntryError):
+        entries_editing.remove_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=keeper, seen=1)
     entry.refresh_from_db()
     assert types.BY_CONTENT["return"].model.objects.values_list("service", flat=True)[0] == "Travaux"
 
@@ -125,6 +144,7 @@ def test_an_unchanged_entry_writes_nothing(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
     same = entries_editing.update_entry(
+        entry_set=plan_entries.find_set(entry),
         entry=entry,
         user=plans.manager(section.plan),
         fields=plan_entries.SAMPLES[Content.DIRECTORY],
@@ -136,8 +156,10 @@ def test_an_unchanged_entry_writes_nothing(db: None) -> None:
 def test_the_history_records_changes_and_the_last_text_of_removed_entries(db: None) -> None:
     section = plan_entries.section(Content.MEANS)
     entry, keeper = plan_entries.entry(section), plans.manager(section.plan)
-    entry = entries_editing.update_entry(entry=entry, user=keeper, fields={"quantity": 3, "ownership": "pooled"})
-    entries_editing.remove_entry(entry=entry, user=keeper)
+    entry = entries_editing.update_entry(
+        entry_set=plan_entries.find_set(entry), entry=entry, user=keeper, fields={"quantity": 3, "ownership": "pooled"}
+    )
+    entries_editing.remove_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=keeper)
     removed, changed, added = section.entry_changes.all()
     assert (added.by, added.changed) == (keeper, {})
     assert changed.changed == {
@@ -150,8 +172,8 @@ def test_the_history_records_changes_and_the_last_text_of_removed_entries(db: No
 def test_removal_is_idempotent(db: None) -> None:
     section = plan_entries.section(Content.RETURN)
     entry, keeper = plan_entries.entry(section), plans.manager(section.plan)
-    entries_editing.remove_entry(entry=entry, user=keeper)
-    entries_editing.remove_entry(entry=entry, user=keeper)
+    entries_editing.remove_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=keeper)
+    entries_editing.remove_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=keeper)
     assert [verb for verb, _name in history(section)] == ["added", "removed"]
 
 
@@ -160,7 +182,9 @@ def test_an_entry_removed_meanwhile_cannot_be_edited(db: None) -> None:
     entry, keeper = plan_entries.entry(section), plans.manager(section.plan)
     entries_editing.remove_entry(entry=type(entry)._default_manager.get(), user=keeper)
     with pytest.raises(NotAllowedError, match="retirée entre-temps"):
-        entries_editing.update_entry(entry=entry, user=keeper, fields={"title": "Encore"})
+        entries_editing.update_entry(
+            entry_set=plan_entries.find_set(entry), entry=entry, user=keeper, fields={"title": "Encore"}
+        )
 
 
 def test_the_history_cannot_be_rewritten_nor_deleted(db: None) -> None:
@@ -179,10 +203,14 @@ def test_the_history_never_contains_personal_data(db: None) -> None:
     entry = plan_entries.entry(
         section, contact=plan_entries.SOMEBODY, name="Monsieur SECRET", variety=StakeType.VULNERABLE, is_open=False
     )
-    entry = entries_editing.update_entry(entry=entry, user=keeper, fields={"address": "12 rue SECRÈTE"})
+    entry = entries_editing.update_entry(
+        entry_set=plan_entries.find_set(entry), entry=entry, user=keeper, fields={"address": "12 rue SECRÈTE"}
+    )
     other = plan_entries.SOMEBODY.__class__(name="Bob SECRET")
-    entry = entries_editing.update_entry(entry=entry, user=keeper, fields={}, contact=other)
-    entries_editing.remove_entry(entry=entry, user=keeper)
+    entry = entries_editing.update_entry(
+        entry_set=plan_entries.find_set(entry), entry=entry, user=keeper, fields={}, contact=other
+    )
+    entries_editing.remove_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=keeper)
     stored = str(list(section.entry_changes.values_list("name", "changed")))
     assert "SECR" not in stored.upper()
     assert "Anne" not in stored
@@ -197,9 +225,18 @@ def test_whoever_is_given_a_rank_takes_the_place_and_the_others_follow(db: None)
     person(section, "Presse")
     assert ranks(section) == [("Planification", 1), ("Bourgmestre", 2), ("Échevine", 3), ("Presse", None)]
     keeper = plans.manager(section.plan)
-    entries_editing.remove_entry(entry=Person.objects.get(function="Bourgmestre"), user=keeper)
+    entries_editing.remove_entry(
+        entry_set=plan_entries.find_set(Person.objects.get(function="Bourgmestre")),
+        entry=Person.objects.get(function="Bourgmestre"),
+        user=keeper,
+    )
     assert ranks(section) == [("Planification", 1), ("Échevine", 2), ("Presse", None)]
-    entries_editing.update_entry(entry=Person.objects.get(function="Presse"), user=keeper, fields={"rank": 9})
+    entries_editing.update_entry(
+        entry_set=plan_entries.find_set(Person.objects.get(function="Presse")),
+        entry=Person.objects.get(function="Presse"),
+        user=keeper,
+        fields={"rank": 9},
+    )
     assert ranks(section)[-1] == ("Presse", 3)
 
 
@@ -207,12 +244,17 @@ def test_entries_move_one_place_and_stop_at_the_ends(db: None) -> None:
     section = plan_entries.section(Content.RETURN)
     keeper = plans.manager(section.plan)
     one, two, three = (plan_entries.entry(section, title=title) for title in ("Un", "Deux", "Trois"))
-    assert entries_ordering.move_entry(entry=three, user=keeper, is_up=True) is True
-    assert entries_ordering.move_entry(entry=one, user=keeper, is_up=True) is False
+    assert (
+        entries_ordering.move_entry(entry_set=plan_entries.find_set(three), entry=three, user=keeper, is_up=True)
+        is True
+    )
+    assert (
+        entries_ordering.move_entry(entry_set=plan_entries.find_set(one), entry=one, user=keeper, is_up=True) is False
+    )
     assert [str(each) for each in type(one)._default_manager.filter(section=section)] == ["Un", "Trois", "Deux"]
     called = plan_entries.section(Content.DIRECTORY, of=section.plan)
     first, _second = person(called, "Première", rank=1), person(called, "Seconde", rank=2)
-    entries_ordering.move_entry(entry=first, user=keeper, is_up=False)
+    entries_ordering.move_entry(entry_set=plan_entries.find_set(first), entry=first, user=keeper, is_up=False)
     assert ranks(called) == [("Seconde", 1), ("Première", 2)]
     assert two.position == 2
 
@@ -223,8 +265,8 @@ def test_a_verification_is_recorded_once_a_day_and_extends_contact_retention(db:
     entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
     first, today = Contact.objects.get().keep_until, clock.today()
     with clock.freeze(clock.now() + timedelta(days=100)):
-        entries_verification.verify_entry(entry=entry, user=keeper)
-        entries_verification.verify_entry(entry=entry, user=keeper)
+        entries_verification.verify_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=keeper)
+        entries_verification.verify_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=keeper)
         entry.refresh_from_db()
         assert entry.checked_on == clock.today()
         assert Contact.objects.get().keep_until == first + (clock.today() - today)
@@ -235,13 +277,13 @@ def test_a_fully_checked_directory_can_be_recorded_as_verified(db: None) -> None
     section = plan_entries.section(Content.DIRECTORY)
     plan, keeper = section.plan, plans.manager(section.plan)
     entry, _other = person(section, "Bourgmestre", rank=1), person(section, "Presse")
-    entries_verification.verify_entry(entry=entry, user=keeper)
+    entries_verification.verify_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=keeper)
     assert entries_queries.find_unrecorded_verification(plan) is None
     with pytest.raises(NotAllowedError, match="pas encore été vérifiées"):
-        entries_verification.add_contacts_verified_milestone(plan=plan, user=keeper)
-    assert entries_verification.verify_entries(section=section, user=keeper) == 1
+        milestones.add_contacts_verified_milestone(plan=plan, user=keeper)
+    assert entries_verification.verify_entries(entry_set=SectionEntries(section), user=keeper) == 1
     assert entries_queries.find_unrecorded_verification(plan) == clock.today()
-    made = entries_verification.add_contacts_verified_milestone(plan=plan, user=keeper)
+    made = milestones.add_contacts_verified_milestone(plan=plan, user=keeper)
     assert (made.type, made.on) == (MilestoneType.CONTACTS, clock.today())
     assert entries_queries.find_unrecorded_verification(plan) is None
     with clock.freeze(clock.now() + timedelta(days=60)):
@@ -252,9 +294,9 @@ def test_only_a_plan_manager_can_mark_its_contacts_as_verified(db: None) -> None
     somebody = accounts.user()
     section = plan_entries.section(Content.DIRECTORY, keeper=somebody)
     plan_entries.entry(section)
-    entries_verification.verify_entries(section=section, user=somebody)
+    entries_verification.verify_entries(entry_set=SectionEntries(section), user=somebody)
     with pytest.raises(ForbiddenError):
-        entries_verification.add_contacts_verified_milestone(plan=section.plan, user=somebody)
+        milestones.add_contacts_verified_milestone(plan=section.plan, user=somebody)
 
 
 def test_no_access_is_logged_when_nobody_is_named(db: None) -> None:

@@ -6,10 +6,11 @@ import pytest
 from django.db import IntegrityError, transaction
 
 from boucle.before.plans.entries import types
-from boucle.before.plans.enums import NEVER_OPEN_STAKES, Content, Ownership
-from boucle.before.plans.models import EntryChange, Person, Return, Risk
+from boucle.before.plans.models import EntryChange, Return
+from boucle.before.town.enums import NEVER_OPEN_STAKES, Content, Ownership
+from boucle.before.town.models import Person
 from boucle.foundation.core import clock
-from tests.factories import contributions, plan_entries
+from tests.factories import plan_entries
 
 
 def insert(content: Content, **fields: Any) -> None:
@@ -50,14 +51,6 @@ def test_nobody_stands_in_for_themselves(db: None) -> None:
     person = plan_entries.entry(plan_entries.section(Content.DIRECTORY))
     with pytest.raises(IntegrityError, match="person_stands_in_for_another"), transaction.atomic():
         Person.objects.filter(pk=person.pk).update(stands_in_for=person.pk)
-
-
-def test_a_risk_is_unique_per_commune(db: None) -> None:
-    section = plan_entries.section(Content.RISKS)
-    place = contributions.commune("Bron")
-    plan_entries.entry(section, code="11", territory=place)
-    with pytest.raises(IntegrityError), transaction.atomic():
-        Risk.objects.create(section=section, label="Encore", code="11", territory=place)
 
 
 def test_a_form_key_creates_one_entry(db: None) -> None:

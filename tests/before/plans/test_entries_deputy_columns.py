@@ -2,7 +2,8 @@
 
 import pytest
 
-from boucle.before.plans.entries import engine, queries
+from boucle.before.plans.entries import queries
+from boucle.before.town.importing import engine
 
 
 @pytest.mark.parametrize(

@@ -9,8 +9,8 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.before.plans.entries import queries as entries_queries
-from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Plan, entries
+from boucle.before.town.enums import Content
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories import actions as territories_actions

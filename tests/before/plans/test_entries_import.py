@@ -7,11 +7,13 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
 
-from boucle.before.plans.entries import engine, importer, publication
-from boucle.before.plans.entries.row_importer import EntryReport
-from boucle.before.plans.entries.row_parser import ParsedRow, RowParser
-from boucle.before.plans.enums import Content, Ownership
-from boucle.before.plans.models import EntryChange, Means, Person, Refuge, Section, Stake
+from boucle.before.plans.entries.sets import SectionEntries
+from boucle.before.plans.models import EntryChange, Section
+from boucle.before.town.enums import Content, Ownership
+from boucle.before.town.importing import engine, importer, publication
+from boucle.before.town.importing.row_importer import EntryReport
+from boucle.before.town.importing.row_parser import ParsedRow, RowParser
+from boucle.before.town.models import Means, Person, Refuge, Stake
 from boucle.foundation.files import Row
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
@@ -38,7 +40,7 @@ def run_import(
     section: Section, text: str | bytes, *, is_dry_run: bool = False, **options: dict[str, str]
 ) -> EntryReport:
     return importer.import_entries(
-        section=section,
+        entry_set=SectionEntries(section),
         user=plans.manager(section.plan),
         file=io.BytesIO(text.encode() if isinstance(text, str) else text),
         is_dry_run=is_dry_run,
@@ -141,7 +143,10 @@ def test_an_unreadable_list_is_reported(db: None) -> None:
         run_import(section, "Fonction,Service\n" + "Pompiers,Liège\n" * 2001)
     with pytest.raises(ForbiddenError):
         importer.import_entries(
-            section=section, user=accounts.stranger(), file=io.BytesIO(DIRECTORY.encode()), is_dry_run=True
+            entry_set=SectionEntries(section),
+            user=accounts.stranger(),
+            file=io.BytesIO(DIRECTORY.encode()),
+            is_dry_run=True,
         )
 
 

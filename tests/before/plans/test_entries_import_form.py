@@ -4,9 +4,9 @@ import pytest
 from django.urls import reverse
 from lxml import html
 
-from boucle.before.plans.entries import engine
-from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Means, Refuge, Stake
+from boucle.before.town.enums import Content
+from boucle.before.town.importing import engine
+from boucle.before.town.models import Means, Refuge, Stake
 from tests import import_pages
 from tests.before.plans.test_entries_import import run_import
 from tests.factories import plan_entries, plans

@@ -3,8 +3,8 @@
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
-from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Means, Refuge, Stake
+from boucle.before.town.enums import Content
+from boucle.before.town.models import Means, Refuge, Stake
 from tests.before.plans.test_entries_import import outcomes, run_import
 from tests.factories import plan_entries, plans
 from tests.foundation.files.workbooks import mark_xlsx, write_xlsx

@@ -6,8 +6,9 @@ from django.test import Client
 from playwright.sync_api import Page, expect
 from pytest_django.live_server_helper import LiveServer
 
-from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Person, Plan
+from boucle.before.plans.models import Plan
+from boucle.before.town.enums import Content
+from boucle.before.town.models import Person
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories import actions as territories_actions
 from tests.factories import contributions, plan_entries, plans

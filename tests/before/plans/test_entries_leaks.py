@@ -8,10 +8,10 @@ from typing import Any
 from django.test import Client
 
 from boucle.before.plans.entries import types
-from boucle.before.plans.entries.actions import editing as entries_editing
-from boucle.before.plans.enums import Content, Ownership, StakeType
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.town.enums import Content, Ownership, StakeType
+from boucle.before.town.records.actions import editing as entries_editing
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
@@ -58,7 +58,7 @@ def create_marked_sections(plan: Plan) -> list[Section]:
     keeper = plans.manager(plan)
     sections_actions.save_staff_text(section=sections[Content.RISKS], user=keeper, text=f"{SECRET} du personnel")
     gone = plan_entries.entry(sections[Content.RETURN], title=f"{SECRET} retiré")
-    entries_editing.remove_entry(entry=gone, user=keeper)
+    entries_editing.remove_entry(entry_set=plan_entries.find_set(gone), entry=gone, user=keeper)
     draft = plans.draft(plan, title="Brouillon", content="refuges")
     plan_entries.entry(draft, **{**marked(Content.REFUGES, SECRET), "is_open": True})
     return [*sections.values(), draft]

@@ -12,9 +12,10 @@ from django.urls import reverse
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.before.plans.entries import access, types
-from boucle.before.plans.entries.actions import editing as entries_editing
-from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Entry, Message, Milestone, Person, Section
+from boucle.before.plans.models import Message, Milestone, Section
+from boucle.before.town.enums import Content
+from boucle.before.town.models import Entry, Person
+from boucle.before.town.records.actions import editing as entries_editing
 from boucle.foundation.accounts.models import User
 from tests.factories import accounts, addresses, plan_entries, plans
 
@@ -169,7 +170,10 @@ def test_an_edit_conflict_shows_both_versions_then_allows_saving(db: None) -> No
     section = plan_entries.section(Content.RETURN)
     entry, client = plan_entries.entry(section), manager_client(section)
     entries_editing.update_entry(
-        entry=entry, user=plans.manager(section.plan), fields={"service": "Voirie, depuis hier"}
+        entry_set=plan_entries.find_set(entry),
+        entry=entry,
+        user=plans.manager(section.plan),
+        fields={"service": "Voirie, depuis hier"},
     )
     sent = {"title": "Analyser l’eau du robinet", "service": "Laboratoire", "seen": "1"}
     result = client.post(section_url(section, "entry", entry.pk), sent)

@@ -7,9 +7,10 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.before.plans.entries import access, types
-from boucle.before.plans.entries.actions import editing as entries_editing
-from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Person, Section
+from boucle.before.plans.models import Section
+from boucle.before.town.enums import Content
+from boucle.before.town.models import Person
+from boucle.before.town.records.actions import editing as entries_editing
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -60,16 +61,24 @@ def test_a_changed_contact_takes_the_place_of_the_one_before(db: None) -> None:
     entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
     keeper = plans.manager(section.plan)
     other = lifecycle_actions.ContactDetails(name="Bob Inventé", phone="06 00 00 00 02")
-    entry = entries_editing.update_entry(entry=entry, user=keeper, fields={}, contact=other)
+    entry = entries_editing.update_entry(
+        entry_set=plan_entries.find_set(entry), entry=entry, user=keeper, fields={}, contact=other
+    )
     assert list(Contact.objects.values_list("name", "email")) == [("Bob Inventé", "")]
-    entries_editing.update_entry(entry=entry, user=keeper, fields={}, contact=lifecycle_actions.ContactDetails())
+    entries_editing.update_entry(
+        entry_set=plan_entries.find_set(entry),
+        entry=entry,
+        user=keeper,
+        fields={},
+        contact=lifecycle_actions.ContactDetails(),
+    )
     assert Contact.objects.count() == 0
 
 
 def test_removing_an_entry_deletes_its_contact(db: None) -> None:
     section = plan_entries.section(Content.MEANS)
     entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
-    entries_editing.remove_entry(entry=entry, user=plans.manager(section.plan))
+    entries_editing.remove_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=plans.manager(section.plan))
     assert Contact.objects.count() == 0
 
 

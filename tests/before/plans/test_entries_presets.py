@@ -1,7 +1,7 @@
 """Plan messages offered as presets when writing an alert."""
 
 from boucle.before.plans.entries import presets
-from boucle.before.plans.enums import Content
+from boucle.before.town.enums import Content
 from tests.factories import contributions, plan_entries, plans
 
 

@@ -5,9 +5,10 @@ import io
 from django.template.loader import render_to_string
 from django.utils import translation
 
-from boucle.before.plans.entries import engine, importer, queries
-from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Means, Refuge
+from boucle.before.plans.entries import queries
+from boucle.before.town.enums import Content
+from boucle.before.town.importing import engine, importer
+from boucle.before.town.models import Means, Refuge
 from boucle.foundation.files.engine import csv_text
 from boucle.foundation.lifecycle.models import ContactReading
 from tests.before.plans.test_entries_import import outcomes, run_import

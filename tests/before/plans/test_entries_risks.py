@@ -11,9 +11,12 @@ from django.core.management import CommandError, call_command
 from django.test import Client
 from django.urls import reverse
 
-from boucle.before.plans.entries import risk_import
-from boucle.before.plans.enums import Content, Hazard
-from boucle.before.plans.models import EntryChange, Plan, Risk, Section
+from boucle.before.plans.entries.sets import SectionEntries
+from boucle.before.plans.enums import Hazard
+from boucle.before.plans.models import EntryChange, Plan, Section
+from boucle.before.town.enums import Content
+from boucle.before.town.importing import risk_import
+from boucle.before.town.models import Risk
 from boucle.commons.imports.report import Outcome
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
@@ -51,7 +54,10 @@ def run_import(
     section: Section, text: str = FILE, *, is_dry_run: bool = False, encoding: str = "utf-8"
 ) -> list[tuple[int, str]]:
     report = risk_import.import_risks(
-        section=section, user=plans.manager(section.plan), file=io.BytesIO(text.encode(encoding)), is_dry_run=is_dry_run
+        entry_set=SectionEntries(section),
+        user=plans.manager(section.plan),
+        file=io.BytesIO(text.encode(encoding)),
+        is_dry_run=is_dry_run,
     )
     return [(row.line, row.outcome.value) for row in report.rows]
 
@@ -70,7 +76,9 @@ def test_each_row_is_imported_already_present_or_skipped(section: Section) -> No
 
 
 def test_each_skipped_row_has_a_reason(section: Section) -> None:
-    report = risk_import.import_risks(section=section, user=None, file=io.BytesIO(FILE.encode()), is_dry_run=True)
+    report = risk_import.import_risks(
+        entry_set=SectionEntries(section), user=None, file=io.BytesIO(FILE.encode()), is_dry_run=True
+    )
     assert [row.sentence.replace("\xa0", " ") for row in report.rows if row.outcome == Outcome.LEFT_OUT] == [
         "Cette commune est hors des territoires du plan.",
         "« 999 » n’est pas un code de la liste des risques.",
@@ -153,7 +161,10 @@ def test_belgium_is_reported_as_having_no_national_list(section: Section) -> Non
 def test_a_stranger_cannot_import(section: Section) -> None:
     with pytest.raises(ForbiddenError):
         risk_import.import_risks(
-            section=section, user=accounts.stranger(), file=io.BytesIO(FILE.encode()), is_dry_run=False
+            entry_set=SectionEntries(section),
+            user=accounts.stranger(),
+            file=io.BytesIO(FILE.encode()),
+            is_dry_run=False,
         )
 
 

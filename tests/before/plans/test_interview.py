@@ -11,16 +11,17 @@ from django.test import Client
 from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.attachments.actions import add_attachment
 from boucle.before.plans.cards import engine as cards_engine
-from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.importing.actions import import_plan
 from boucle.before.plans.importing.engine.outline import Chapter
 from boucle.before.plans.importing.preview import Preview
 from boucle.before.plans.interview import actions, model_text
 from boucle.before.plans.law import checklists, coverage, deadlines
 from boucle.before.plans.law.actions import reminders
-from boucle.before.plans.models import Card, Interview, Message, Person, Plan, Refuge, Risk, Section
+from boucle.before.plans.models import Card, Interview, Message, Plan, Section
 from boucle.before.plans.printing import content, documents, packs, parts
 from boucle.before.plans.sections import summary
+from boucle.before.town.models import Person, Refuge, Risk
+from boucle.before.town.records.actions import editing as entries_editing
 from boucle.during.crisis.team import engine as team_engine
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core import clock, sms
@@ -29,7 +30,7 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import KnownRisk, Territory
 from tests import scenes
-from tests.factories import accounts, contributions, plan_pages
+from tests.factories import accounts, contributions, plan_entries, plan_pages
 
 pytestmark = pytest.mark.django_db
 SELECTS = {
@@ -197,7 +198,10 @@ def test_a_model_alert_has_translations_until_it_is_edited(pcs: Plan) -> None:
 def test_editing_a_card_changes_the_tasks_of_its_scenarios(pcs: Plan) -> None:
     card = Card.objects.get(role="Logistique")
     entries_editing.update_entry(
-        entry=card, user=pcs.created_by, fields={"steps": ["Faire le plein (1 h 30)", card.steps[0]]}
+        entry_set=plan_entries.find_set(card),
+        entry=card,
+        user=pcs.created_by,
+        fields={"steps": ["Faire le plein (1 h 30)", card.steps[0]]},
     )
     steps = pcs.scenarios.get(hazard="heat").measures.filter(card=card)
     assert [(step.title[:14], step.minutes) for step in steps] == [("Faire le plein", 90), ("Rappeler les a", 30)]

@@ -9,11 +9,11 @@ from django.test import Client
 from django.utils import translation
 from pytest_django import DjangoAssertNumQueries
 
-from boucle.before.plans.enums import Content, Discipline
 from boucle.before.plans.models import Card, Plan, Section
 from boucle.before.plans.printing import content as printing_content
 from boucle.before.plans.printing import documents, packs
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.town.enums import Content, Discipline
 from boucle.foundation.documents import blocks
 from boucle.foundation.documents import pdf as documents_pdf
 from boucle.foundation.lifecycle.models import ContactReading

@@ -7,14 +7,15 @@ import pytest
 from PIL import Image
 
 from boucle.before.plans import actions
-from boucle.before.plans.entries.actions import editing
-from boucle.before.plans.models import Plan, Refuge
+from boucle.before.plans.models import Plan
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections.command_posts import find_command_posts
+from boucle.before.town.models import Refuge
+from boucle.before.town.records.actions import editing
 from boucle.foundation.server.models import StoredSetting
 from tests import scenes
 from tests.before.plans.test_interview import draft_plan
-from tests.factories import plan_pages
+from tests.factories import plan_entries, plan_pages
 from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
@@ -84,9 +85,14 @@ def test_the_command_post_is_read_in_the_text(line):
 def test_the_dicrims_shelter_follows_the_plans(pcs):
     own = Refuge.objects.filter(section__plan=pcs).first()
     copies = Refuge.objects.filter(section__plan__regimes__code="dicrim", name=own.name, is_open=True)
-    editing.update_entry(entry=own, user=pcs.created_by, fields={"address": "9 rue Haute", "access": "Code 12"})
+    editing.update_entry(
+        entry_set=plan_entries.find_set(own),
+        entry=own,
+        user=pcs.created_by,
+        fields={"address": "9 rue Haute", "access": "Code 12"},
+    )
     assert list(copies.values_list("address", "access")) == [("9 rue Haute", "")]
-    editing.remove_entry(entry=own, user=pcs.created_by)
+    editing.remove_entry(entry_set=plan_entries.find_set(own), entry=own, user=pcs.created_by)
     assert not copies.exists()
 
 

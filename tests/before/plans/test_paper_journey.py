@@ -6,8 +6,8 @@ import pytest
 from playwright.sync_api import Page, expect
 from pytest_django.live_server_helper import LiveServer
 
-from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Plan
+from boucle.before.town.enums import Content
 from boucle.foundation.core import clock
 from boucle.foundation.territories import actions as territories_actions
 from tests.before.plans.test_entries_journey import sign_in

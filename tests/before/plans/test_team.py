@@ -6,12 +6,13 @@ from django.test import Client
 
 from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.attachments.actions import add_attachment
-from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.importing.actions import import_plan
 from boucle.before.plans.importing.engine.outline import Chapter
 from boucle.before.plans.importing.preview import Preview
 from boucle.before.plans.interview.draft import Draft
-from boucle.before.plans.models import Card, Interview, Measure, Person, Plan
+from boucle.before.plans.models import Card, Interview, Measure, Plan
+from boucle.before.town.models import Person
+from boucle.before.town.records.actions import editing as entries_editing
 from boucle.commons.moderation.actions import situation
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import queries as accounts_queries
@@ -24,7 +25,7 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.territories.models import Territory
 from tests.before.plans.test_interview import answer, open_town
-from tests.factories import accounts, plan_pages
+from tests.factories import accounts, plan_entries, plan_pages
 
 CELL = "Fonction|Nom|Téléphone;Maire|Hélène Le Goff|06 39 98 10 01;Logistique|Marc Tanguy|06 39 98 10 05"
 
@@ -68,7 +69,13 @@ def test_a_member_whom_the_plan_names_is_called_once_on_the_directorys_number(is
         import_chapters(place, user)
     assert User.objects.get(pk=mayor.pk).phone == "06 39 98 10 01"
     moved = ContactDetails(name="Hélène Le Goff", phone="0639981009")
-    entries_editing.update_entry(entry=Person.objects.get(function="Maire"), user=user, fields={}, contact=moved)
+    entries_editing.update_entry(
+        entry_set=plan_entries.find_set(Person.objects.get(function="Maire")),
+        entry=Person.objects.get(function="Maire"),
+        user=user,
+        fields={},
+        contact=moved,
+    )
     opened = situation.activate(
         territory=place, by=user, template=None, name="Crue", nature=Nature.EXERCISE, end_review_on=clock.today()
     )

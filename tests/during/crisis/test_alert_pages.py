@@ -11,8 +11,8 @@ from django.urls import reverse
 from lxml import html
 from pytest_django import DjangoAssertNumQueries
 
-from boucle.before.plans.enums import Content
 from boucle.before.plans.interview import model_text
+from boucle.before.town.enums import Content
 from boucle.during.crisis.alerts import banner, initial_data
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.forms import AlertForm

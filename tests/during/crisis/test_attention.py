@@ -7,7 +7,6 @@ from django.core.cache import cache
 from django.test import Client
 from django.urls import reverse
 
-from boucle.before.plans.models import Person
 from boucle.during.crisis.enums import FirstHand, Origin, Urgency, VerificationLevel
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.open_items.actions import screening
@@ -207,8 +206,12 @@ def test_a_task_reaches_its_role_and_follows_a_corrected_address(crew, agent, mo
     url = f"/room/{crew.room.pk}/signals/{signal.pk}/"
     assert "prévenez vous-même" not in agent.get(url).text
     section = plans.section(plans.plan(crew.room.situation.territory))
-    Person.objects.create(
-        section=section, function="Logistique", public_phone="04 65 71 00 02", contact=contact, checked_on=clock.today()
+    section.persons.create(
+        town=section.plan.territory,
+        function="Logistique",
+        public_phone="04 65 71 00 02",
+        contact=contact,
+        checked_on=clock.today(),
     )
     contact.emails.update(next_at=None)
     assert "tel:0465710002" in agent.get(url).text

@@ -8,7 +8,7 @@ import pytest
 from django.utils import timezone
 from pypdf import PdfReader
 
-from boucle.before.plans.enums import Content, Ownership
+from boucle.before.town.enums import Content, Ownership
 from boucle.during.crisis.enums import EntryKind, OrderKind
 from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.log.actions import entries

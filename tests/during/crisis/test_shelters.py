@@ -8,7 +8,7 @@ from django.core.management import call_command
 from django.test import Client
 from django.urls import reverse
 
-from boucle.before.plans.enums import Content
+from boucle.before.town.enums import Content
 from boucle.commons.moderation.actions import close, review
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts.actions import publication

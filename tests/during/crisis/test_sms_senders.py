@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from boucle.before.plans.enums import Content
+from boucle.before.town.enums import Content
 from boucle.during.crisis.models import Message
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.models import RegisterAccess

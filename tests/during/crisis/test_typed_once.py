@@ -5,8 +5,8 @@ from uuid import uuid4
 import pytest
 from django.urls import reverse
 
-from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Person
+from boucle.before.town.enums import Content
+from boucle.before.town.models import Person
 from boucle.during.crisis.enums import Urgency
 from boucle.during.crisis.models import Household, Shelter, Signal, Zone
 from boucle.during.crisis.open_items.queries import list_open_items

@@ -8,7 +8,7 @@ from uuid import uuid4
 import pytest
 from django.urls import reverse
 
-from boucle.before.plans.enums import Content
+from boucle.before.town.enums import Content
 from boucle.commons.moderation.actions import close
 from boucle.during.crisis.alerts.actions import outdated, publication
 from boucle.during.crisis.closure import queries as closure_queries

@@ -5,7 +5,7 @@ import io
 import pytest
 
 from boucle.before.dominos.engine import reading
-from boucle.before.plans.entries import engine, row_parser
+from boucle.before.town.importing import engine, row_parser
 from boucle.commons.opendata.engine import column_content, drafts, mapping
 from boucle.during.crisis.subscribers import consent, rows
 from boucle.during.mutual_aid.register import parser

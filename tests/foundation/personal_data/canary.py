@@ -6,8 +6,8 @@ from uuid import uuid4
 
 from django.db import connection
 
-from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Activation, Recipient, Scenario
+from boucle.before.town.enums import Content
 from boucle.during.crisis.closure.actions import situation as closure
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Household, Signal

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 import shapely
 
-from boucle.before.plans.enums import Content
+from boucle.before.town.enums import Content
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Shelter, Zone
 from boucle.during.crisis.shelters.actions import opening, register

@@ -12,8 +12,10 @@ from boucle.before.dominos.engine.reading import KIND_SYNONYMS
 from boucle.before.dominos.enums import VITAL_KINDS, Kind, Vulnerability
 from boucle.before.dominos.inventory import library
 from boucle.before.dominos.models.nodes import MAX_MINUTES
-from boucle.before.plans.enums import StakeType
-from boucle.before.plans.models import Plan, Refuge, Stake
+from boucle.before.plans.models import Plan
+from boucle.before.town.enums import StakeType
+from boucle.before.town.models import Refuge, Stake
+from boucle.before.town.records.queries import select_records
 from boucle.foundation.core import text
 from boucle.foundation.files.cells import kinds
 from boucle.foundation.lifecycle.enums import State
@@ -75,8 +77,7 @@ class Draft:
 def list_sites(plan: Plan) -> list[Site]:
     """Return the places that may have a generator, vital ones first."""
     post = _("Municipal crisis centre") if plan.territory.country == "BE" else _("Municipal command post")
-    stakes = Stake.objects.filter(section__plan=plan).exclude(section__contribution__state__in=REMOVED_STATES)
-    shelters = Refuge.objects.filter(section__plan=plan).exclude(section__contribution__state__in=REMOVED_STATES)
+    stakes, shelters = select_records(Stake, plan.territory), select_records(Refuge, plan.territory)
     # Rows about vulnerable people may name them, so they stay in the plan.
     sites = [*map(_convert_stake, stakes.exclude(variety=StakeType.VULNERABLE)), *map(_convert_shelter, shelters)]
     if not any(map(_pumps_drinking_water, sites)):

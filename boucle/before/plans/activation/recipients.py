@@ -5,12 +5,15 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from django.db.models import Count, Q
+from django.db.models import Count, Q, QuerySet
 from django.utils import timezone
 
-from boucle.before.plans.entries import on_call
-from boucle.before.plans.models import Measure, Person, Plan, Reserve
+from boucle.before.plans.entries.queries import select_active_sections
+from boucle.before.plans.models import Measure, Plan
 from boucle.before.plans.queries import REMOVED_STATES
+from boucle.before.town.models import Person, Reserve
+from boucle.before.town.records import on_call
+from boucle.before.town.records.queries import select_records
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
@@ -77,7 +80,7 @@ def count_emails(plan: Plan, by: User) -> int:
 def find_own_plan(territory: Territory) -> Plan | None:
     """Return the territory's plan that has the largest directory.
 
-    A crisis that starts without a scenario alerts the contacts of this plan.
+    A crisis that starts without a scenario alerts this plan's staff, and all of the town's contacts.
     """
     plans = (
         Plan.objects.filter(territory=territory).select_related("territory").annotate(size=Count("sections__persons"))
@@ -102,11 +105,20 @@ def list_crisis_staff(plan: Plan | None, territory: Territory) -> list[User]:
 
 def list_people(plan: Plan) -> list[ListedPerson]:
     """Return the plan's directory and reserve contacts in alert order, merging the entries of one person."""
+    is_listed = Q(section__in=select_active_sections(plan))
+    return _list_people(Person.objects.filter(is_listed), Reserve.objects.filter(is_listed), plan.territory.country)
+
+
+def list_town_people(town: Territory) -> list[ListedPerson]:
+    """Return the same for all of a town's contacts, whether or not a plan lists them."""
+    return _list_people(select_records(Person, town), select_records(Reserve, town), town.country)
+
+
+def _list_people(directory: QuerySet[Person], reserves: QuerySet[Reserve], country: str) -> list[ListedPerson]:
     people: list[ListedPerson] = []
     identities: dict[int, Identity] = {}  # kept, since parsing phone numbers is slow
     by_key: defaultdict[str, set[int]] = defaultdict(set)
-    country = plan.territory.country
-    for person in [*_iter_directory_people(plan), *_iter_reserve_people(plan)]:
+    for person in [*_iter_directory_people(directory), *_iter_reserve_people(reserves)]:
         own = person.identify(country)
         near = sorted({index for key in own.keys for index in by_key[key]})
         index = next((each for each in near if _is_same_person(own, identities[each])), len(people))
@@ -146,13 +158,11 @@ def _merge_people(first: ListedPerson, other: ListedPerson, country: str) -> Lis
 
 
 def find_role_contacts(role: str, territory: Territory) -> list[Contact]:
-    plans = Plan.objects.filter(territory=territory).select_related("territory")
-    people = (person for plan in plans for person in list_people(plan))
+    people = list_town_people(territory)
     return [person.contact for person in people if person.contact and fold(role) in person.names]
 
 
-def _iter_directory_people(plan: Plan) -> Iterator[ListedPerson]:
-    people = Person.objects.filter(section__plan=plan).exclude(section__contribution__state__in=REMOVED_STATES)
+def _iter_directory_people(people: QuerySet[Person]) -> Iterator[ListedPerson]:
     for person in people.select_related("contact"):
         yield ListedPerson(
             person.contact,
@@ -168,9 +178,8 @@ def _iter_directory_people(plan: Plan) -> Iterator[ListedPerson]:
         )
 
 
-def _iter_reserve_people(plan: Plan) -> Iterator[ListedPerson]:
-    """Yield the plan's reserve groups. A group named "Réserve communale" also fills the role "Réserve"."""
-    reserves = Reserve.objects.filter(section__plan=plan).exclude(section__contribution__state__in=REMOVED_STATES)
+def _iter_reserve_people(reserves: QuerySet[Reserve]) -> Iterator[ListedPerson]:
+    """Yield the reserve groups. A group named "Réserve communale" also fills the role "Réserve"."""
     for reserve in reserves.select_related("contact"):
         words = fold(reserve.name).split(" ")
         names = frozenset(" ".join(words[:size]) for size in range(1, len(words) + 1))

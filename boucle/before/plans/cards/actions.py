@@ -3,7 +3,8 @@
 from collections.abc import Sequence
 
 from boucle.before.plans.cards import engine
-from boucle.before.plans.models import Card, Entry, Measure, Scenario
+from boucle.before.plans.models import Card, Measure, Scenario
+from boucle.before.town.models import Entry
 
 DERIVED_FIELDS = ("title", "detail", "minutes", "role", "discipline", "position")
 

@@ -11,16 +11,17 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, queries
 from boucle.before.plans.copying import engine
-from boucle.before.plans.entries.actions import editing as entries_editing
+from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.models import Card, Measure, Message, Plan, Return, Section
 from boucle.before.plans.printing import content
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.town.records.actions import editing as entries_editing
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
-# Risks, sites, shelters, equipment and people belong to the neighbour: those lists start empty.
+# Risks, sites, shelters, equipment and people belong to the neighbour: those lists show the town's own.
 PORTABLE_ENTRIES = (Card, Message, Return)
 MEASURE_FIELDS = ("title", "detail", "role", "discipline", "moment", "minutes")
 LOCAL_FIELDS = ("name", "address", "place", "meeting_point")
@@ -80,7 +81,7 @@ class _Copier:
                 )
                 for row in numbered.entry_list.rows
             ]
-            entries_editing.add_entries(section=section, user=self.user, model=type_.model, drafts=drafts)
+            entries_editing.add_entries(entry_set=SectionEntries(section), user=self.user, drafts=drafts)
         return section
 
     def adapt(self, model: type[models.Model], name: str, value: Any) -> Any:

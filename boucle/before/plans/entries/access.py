@@ -6,20 +6,16 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import rules
-from boucle.before.plans.entries import queries, types
-from boucle.before.plans.models import Entry, Plan, Section
+from boucle.before.plans.entries import queries
+from boucle.before.plans.models import Plan, Section
+from boucle.before.town.models import Entry
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
-
-
-class StaleEntryError(NotAllowedError):
-    """The entry changed since the form was opened. The message is user-facing."""
+from boucle.foundation.lifecycle.rules import ForbiddenError
 
 
 def can_read_section(section: Section, user: accounts_queries.AnyUser) -> bool:
@@ -40,20 +36,6 @@ def check_export(plan: Plan, user: accounts_queries.AnyUser) -> None:
         raise ForbiddenError(_("You need export permission to download the directory or resources."))
 
 
-def check_section_content(section: Section, model: type[Entry]) -> None:
-    if types.BY_MODEL[model].content != section.content:
-        raise NotAllowedError(
-            _("This section holds “%(content)s”: choose another content for it first.")
-            % {"content": section.get_content_display()}
-        )
-
-
-def check_version(entry: Entry, seen: int | None) -> None:
-    """Raise StaleEntryError if the entry has changed since version `seen`. Passing None skips the check."""
-    if seen is not None and entry.version != seen:
-        raise StaleEntryError(_("This row has changed since you opened it. Your input is kept: compare, then save."))
-
-
 @transaction.atomic
 def access_entries(*, section: Section, reader: accounts_queries.AnyUser) -> queries.EntryList | None:
     """Return the section's entries that the reader may see, or None for a text-only section.
@@ -67,24 +49,16 @@ def access_entries(*, section: Section, reader: accounts_queries.AnyUser) -> que
         return queries.EntryList(entry_list.type, [], False) if entry_list else None
     if isinstance(reader, User):
         lifecycle_actions.log_contact_access(
-            contacts=[row.contact for row in entry_list.rows if row.contact], reader=reader
+            contacts={row.contact for row in entry_list.rows if row.contact}, reader=reader
         )
     return entry_list
 
 
 @transaction.atomic
-def log_contact_access(*, entry: Entry, reader: User) -> None:
-    contact: Contact | None = getattr(entry, "contact", None)
-    if contact is not None:
-        rules.check_staff(entry.section.plan, reader)
-        lifecycle_actions.log_contact_access(contacts=[contact], reader=reader)
-
-
-@transaction.atomic
-def export_entries(*, model: type[Entry], plan: Plan, reader: User) -> list[Any]:
+def export_entries(*, model: type[Entry], plan: Plan, reader: User) -> list[tuple[Section, Any]]:
     """Return all of the plan's directory or resource entries for export, and log access to each contact."""
     check_export(plan, reader)
-    entries = queries.list_all_entries(model, plan)
-    rows: list[Any] = list(queries.select_related_columns(entries, types.BY_MODEL[model], is_staff=True))
-    lifecycle_actions.log_contact_access(contacts=[row.contact for row in rows if row.contact], reader=reader)
+    rows: list[tuple[Section, Any]] = queries.list_all_entries(model, plan)
+    contacts = {entry.contact for _section, entry in rows if entry.contact}
+    lifecycle_actions.log_contact_access(contacts=contacts, reader=reader)
     return rows

@@ -1,4 +1,4 @@
-"""Queries that give the crisis room the messages, shelters and resources listed in the plans."""
+"""Queries that give the crisis room the messages, shelters and resources of the towns and their plans."""
 
 from dataclasses import dataclass
 from itertools import chain
@@ -6,7 +6,8 @@ from typing import Any, TypeVar
 
 from django.db.models import Case, Q, QuerySet, When
 
-from boucle.before.plans.models import Means, Message, Plan, Refuge, Reserve
+from boucle.before.plans.models import Message, Section
+from boucle.before.town.models import Means, Refuge, Reserve
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.models import Territory, Within
 
@@ -50,18 +51,18 @@ def list_preset_messages(territory: Territory) -> list[PresetMessage]:
 
 
 def select_usable_entries(model: type[E], territory: Territory) -> QuerySet[E]:
-    """Select the plan entries that a territory may use in a crisis.
+    """Select the records that a territory may use in a crisis.
 
-    These are all the entries of the plans that lie inside the territory or are shared with it, even unpublished ones.
-    From the plans of a wider territory, only public entries are selected.
+    These are its own, those of the territories inside it, and those that a plan shared with it lists, even in a draft.
+    Of a wider territory's records, only the public ones are selected.
     """
     inside = Within.objects.filter(outside=territory).values("inside")
-    own = Plan.objects.filter(Q(territory__in=inside) | Q(pk__in=territory.shared_plans.values("pk")))
     ancestors = Within.objects.filter(inside=territory, distance__gt=0).values("outside")
-    is_usable = Q(section__plan__in=own) | (IS_PUBLIC & Q(section__plan__territory__in=ancestors))
-    entries = model.objects.filter(is_usable, section__contribution__state__in=ACTIVE_STATES)
-    # A DICRIM (the risk leaflet for residents) repeats the town's shelters, and may be less up to date than the plan.
-    is_dicrim = Q(section__plan__in=Plan.objects.filter(regimes__code="dicrim").exclude(regimes__code="pcs"))
-    operational = entries.exclude(is_dicrim).values("section__plan__territory")
-    entries = entries.exclude(is_dicrim & Q(section__plan__territory__in=operational))
-    return entries.order_by("section__plan", "section__position", "section", "position", "id")
+    shared = Section.objects.filter(plan__shared_with=territory, contribution__state__in=ACTIVE_STATES)
+    is_lent = Q(pk__in=model.objects.filter(section__in=shared).values("pk"))
+    is_usable = Q(town__in=inside) | is_lent | (Q(town__in=ancestors) & match_public(model))
+    return model.objects.filter(is_usable, is_retired=False).order_by("town", "position", "id")
+
+
+def match_public(model: type[E]) -> Q:
+    return Q(pk__in=model.objects.filter(IS_PUBLIC).values("pk"))

@@ -1,26 +1,30 @@
 """Query and format the entries of a section or plan: public ones for everyone, all for crisis staff."""
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from itertools import groupby
-from typing import Any
+from typing import Any, TypeVar
 
-from django.db.models import Count, Max, Min, Q, QuerySet
-from django.utils import formats
+from django.db.models import Count, F, Max, Min, Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from boucle.before.plans.entries import types
-from boucle.before.plans.entries.types import EntryType
-from boucle.before.plans.enums import MilestoneType, Ownership
-from boucle.before.plans.models import Entry, EntryChange, Means, Message, Person, Plan, Section
+from boucle.before.plans.enums import MilestoneType
+from boucle.before.plans.models import EntryChange, Message, Plan, Section
+from boucle.before.plans.queries import REMOVED_STATES
+from boucle.before.town.enums import Content, Ownership
+from boucle.before.town.models import Entry, Means, Person
+from boucle.before.town.records.queries import format_value
+from boucle.before.town.records.types import EntryType
 from boucle.foundation.core import clock, sms
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory, Within
 
-SECTION_ORDERING = ("section__position", "section_id")
+E = TypeVar("E", bound=Entry)
+BODIES = {Content.DIRECTORY: "directory", Content.MEANS: "means", Content.CARDS: "cards", Content.MESSAGES: "messages"}
 VERIFICATION_WINDOW = timedelta(days=31)  # calling a whole directory takes days, not months
 MAX_HISTORY_ITEMS = 300
 EXTRA_LABELS = {
@@ -83,6 +87,10 @@ class EntryList:
     others: list[EntryRow] = field(default_factory=list)
 
     @property
+    def template(self) -> str:
+        return f"plans/entries/{BODIES.get(self.type.content, 'table')}.html"
+
+    @property
     def headers(self) -> list[tuple[Any, bool]]:
         return [(self.type.labels[name], _is_number_field(self.type, name)) for name in self.type.columns]
 
@@ -107,7 +115,7 @@ def build_entry_list(type_: EntryType, entries: Iterable[Entry], *, is_staff: bo
 
 
 def _get_entry_queryset(section: Section, type_: EntryType, *, is_staff: bool) -> QuerySet[Entry]:
-    entries: QuerySet[Entry] = type_.model._default_manager.filter(section=section)
+    entries: QuerySet[Entry] = type_.objects.filter(section=section)
     if is_staff:
         return select_related_columns(entries, type_, is_staff=True)
     return (
@@ -130,16 +138,6 @@ def _build_row(type_: EntryType, entry: Entry, is_staff: bool) -> EntryRow:
         [Cell(type_.labels[name], format_value(entry, name), _is_number_field(type_, name)) for name in type_.columns],
         contact,
     )
-
-
-def format_value(entry: Entry, name: str) -> str:
-    display: Callable[[], Any] | None = getattr(entry, f"get_{name}_display", None)
-    value = display() if display else getattr(entry, name)
-    if value is None:
-        return ""
-    if isinstance(value, list):
-        return "\n".join(map(str, value))
-    return str(formats.localize(value)) if isinstance(value, int | float) else str(value)
 
 
 def _is_number_field(type_: EntryType, name: str) -> bool:
@@ -227,27 +225,37 @@ def _get_rank(row: EntryRow) -> int | None:
     return row.entry.rank if isinstance(row.entry, Person) else None
 
 
-def _get_ordering(model: type[Entry]) -> list[Any]:
-    return list(model._meta.ordering or [])
-
-
 def find_plan(slug: str) -> Plan | None:
     return Plan.objects.select_related("territory").filter(slug=slug).first()
 
 
-def list_public_entries(model: type[Entry], plan: Plan) -> QuerySet[Entry]:
-    return (
-        list_all_entries(model, plan)
-        .filter(is_open=True)
-        .filter(section__contribution__state=State.PUBLISHED)
-        .exclude(section__plan__opened_at=None)
-    )
+def select_active_sections(plan: Plan) -> QuerySet[Section]:
+    return plan.sections.exclude(contribution__state__in=REMOVED_STATES)
 
 
-def list_all_entries(model: type[Entry], plan: Plan) -> QuerySet[Entry]:
-    """Return all entries in plan order. For crisis staff only."""
-    entries: QuerySet[Entry] = model._default_manager.filter(section__plan=plan)
-    return entries.select_related("section__contribution").order_by(*SECTION_ORDERING, *_get_ordering(model))
+def select_public_sections() -> QuerySet[Section]:
+    return Section.objects.filter(contribution__state=State.PUBLISHED, plan__opened_at__isnull=False)
+
+
+def list_with_sections(entries: QuerySet[E], sections: QuerySet[Section]) -> list[tuple[Section, E]]:
+    """Pair each entry with the first of `sections` that lists it, leaving out the others. The order is the plan's."""
+    related = sections.select_related("contribution", "plan__territory").order_by("plan", "position", "pk")
+    rows: list[Any] = list(entries.filter(section__in=sections).annotate(listed_in=F("section")))
+    by_id = related.filter(pk__in={row.listed_in for row in rows}).in_bulk()
+    order = {pk: index for index, pk in enumerate(by_id)}
+    first: dict[int, tuple[Section, E]] = {}
+    for row in sorted(rows, key=lambda row: order[row.listed_in]):
+        first.setdefault(row.pk, (by_id[row.listed_in], row))
+    return list(first.values())
+
+
+def list_public_entries(model: type[E], plan: Plan) -> list[tuple[Section, E]]:
+    return list_with_sections(model._default_manager.filter(is_open=True), select_public_sections().filter(plan=plan))
+
+
+def list_all_entries(model: type[E], plan: Plan) -> list[tuple[Section, E]]:
+    """For crisis staff only."""
+    return list_with_sections(model._default_manager.select_related("contact"), plan.sections.all())
 
 
 @dataclass(frozen=True)
@@ -263,13 +271,13 @@ def list_lenders(plan: Plan, *, is_staff: bool) -> list[Lender]:
     entries.
     """
     plans = _list_neighbours(plan)
-    rows = Means.objects.filter(ownership=Ownership.POOLED, section__plan__in=[plan, *plans])
-    rows = rows.filter(section__contribution__state=State.PUBLISHED).select_related("section__plan__territory")
+    sections = Section.objects.filter(plan__in=[plan, *plans], contribution__state=State.PUBLISHED)
+    rows = Means.objects.filter(ownership=Ownership.POOLED)
     if not is_staff:
-        rows = rows.filter(is_open=True).exclude(section__plan__opened_at=None)
+        rows, sections = rows.filter(is_open=True), sections.exclude(plan__opened_at=None)
     means_by_plan: dict[int, list[Means]] = {}
-    for means in rows.order_by("variety", "minutes", "name", "id"):
-        means_by_plan.setdefault(means.section.plan_id, []).append(means)
+    for section, means in list_with_sections(rows.order_by("variety", "minutes", "name", "id"), sections):
+        means_by_plan.setdefault(section.plan_id, []).append(means)
     return [Lender(each, means_by_plan[each.pk]) for each in [*plans, plan] if each.pk in means_by_plan]
 
 
@@ -286,7 +294,7 @@ def find_verification_date(plan: Plan) -> date | None:
 
     Returns None unless every directory entry was verified within the last month.
     """
-    days = Person.objects.filter(section__plan=plan).aggregate(
+    days = Person.objects.filter(section__in=select_active_sections(plan)).aggregate(
         first=Min("checked_on"), last=Max("checked_on"), lines=Count("pk"), checked=Count("checked_on")
     )
     first: date | None = days["first"]

@@ -1,155 +1,19 @@
-"""Registry of the nine entry types, which drives their pages, forms, imports and exports."""
+"""The types of entries that a section may list: the town's records, and three that a plan owns."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
-from typing import Any
 
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
-from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Card, Entry, Means, Message, Person, Refuge, Reserve, Return, Risk, Stake
+from boucle.before.plans.models import Card, Message, Return
+from boucle.before.town.enums import Content
+from boucle.before.town.models import Entry
+from boucle.before.town.records import types as town_types
+from boucle.before.town.records.types import EntryType
 
 FORMS_MODULE = "boucle.before.plans.entries.forms"
-POINT_FIELDS = ("lat", "lon")
-
-
-@dataclass(frozen=True)
-class EntryType:
-    content: Content
-    model: type[Entry]
-    form_class: str
-    labels: Mapping[str, Any]  # editable field → lazy label, in form order
-    columns: tuple[str, ...]  # shown in lists after the entry's name
-    key: tuple[str, ...]  # fields that identify duplicates on import
-    add_label: Any  # lazy translation
-    empty: Any  # lazy translation, shown when the list is empty
-    is_public_by_default: bool = True
-    is_never_public: bool = False
-    has_contact: bool = False
-    totals: tuple[str, ...] = ()  # columns to sum
-    groups: str = ""  # the field by which the list is grouped
-    body: str = "plans/entries/table.html"  # template of the list
-
-    @property
-    def fields(self) -> tuple[str, ...]:
-        return tuple(self.labels) + (POINT_FIELDS if has_point(self.model) else ())
-
-
-def has_point(model: type[Entry]) -> bool:
-    return any(field.name == "lat" for field in model._meta.get_fields())
-
 
 TYPES: tuple[EntryType, ...] = (
-    EntryType(
-        Content.RISKS,
-        Risk,
-        f"{FORMS_MODULE}.RiskForm",
-        {
-            "hazard": _("Hazard"),
-            "label": _("Local description"),
-            "code": _("Code of the national list"),
-            "territory": _("Commune"),
-            "consequence": _("Local effects"),
-            "source": _("Origin"),
-        },
-        ("territory", "hazard", "consequence"),
-        ("territory", "label"),
-        _("Add a risk"),
-        _(
-            "List each commune’s risks and their effects: flooded streets, duration, frequency. In France, you can "
-            "import the national list."
-        ),
-    ),
-    EntryType(
-        Content.STAKES,
-        Stake,
-        f"{FORMS_MODULE}.StakeForm",
-        {
-            "variety": pgettext_lazy("entry", "Kind"),
-            "name": pgettext_lazy("entry", "Name"),
-            "address": _("Address"),
-            "people": _("People"),
-            "need": _("Priority needs"),
-            "source": _("Origin"),
-        },
-        ("variety", "address", "people", "need"),
-        ("name", "address"),
-        _("Add an asset at risk"),
-        _(
-            "List priority assets at risk and their first needs: care homes, schools, people on a device at home, "
-            "dairy farms, the pumping station."
-        ),
-        has_contact=True,
-        totals=("people",),
-    ),
-    EntryType(
-        Content.DIRECTORY,
-        Person,
-        f"{FORMS_MODULE}.PersonForm",
-        {
-            "function": _("Function"),
-            "organisation": _("Organisation"),
-            "discipline": _("Role or discipline"),
-            "rank": _("Rank in the call order"),
-            "stands_in_for": _("Stands in for"),
-            "public_phone": _("Telephone of the service"),
-            "on_call": _("On-call periods"),
-        },
-        ("organisation", "discipline", "public_phone"),
-        ("function", "organisation", "contact_name"),
-        _("Add a line"),
-        _("List who to call, the call order and deputies. Check the numbers twice a year."),
-        is_public_by_default=False,
-        is_never_public=True,
-        has_contact=True,
-        body="plans/entries/directory.html",
-    ),
-    EntryType(
-        Content.MEANS,
-        Means,
-        f"{FORMS_MODULE}.MeansForm",
-        {
-            "name": pgettext_lazy("entry", "Name"),
-            "variety": pgettext_lazy("entry", "Kind"),
-            "quantity": _("How many"),
-            "ownership": _("Owner"),
-            "holder": _("Owner or supplier"),
-            "place": pgettext_lazy("entry", "Storage location"),
-            "minutes": _("Time to arrive (minutes)"),
-            "source": _("Origin"),
-        },
-        ("variety", "quantity", "holder", "place", "minutes"),
-        ("name", "holder", "place"),
-        _("Add a resource"),
-        _(
-            "List available resources and how quickly they can be deployed: generators and barriers, equipment lent "
-            "by agreement, pooled resources."
-        ),
-        is_public_by_default=False,
-        has_contact=True,
-        groups="ownership",
-        body="plans/entries/means.html",
-    ),
-    EntryType(
-        Content.REFUGES,
-        Refuge,
-        f"{FORMS_MODULE}.RefugeForm",
-        {
-            "name": pgettext_lazy("entry", "Name"),
-            "address": _("Address"),
-            "seats": _("Seats"),
-            "beds": _("Beds"),
-            "hours_without_power": _("Off-grid heating and lighting (hours)"),
-            "access": _("Accessibility: steps, doors, parking"),
-        },
-        ("address", "seats", "beds", "hours_without_power", "access"),
-        ("name", "address"),
-        _("Add a shelter"),
-        _("List the shelters to open when homes are no longer safe or heated: seats, beds, backup power, keyholder."),
-        has_contact=True,
-        totals=("seats", "beds"),
-    ),
+    *town_types.TYPES,
     EntryType(
         Content.CARDS,
         Card,
@@ -169,7 +33,6 @@ TYPES: tuple[EntryType, ...] = (
             "three in the morning."
         ),
         is_public_by_default=False,
-        body="plans/entries/cards.html",
     ),
     EntryType(
         Content.MESSAGES,
@@ -190,29 +53,6 @@ TYPES: tuple[EntryType, ...] = (
             "sent from here: paste them into your alert tool."
         ),
         is_public_by_default=False,
-        body="plans/entries/messages.html",
-    ),
-    EntryType(
-        Content.RESERVE,
-        Reserve,
-        f"{FORMS_MODULE}.ReserveForm",
-        {
-            "name": _("Name of the group"),
-            "people": _("People"),
-            "skills": _("Skills"),
-            "meeting_point": _("Meeting point"),
-            "minutes": _("Time to arrive (minutes)"),
-        },
-        ("people", "skills", "meeting_point", "minutes"),
-        ("name",),
-        _("Add a group"),
-        _(
-            "List reinforcements: communal reserve, associations, volunteers. A meeting point and a task are worth "
-            "more than a long list of names."
-        ),
-        is_public_by_default=False,
-        has_contact=True,
-        totals=("people",),
     ),
     EntryType(
         Content.RETURN,
@@ -235,7 +75,12 @@ TYPES: tuple[EntryType, ...] = (
 )
 BY_CONTENT: Mapping[str, EntryType] = {entry_type.content.value: entry_type for entry_type in TYPES}
 BY_MODEL: Mapping[type[Entry], EntryType] = {entry_type.model: entry_type for entry_type in TYPES}
-
-
-def get_entry_type(entry: Entry) -> EntryType:
-    return BY_MODEL[type(entry)]
+# The field of `Section` that refers to each of the town's lists.
+RELATIONS: Mapping[str, str] = {
+    Content.RISKS: "risks",
+    Content.STAKES: "stakes",
+    Content.DIRECTORY: "persons",
+    Content.MEANS: "means",
+    Content.REFUGES: "refuges",
+    Content.RESERVE: "reserves",
+}

@@ -10,16 +10,18 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions
 from boucle.before.plans.attachments import actions as attachments_actions
-from boucle.before.plans.entries import importer, types
-from boucle.before.plans.entries.actions import editing as entries_editing
-from boucle.before.plans.entries.actions.contacts import defer_phone_copies
-from boucle.before.plans.enums import Content
+from boucle.before.plans.entries.actions import listing
+from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.importing.engine import markdown, outline, personal_data, tables
 from boucle.before.plans.importing.engine.outline import MAX_TITLE_LENGTH, Chapter
 from boucle.before.plans.importing.exported import ExportedChapter
 from boucle.before.plans.importing.preview import Preview
-from boucle.before.plans.models import Attachment, Card, Plan, Section
+from boucle.before.plans.models import Attachment, Plan, Section
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.plans.team.actions import defer_phone_copies
+from boucle.before.town.enums import Content
+from boucle.before.town.importing import importer
+from boucle.before.town.records.actions import editing as entries_editing
 from boucle.commons.imports.report import Outcome
 from boucle.foundation.accounts.models import User
 from boucle.foundation.documents.engine import escape_markdown
@@ -75,6 +77,7 @@ def import_plan(
             above.append(builder.add_card(replace(chapter, blocks=draft.rest), card_fields[chapter], parent))
         else:
             above.append(builder.add_chapter(chapter, parent))
+    listing.complete_lists(plan=plan, user=user)
     return builder.result
 
 
@@ -116,9 +119,8 @@ class _PlanBuilder:
             contact, is_deputy = ContactDetails(**fields.pop("contact", {})), fields.pop("is_deputy", False)
             fields |= {"stands_in_for": principal} if is_deputy else {}
             fields |= {"territory": communes.filter(name=row["territory"]).first()} if "territory" in row else {}
-            model = types.BY_CONTENT[section.content].model
             entry = entries_editing.add_entry(
-                section=section, user=self.user, model=model, fields=fields, contact=contact
+                entry_set=SectionEntries(section), user=self.user, fields=fields, contact=contact
             )
             if not is_deputy and (not contact or contact != last_contact):  # a deputy follows a person's first role
                 principal, last_contact = entry, contact
@@ -155,13 +157,19 @@ class _PlanBuilder:
         """Add a section with the chapter's text and a private action card."""
         section = self.add_chapter(chapter, parent, holds_card=True)
         fields = fields | {"title": str(section), "is_open": False}
-        entries_editing.add_entry(section=section, user=self.user, model=Card, fields=fields)
+        entries_editing.add_entry(entry_set=SectionEntries(section), user=self.user, fields=fields)
         self.result.entries += 1
         return section
 
     def add_text(self, title: str, text: str, parent: Section | None, *, is_public: bool, **fields: Any) -> Section:
         section = sections_actions.add_section(
-            plan=self.result.plan, user=self.user, title=title, text=text if is_public else "", parent=parent, **fields
+            plan=self.result.plan,
+            user=self.user,
+            title=title,
+            text=text if is_public else "",
+            parent=parent,
+            starts_empty=True,
+            **fields,
         )
         if text and not is_public:
             sections_actions.save_staff_text(section=section, user=self.user, text=text)
@@ -175,7 +183,7 @@ class _PlanBuilder:
     def add_list(self, title: str, table: Table, content: str, parent: Section | None) -> Section:
         """Add a section that holds a table's rows as entries. If anything is lost, keep the table as staff text too."""
         section = sections_actions.add_section(
-            plan=self.result.plan, user=self.user, title=title, parent=parent, content=content
+            plan=self.result.plan, user=self.user, title=title, parent=parent, content=content, starts_empty=True
         )
         if not self.import_rows(section, table):
             first, *others = outline.split_text([markdown.format_block(table)], MAX_TEXT_LENGTH)
@@ -191,7 +199,11 @@ class _PlanBuilder:
             rows = tables.mark_merged(table, sheet.rows, sheet.table.columns)
             columns = tables.map_columns(sheet.table.columns, section.content)
             report = importer.import_sheet(
-                section=section, user=self.user, sheet=replace(sheet, rows=rows), columns=columns, is_dry_run=False
+                entry_set=SectionEntries(section),
+                user=self.user,
+                sheet=replace(sheet, rows=rows),
+                columns=columns,
+                is_dry_run=False,
             )
         except NotAllowedError:
             return False

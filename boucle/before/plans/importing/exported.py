@@ -17,12 +17,14 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import types
-from boucle.before.plans.enums import Channel, Content, Discipline, Hazard, Ownership
+from boucle.before.plans.enums import Channel, Hazard
 from boucle.before.plans.importing.engine import markdown
 from boucle.before.plans.importing.engine.outline import Chapter
 from boucle.before.plans.models import Measure
 from boucle.before.plans.models.section import PHASE_LABELS
 from boucle.before.plans.templatetags.plans_active import after_start
+from boucle.before.town.enums import Content, Discipline, Ownership
+from boucle.before.town.records.types import EntryType
 from boucle.foundation.files.engine.documents.blocks import Block, Paragraph, Table, list_texts
 from boucle.foundation.lifecycle.models import Contact
 
@@ -154,7 +156,7 @@ def _read_measure(cells: Sequence[str]) -> Row:
     return {"title": title, "detail": detail, "role": role, "minutes": minutes, "moment": when * (minutes is None)}
 
 
-def _read_entry(type_: types.EntryType, head: Sequence[str], cells: Sequence[str]) -> Row:
+def _read_entry(type_: EntryType, head: Sequence[str], cells: Sequence[str]) -> Row:
     row: Row = {next(name for name in ("name", "title", "label") if name in type_.labels): cells[0]}
     row |= {"quantity": None} if "quantity" in type_.labels else {}
     for label, cell in zip(head[1:], cells[1:], strict=True):

@@ -8,17 +8,21 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions
 from boucle.before.plans.activation.actions import scenarios
+from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.entries import types
-from boucle.before.plans.entries.actions import contacts as entries_contacts
-from boucle.before.plans.entries.actions import editing as entries_editing
-from boucle.before.plans.entries.actions.leaflet_copies import SHELTER_FIELDS
-from boucle.before.plans.enums import Content, Hazard, WarningLevel
-from boucle.before.plans.interview import queries
+from boucle.before.plans.entries.sets import SectionEntries
+from boucle.before.plans.enums import Hazard, WarningLevel
+from boucle.before.plans.interview import imported, model_text, queries
 from boucle.before.plans.interview.draft import Draft
 from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.before.plans.law import checklists
-from boucle.before.plans.models import Inject, Interview, Measure, Person, Plan, Point, Scenario, Section, Trigger
+from boucle.before.plans.models import Inject, Interview, Measure, Plan, Point, Scenario, Section, Trigger
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.town.enums import Content
+from boucle.before.town.models import Person
+from boucle.before.town.records.actions import editing as entries_editing
+from boucle.before.town.records.sets import EntrySet, TownEntries
+from boucle.before.town.review.queries import list_new_risks
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -49,22 +53,52 @@ def purge_abandoned() -> int:
 
 @transaction.atomic
 def create_plans(*, territory: Territory, user: User) -> Plan:
-    """Create the plan from a finished interview, or complete the imported plan, then delete the interview.
+    """Save a finished interview in the town's records, and create, complete or update its plan. Then delete it.
 
-    In France, also create the DICRIM, the risk leaflet for residents.
+    In France, also create the DICRIM, the risk leaflet for residents, unless there is one.
     """
     interview = Interview.objects.select_for_update().filter(territory=territory).first()
     if interview is None:
         raise NotAllowedError(_("This plan has already been created."))
     draft = Draft(territory, queries.rekey_people(territory, interview.answers))
     plan = draft.imported.plan or _create_plan(draft, draft.country, user)
-    _add_model_sections(draft, plan, draft.country, user)
-    if draft.imported.directory:
-        _update_imported_directory(draft, user)
-    if model := draft.country.get("leaflet"):
-        _add_model_sections(draft, _create_plan(draft, model, user), model, user)
+    if draft.imported.is_drafted:
+        _update_plan(draft, user, (Content.RISKS, Content.STAKES, Content.DIRECTORY, Content.MEANS, Content.REFUGES))
+    else:
+        _add_model_sections(draft, plan, draft.country, user)
+    _save_team(draft, plan, user)
+    model = draft.country.get("leaflet")
+    if model and not Plan.objects.filter(territory=territory, regimes__code=model["regime"]).exists():
+        _add_model_sections(draft, _create_plan(draft, model, user), model, user, is_leaflet=True)
     interview.delete()
     return plan
+
+
+@transaction.atomic
+def add_official_risks(*, territory: Territory, user: User) -> None:
+    """Record the national register's risks that the town lacks. A drafted plan also gets their tasks and alerts."""
+    accounts_rules.check_coordinate(user, territory.pk)
+    plan = imported.list_drafted_plans(territory).first()
+    hazards = [risk.hazard for risk in list_new_risks(territory) if risk.hazard in model_text.load("hazards")]
+    answers = {"risks": {"plan": plan.slug if plan else "", "hazards": list(dict.fromkeys(hazards))}}
+    _update_plan(Draft(territory, answers), user, (Content.RISKS,))
+
+
+def _update_plan(draft: Draft, user: User, contents: tuple[Content, ...]) -> None:
+    """Add the new records, and a scenario and an alert for each new hazard. The plan's text is left as it is."""
+    for content in contents:
+        section = draft.imported.find_list(content)
+        town_entries = TownEntries(draft.territory, types.BY_CONTENT[content])
+        _fill_list(draft, SectionEntries(section) if section else town_entries, user)
+    if (plan := draft.imported.plan) is None:
+        return
+    if messages := draft.imported.find_list(Content.MESSAGES):
+        _fill_list(draft, SectionEntries(messages), user)
+    planned = {Hazard.OTHER, *plan.scenarios.values_list("hazard", flat=True)}
+    parent = next((each.parent for each in reversed(draft.imported.sections) if each.hazard and each.parent), None)
+    own_ids = list(plan.sections.values_list("pk", flat=True))
+    _add_scenarios(draft, plan, parent, [code for code in draft.hazards if code not in planned], user)
+    plan.sections.exclude(pk__in=own_ids).update(is_model=True)
 
 
 def _create_plan(draft: Draft, model: dict[str, Any], user: User) -> Plan:
@@ -73,21 +107,23 @@ def _create_plan(draft: Draft, model: dict[str, Any], user: User) -> Plan:
     )
 
 
-def _add_model_sections(draft: Draft, plan: Plan, model: dict[str, Any], user: User) -> None:
+def _add_model_sections(
+    draft: Draft, plan: Plan, model: dict[str, Any], user: User, *, is_leaflet: bool = False
+) -> None:
     """Add the model plan's sections, scenarios and legal checklist to `plan`.
 
     If the plan already has a list of some type, such as shelters, new entries go into that list.
     """
     own_ids = list(plan.sections.values_list("pk", flat=True))
-    imported = draft.imported if own_ids else ImportedPlan(draft.territory, {})
+    existing = draft.imported if own_ids else ImportedPlan(draft.territory, {})
     regime = checklists.load_regimes()[model["regime"]]
     version = regime.find_version_in_force(clock.today()) or regime.versions[-1]
     actions.set_regime(plan=plan, user=user, code=regime.code, version=version.since)
     points = []
     for own in model["sections"]:
         spec = draft.shared["sections"].get(own.get("shared"), {}) | own
-        own_list = imported.find_list(spec.get("content", ""))
-        section = _add_section(plan, spec, user, imported.find_section(spec.get("topic", "")) or own_list, own_list)
+        own_list = existing.find_list(spec.get("content", ""))
+        section = _add_section(plan, spec, user, existing.find_section(spec.get("topic", "")) or own_list, own_list)
         if own_ids and own is model["sections"][0] and section.parent_id is None:
             plan.sections.filter(pk=section.pk).update(position=0)  # the plan's purpose comes before imported chapters
         is_partial = spec.get("holds_hazards", False) and draft.has_risk_without_tasks
@@ -95,10 +131,10 @@ def _add_model_sections(draft: Draft, plan: Plan, model: dict[str, Any], user: U
             Point(section=section, regime=regime.code, code=code, is_partial=is_partial)
             for code in spec.get("points", ())
         ]
-        if "content" in spec:
-            _fill_list(draft, own_list or section, user)
+        if "content" in spec and not (is_leaflet and spec["content"] in types.RELATIONS):  # it shows the town's
+            _fill_list(draft, SectionEntries(own_list or section), user)
         if spec.get("holds_hazards"):
-            _add_scenarios(draft, section, user)
+            _add_scenarios(draft, plan, section, list(draft.hazards), user)
     Point.objects.bulk_create(points, ignore_conflicts=True)
     plan.sections.exclude(pk__in=own_ids).update(is_model=True)
 
@@ -115,72 +151,82 @@ def _add_section(
     return sections_actions.add_section(plan=plan, user=user, **fields)
 
 
-def _fill_list(draft: Draft, section: Section, user: User) -> None:
-    rows = draft.list_entries(section.content)
-    if section.plan == draft.imported.plan and section.is_approved:
-        rows = [row | {"is_open": False} for row in rows]  # the list may already be published
-    if section.content == Content.REFUGES and section.plan != draft.imported.plan:
-        shelters = draft.imported.list_entries(Content.REFUGES)
-        rows = [{name: getattr(each, name) for name in SHELTER_FIELDS} for each in shelters] + rows
+def _fill_list(draft: Draft, entry_set: EntrySet, user: User) -> None:
+    rows = draft.list_entries(entry_set.type.content)
+    if isinstance(entry_set, SectionEntries) and entry_set.section.is_approved and not draft.imported.is_drafted:
+        rows = [row | {"is_open": False} for row in rows]  # an imported list may already be published
     drafts = [
         entries_editing.EntryDraft(
             {name: value for name, value in row.items() if name != "contact"}, ContactDetails(**row.get("contact", {}))
         )
         for row in rows
     ]
-    model = types.BY_CONTENT[section.content].model
-    entries = entries_editing.add_entries(section=section, user=user, model=model, drafts=drafts)
-    if model is Person:
-        deputy, mayor = draft.country["terms"]["deputy"], draft.get_role("director")["role"]
-        entries_contacts.link_deputies(section, {entry.pk: mayor for entry in entries if str(entry) == deputy})
+    entries_editing.add_entries(entry_set=entry_set, user=user, drafts=drafts)
 
 
-def _update_imported_directory(draft: Draft, user: User) -> None:
-    """Save the team's contact details in the imported directory, and create or update one entry per role."""
-    for entry in draft.imported.directory:
-        if entry.contact and (key := queries.find_person_key(draft.team, entry.contact.name)):
-            entries_editing.update_entry(entry=entry, user=user, fields={}, contact=ContactDetails(**draft.team[key]))
-    section, mayor = draft.imported.directory[0].section, None
+def _save_team(draft: Draft, plan: Plan, user: User) -> None:
+    """Correct the town's contacts, then give each role its holder."""
+    mayor = draft.imported.find_role("director")
+    lists = entries_queries.select_active_sections(plan).filter(content=Content.DIRECTORY).order_by("pk")
+    section = lists.filter(persons=mayor.pk if mayor else 0).first() or lists.first()
+    directory = SectionEntries(section) if section else TownEntries(draft.territory, types.BY_MODEL[Person])
+    team = _correct_contacts(draft, directory, user)
     for key, fields in draft.list_roles().items():
-        contact = ContactDetails(**fields.pop("contact"))
+        contact = team[fields.pop("holder")]
         saved: Any = draft.imported.find_role(key)
         if key == "deputy" and mayor:
-            section, fields["stands_in_for"] = mayor.section, mayor
-            if not saved and (saved := _find_own_entry(draft, contact.name)):
+            fields["stands_in_for"] = mayor
+            if not saved and not draft.imported.is_drafted and (saved := _find_own_entry(draft, contact.name)):
                 fields |= {"function": saved.function, "rank": None}
         if saved:
-            saved = entries_editing.update_entry(entry=saved, user=user, fields=fields, contact=contact)
+            changed = {} if draft.imported.is_drafted else fields  # staff may have changed the call order since
+            saved = entries_editing.update_entry(
+                entry_set=directory, entry=saved, user=user, fields=changed, contact=contact
+            )
         else:
-            saved = entries_editing.add_entry(section=section, user=user, model=Person, fields=fields, contact=contact)
+            saved = entries_editing.add_entry(entry_set=directory, user=user, fields=fields, contact=contact)
         mayor = saved if key == "director" else mayor
 
 
-def _find_own_entry(draft: Draft, name: str) -> Person | None:
-    """Find the imported directory entry that has this name, in the section that lists the mayor.
+def _correct_contacts(draft: Draft, directory: EntrySet, user: User) -> dict[str, ContactDetails]:
+    """Save the numbers and addresses that were typed, and return the details of each member of the team."""
+    team = {key: ContactDetails(**person) for key, person in draft.team.items()}
+    typed = draft.answers.get("team", {})
+    for entry in draft.imported.directory:
+        if phone := draft.services.get(entry.function):
+            entries_editing.update_entry(entry_set=directory, entry=entry, user=user, fields={"public_phone": phone})
+        if entry.contact and (key := queries.find_person_key(draft.team, entry.contact.name)):
+            phone, email = (
+                typed.get(f"{key}_{part}") or getattr(entry.contact, part) or draft.team[key][part]
+                for part in ("phone", "email")
+            )
+            team[key] = ContactDetails(name=draft.team[key]["name"], phone=phone, email=email)
+            entries_editing.update_entry(entry_set=directory, entry=entry, user=user, fields={}, contact=team[key])
+    return team
 
-    Entries that already hold a crisis role or are somebody's deputy are skipped.
-    """
+
+def _find_own_entry(draft: Draft, name: str) -> Person | None:
+    """Find the directory entry that has this name, unless it holds a crisis role or is already a deputy's."""
     roles = {draft.imported.find_role(key) for key in draft.country["roles"]}
-    mayor = draft.imported.find_role("director") or draft.imported.directory[0]
     free = (each for each in draft.imported.directory if each not in roles and not each.stands_in_for_id)
-    own = (each for each in free if each.contact and each.contact.name == name and each.section_id == mayor.section_id)
+    own = (each for each in free if each.contact and each.contact.name == name)
     return next(own, None)
 
 
-def _add_scenarios(draft: Draft, parent: Section, user: User) -> None:
+def _add_scenarios(draft: Draft, plan: Plan, parent: Section | None, codes: list[str], user: User) -> None:
     """Add a section and a scenario per hazard. Each scenario also takes the steps of every action card."""
-    plan = parent.plan
     card_steps = list(Measure.objects.filter(section__plan=plan, card__isnull=False))
     taken = set(plan.scenarios.values_list("name", flat=True))
     templates = {template.slug: template for template in Template.objects.all()}
-    for code, hazard in draft.hazards.items():
+    for code in codes:
+        hazard = draft.hazards[code]
         fields: dict[str, Any] = {"hazard": "" if code == Hazard.OTHER else code}
         text = f"**Déclenchement.** {hazard['trigger']}"
         text += f"\n\n**Consignes à la population.** {hazard['advice']}" if "advice" in hazard else ""
         is_described = draft.imported.find_section(hazard.get("topic", ""))
         title = f"{hazard['name']} : actions" if is_described else hazard["name"]
         section = sections_actions.add_section(
-            plan=plan, user=user, parent=parent, title=title, text=text, phase=parent.phase, **fields
+            plan=plan, user=user, parent=parent, title=title, text=text, phase=parent.phase if parent else "", **fields
         )
         measures = Measure.objects.bulk_create(
             Measure(section=section, position=position, title=title, minutes=minutes, **draft.get_role(role))

@@ -1,13 +1,16 @@
 """Combine the answers to the plan questionnaire with the country's model text into the content of a plan."""
 
+from collections.abc import Sequence
+from functools import cached_property
 from typing import Any
 
 from django.utils import translation
 
-from boucle.before.plans.enums import Channel, Content, Hazard, StakeType
+from boucle.before.plans.enums import Channel, Hazard
 from boucle.before.plans.hazards import ADVICE
 from boucle.before.plans.interview import model_text, queries
 from boucle.before.plans.interview.imported import ImportedPlan
+from boucle.before.town.enums import Content, StakeType
 from boucle.foundation.core import sms
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
@@ -15,6 +18,13 @@ from boucle.foundation.territories.models import Territory
 Row = dict[str, Any]  # an entry's fields; `contact` holds a name, a phone and an email
 MISSING = "[à compléter]"
 MESSAGE_CHANNELS = (Channel.SMS, Channel.VOICE, Channel.WEB, Channel.DOOR, Channel.POSTER)  # by preference
+# What is not asked again once the plan's text exists.
+UNASKED: queries.Answers = {
+    "risks": {"local": ""},
+    "places": {"meeting": "", "fallback": ""},
+    "equipment": {"channels": []},
+    "contacts": {},
+}
 LOCAL_RISKS = "**Secteurs exposés et événements passés.**"
 
 
@@ -22,6 +32,7 @@ class Draft:
     """The content of a new plan: the country's model text, completed with the interview's answers."""
 
     def __init__(self, territory: Territory, answers: queries.Answers) -> None:
+        answers = {step: UNASKED.get(step, {}) | answers.get(step, {}) for step in {*UNASKED, *answers}}
         self.territory, self.answers = territory, answers
         self.imported = ImportedPlan(territory, answers)
         self.team = queries.list_team(territory, answers)
@@ -100,7 +111,19 @@ class Draft:
             if row is None:
                 rows.append(row := {"hazard": risk.hazard or Hazard.OTHER, "label": risk.label[:160]})
             row |= {"code": risk.code, "source": source}
-        return [row | {"territory": self.territory} for row in rows]
+        return [row | {"territory": self.territory} for row in rows if not self._is_recorded(row)]
+
+    def _is_recorded(self, risk: Row) -> bool:
+        """An official risk is known by its code or its name, and any other by its hazard."""
+        if "code" in risk:
+            return any(
+                each.code == risk["code"] or each.label.casefold() == risk["label"].casefold() for each in self._risks
+            )
+        return any(each.hazard == risk["hazard"] for each in self._risks)
+
+    @cached_property
+    def _risks(self) -> Sequence[Any]:
+        return self.imported.list_entries(Content.RISKS)
 
     def _list_sites(self) -> list[Row]:
         sites = queries.list_rows(self.answers["contacts"], "site").values()
@@ -114,26 +137,27 @@ class Draft:
         ]
 
     def list_roles(self) -> dict[str, Row]:
-        """Return the directory entries of the roles in call order, followed by the entry of the mayor's deputy."""
+        """Return the roles in call order, then the mayor's deputy. `holder` is a key of `team`."""
         holders = self.answers["roles"]
         rows: dict[str, Row] = {
             key: {
                 "function": role["name"],
                 "discipline": role.get("discipline", ""),
                 "rank": rank,
-                "contact": self.team[holders[key] or holders["coordinator"]],
+                "holder": holders[key] or holders["coordinator"],
             }
             for rank, (key, role) in enumerate(self.country["roles"].items(), start=1)
         }
         if holders["deputy"]:
-            rows["deputy"] = {"function": self.country["terms"]["deputy"], "contact": self.team[holders["deputy"]]}
+            rows["deputy"] = {"function": self.country["terms"]["deputy"], "holder": holders["deputy"]}
         return rows
 
     def _list_directory(self) -> list[Row]:
         known = {entry.public_phone for entry in self.imported.directory} - {""}
         numbers = [*self.country["numbers"], *self.services.items()]
-        roles = [] if self.imported.directory else list(self.list_roles().values())
-        return roles + [{"function": name, "public_phone": phone} for name, phone in numbers if phone not in known]
+        functions = {entry.function for entry in self.imported.directory}
+        new = [(name, phone) for name, phone in numbers if phone not in known and name not in functions]
+        return [{"function": name, "public_phone": phone} for name, phone in new]
 
     def _list_means(self) -> list[Row]:
         data = self.answers["equipment"]
@@ -170,8 +194,11 @@ class Draft:
     def _list_alerts(self) -> list[Row]:
         alerts = [(code, hazard["name"], hazard["alert"]) for code, hazard in self._named_hazards.items()]
         alerts += [("", title, text) for title, text in self.shared["alerts"]]
+        written = self.imported.list_entries(Content.MESSAGES) if self.imported.is_drafted else []
+        if self.imported.is_drafted:
+            alerts = [each for each in alerts if each[0] not in {"", *(message.hazard for message in written)}]
         sender = sms.transliterate(self.territory.name)
-        chosen = self.answers["equipment"]["channels"]
+        chosen = self.answers["equipment"]["channels"] or [message.channel for message in written]
         channel = next((each for each in MESSAGE_CHANNELS if each in chosen), Channel.DOOR)
         return [
             {"title": title, "hazard": code, "channel": channel, "text": f"{sender} : {text}"}

@@ -4,12 +4,14 @@ import re
 from typing import Any, ClassVar
 
 from django import forms
+from django.urls import reverse
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.before.plans.enums import Channel, Content, Hazard, MeansType, Ownership, StakeType
+from boucle.before.plans.enums import Channel, Hazard
 from boucle.before.plans.interview import imported, model_text, queries
+from boucle.before.town.enums import Content, MeansType, Ownership, StakeType
 from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField, textarea
 from boucle.foundation.core.text import fold
 from boucle.foundation.territories.models import Territory
@@ -43,9 +45,13 @@ class StepForm(forms.Form):
         self._rows: list[str] = []
 
     @property
-    def known_entries(self) -> list[str]:
-        entries = (entry for content in self.contents for entry in self.imported.list_entries(content))
-        return [str(entry) for entry in entries]
+    def known_entries(self) -> list[tuple[str, str]]:
+        """Return the name of each record that the step adds to, and the address of its form."""
+        return [
+            (str(entry), reverse("town:edit", args=[self.territory.slug, content, entry.pk]))
+            for content in self.contents
+            for entry in self.imported.list_entries(content)
+        ]
 
     def add_group(self, legend: str, fields: dict[str, forms.Field], *, is_open: bool = True) -> None:
         self.fields.update(fields)
@@ -95,8 +101,10 @@ class RisksForm(StepForm):
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
         known = queries.list_known_risks(self.territory)
+        codes = [code for code in model_text.load("hazards") if code != Hazard.OTHER]
         hint = _("The national register lists these, which the plan will include: %(risks)s.")
-        plans = [(plan.slug, plan.name) for plan in imported.list_plans(self.territory)]
+        drafted = imported.list_drafted_plans(self.territory).first()
+        plans = [(plan.slug, plan.name) for plan in (*imported.list_plans(self.territory), drafted) if plan]
         newest = imported.ImportedPlan(self.territory, {"risks": {"plan": plans[0][0]}} if plans else {})
         described = [
             code for code, each in model_text.load("hazards").items() if newest.find_section(each.get("topic", ""))
@@ -105,18 +113,18 @@ class RisksForm(StepForm):
         hazards = forms.MultipleChoiceField(
             label=_("Risks to prepare for"),
             help_text=hint % {"risks": ", ".join(risk.label for risk in known)} if known else unknown,
-            choices=[(code, capfirst(Hazard(code).label)) for code in model_text.load("hazards") if code != "other"],
+            choices=[(code, capfirst(Hazard(code).label)) for code in codes],
             initial=[*COMMON_HAZARDS, *described, *([risk.hazard for risk in known] or [Hazard.FLOOD])],
             widget=forms.CheckboxSelectMultiple,
             error_messages={"required": _("Tick at least one risk.")},
         )
-        local = TextField(
-            label=_("Exposed areas and past events"),
-            help_text=_("Residents will read this: the streets that flood first, for example. Name nobody."),
-            max_length=3000,
-            required=False,
-            widget=textarea(4),
-        )
+        if drafted and len(plans) == 1:
+            planned = drafted.scenarios.values_list("hazard", flat=True)
+            hazards.initial = [code for code in (*planned, *(risk.hazard for risk in known)) if code in codes]
+            hazards.help_text = _("Tick a new risk to add it. Nothing is removed from the plan.")
+            self.fields["plan"] = forms.CharField(initial=drafted.slug, disabled=True)
+            self.add_group("", {"hazards": hazards})
+            return
         if plans:
             plan = forms.ChoiceField(
                 label=_("Plan to complete"),
@@ -125,8 +133,17 @@ class RisksForm(StepForm):
                 initial=plans[0][0],
             )
             self.add_group("", {"plan": plan})
-        self.add_group("", {"hazards": hazards, "local": local})
+        self.add_group("", {"hazards": hazards, "local": self._build_local()})
         self.add_group(_("Reference documents, which the law asks for"), self._build_references())
+
+    def _build_local(self) -> forms.Field:
+        return TextField(
+            label=_("Exposed areas and past events"),
+            help_text=_("Residents will read this: the streets that flood first, for example. Name nobody."),
+            max_length=3000,
+            required=False,
+            widget=textarea(4),
+        )
 
     def _build_references(self) -> dict[str, forms.Field]:
         return {
@@ -164,6 +181,13 @@ class TeamForm(StepForm):
             }
             legend = _("Other person %(number)d") % {"number": number}
             self.add_row(f"{queries.PERSON_PREFIX}{number}", legend, columns, is_open=number == 1)
+
+    def clean(self) -> None:
+        """Keep only the numbers that were changed, so that a paused interview cannot undo a later correction."""
+        super().clean()
+        for name, field in self.fields.items():
+            if field.initial and self.cleaned_data.get(name) == field.initial:
+                del self.cleaned_data[name]
 
 
 class RolesForm(StepForm):
@@ -207,7 +231,8 @@ class PlacesForm(StepForm):
         if post := self.imported.find_section(self.country["terms"]["post_topic"]):
             meeting.required = False
             meeting.help_text = _("Leave empty if the section “%(title)s” already says it.") % {"title": post}
-        self.add_group("", {"meeting": meeting, "fallback": _build_line(_("Fallback location"), 200)})
+        if not self.imported.is_drafted:
+            self.add_group("", {"meeting": meeting, "fallback": _build_line(_("Fallback location"), 200)})
         for number in range(1, 5):
             columns = {
                 "name": _build_line(_("Name of the building")),
@@ -232,14 +257,15 @@ class EquipmentForm(StepForm):
             widget=forms.CheckboxSelectMultiple,
             error_messages={"required": _("Tick at least one means of warning.")},
         )
-        self.add_group("", {"channels": channels})
+        if not self.imported.is_drafted:
+            self.add_group("", {"channels": channels})
         stock, known = enumerate(model_text.load("shared")["equipment"]), self.known_entries
         self.add_group(
             _("Municipal equipment: quantities"),
             {
                 f"stock{index}": _build_number(name, least=0)
                 for index, (name, _type, pattern) in stock
-                if not any(re.search(pattern, fold(each)) for each in known)
+                if not any(re.search(pattern, fold(each)) for each, _url in known)
             },
         )
         legends = {
@@ -272,7 +298,8 @@ class ContactsForm(StepForm):
             {key: PhoneField(label=label, required=False, allows_short=True) for key, label in services},
         )
         vulnerable = _build_number(_("Number of people on the register of vulnerable people"))
-        self.add_group("", {"vulnerable": vulnerable})
+        if not any(each.variety == StakeType.VULNERABLE for each in self.imported.list_entries(Content.STAKES)):
+            self.add_group("", {"vulnerable": vulnerable})
         types = [choice for choice in StakeType.choices if choice[0] != StakeType.VULNERABLE]
         for number in range(1, 7):
             columns = {

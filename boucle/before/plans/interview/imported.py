@@ -1,4 +1,4 @@
-"""Read what an imported plan already holds, so that the plan questionnaire does not ask for it again."""
+"""Read what the town and its plan already hold, so that the plan questionnaire does not ask for it again."""
 
 import re
 from collections.abc import Sequence
@@ -9,9 +9,11 @@ from django.db.models import QuerySet
 
 from boucle.before.plans.entries import types
 from boucle.before.plans.entries.presets import ACTIVE_STATES
-from boucle.before.plans.enums import Content
 from boucle.before.plans.interview import model_text
-from boucle.before.plans.models import Attachment, Person, Plan, Regime, Section
+from boucle.before.plans.models import Attachment, Plan, Regime, Scenario, Section
+from boucle.before.town.enums import Content
+from boucle.before.town.models import Person
+from boucle.before.town.records.queries import select_records
 from boucle.foundation.core.text import fold, tokenize
 from boucle.foundation.territories.models import Territory
 
@@ -42,6 +44,18 @@ def list_plans(territory: Territory) -> QuerySet[Plan]:
     )
 
 
+def list_drafted_plans(territory: Territory) -> QuerySet[Plan]:
+    """Return the plans that the interview has already written or completed, newest first."""
+    if territory.country not in model_text.COUNTRIES:
+        return Plan.objects.none()
+    return (
+        Plan.objects.filter(territory=territory, regimes__code=model_text.load(territory.country)["regime"])
+        .filter(pk__in=Section.objects.filter(is_model=True).values("plan"))
+        .filter(pk__in=Scenario.objects.values("plan"))
+        .order_by("-pk")
+    )
+
+
 def _list_stems(text: str) -> list[str]:
     return [word.removesuffix("s") for word in tokenize(text)]
 
@@ -57,30 +71,31 @@ def is_named(name: str, label: str) -> bool:
 
 
 class ImportedPlan:
-    """The existing plan that the user chose to complete. If none was chosen, `plan` is None and all lists are empty."""
+    """The town's records, and the existing plan that the user chose to complete or update, if any."""
 
     def __init__(self, territory: Territory, answers: dict[str, Any]) -> None:
         slug = answers.get("risks", {}).get("plan")
-        self.plan = list_plans(territory).filter(slug=slug).first() if slug else None
+        self.territory, self.plan, self.is_drafted = territory, None, False
+        if slug:
+            drafted = list_drafted_plans(territory).filter(slug=slug).first()
+            self.plan, self.is_drafted = drafted or list_plans(territory).filter(slug=slug).first(), bool(drafted)
         self.country = model_text.load(territory.country)
 
     def list_entries(self, content: str) -> Sequence[Any]:
-        if self.plan is None:
-            return []
         type_ = types.BY_CONTENT[content]
-        entries = type_.model._default_manager.filter(
-            section__plan=self.plan, section__contribution__state__in=ACTIVE_STATES
-        )
-        return list(entries.select_related("section", *(["contact"] if type_.has_contact else [])))
+        if content in types.RELATIONS:
+            records: QuerySet[Any] = select_records(type_.model, self.territory)
+            return list(records.select_related("contact") if type_.has_contact else records)
+        return list(type_.objects.filter(section__in=self.sections))
 
     def find_list(self, content: str) -> Section | None:
-        """Return the section to which new entries of this type are added, or None.
+        """Return the plan's section to which new entries of this type are added, or None.
 
         For a directory, a section that already has service numbers is preferred.
         """
-        entries = self.list_entries(content) if content and content != Content.CARDS else []
-        services = [each for each in entries if isinstance(each, Person) and each.public_phone and each.rank is None]
-        return next((each.section for each in services or entries), None)
+        lists = [each for each in self.sections if content != Content.CARDS and each.content == content]
+        with_services = (each for each in lists if each.persons.filter(rank=None).exclude(public_phone="").exists())
+        return next(with_services, None) or next(iter(lists), None)
 
     @cached_property
     def sections(self) -> list[Section]:

@@ -8,6 +8,7 @@ from django.utils.translation import gettext as _
 from boucle.before.plans import views
 from boucle.before.plans.interview import actions, model_text, queries
 from boucle.before.plans.interview.forms import STEPS
+from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -40,6 +41,7 @@ def answer_interview(request: MemberRequest, slug: str) -> HttpResponseBase:
         "place": place,
         "form": form,
         "step": step,
+        "is_update": form.imported.is_drafted,
         "number": names.index(step) + 1,
         "steps": [(name, each.title, name in answers) for name, each in STEPS.items()],
     }
@@ -60,11 +62,15 @@ def _create_plan_and_redirect(request: HttpRequest, place: Territory) -> HttpRes
     if step := _find_unanswered_step(place, queries.get_answers(place)):
         messages.error(request, _("Complete this step before creating the plan."))
         return redirect(f"{request.path}?step={step}")
+    is_update = ImportedPlan(place, queries.get_answers(place)).is_drafted
     try:
         plan = actions.create_plans(territory=place, user=current_user.get_member(request))
     except NotAllowedError as error:
         messages.error(request, str(error))
         return redirect("plans:managed_plans", place.slug)
+    if is_update:
+        messages.success(request, _("The commune’s records and the plan are updated."))
+        return redirect("plans:plan", plan.slug)
     if plan.is_public:
         messages.success(request, _("The plan is ready to activate and print. Its new sections are drafts."))
     else:
@@ -74,3 +80,14 @@ def _create_plan_and_redirect(request: HttpRequest, place: Territory) -> HttpRes
     if "leaflet" in model_text.load(place.country):
         messages.info(request, _("A draft DICRIM, to complete and publish, is also in your list of plans."))
     return redirect("plans:plan", plan.slug)
+
+
+@member_view("POST")
+def add_official_risks(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """Add the national register's new risks to the town and its plans."""
+    place = views.get_coordinated_territory(request, slug)
+    if place.country not in model_text.COUNTRIES:
+        raise Http404
+    done = _("The official risks are added. Review their text in the plan.")
+    form_actions.run_with_message(request, done, lambda: actions.add_official_risks(territory=place, user=request.user))
+    return redirect("town:overview", place.slug)

@@ -9,9 +9,10 @@ import orjson
 from django.utils import translation
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.enums import Content, Discipline, MilestoneType
+from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law import regimes
 from boucle.before.plans.law.regimes import BilingualText, Checklist, LegalRegime, Version
+from boucle.before.town.enums import Content, Discipline
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.situations.enums import Phase
 

@@ -12,11 +12,11 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import queries
 from boucle.before.plans.entries import types
-from boucle.before.plans.enums import Content
 from boucle.before.plans.law import charts, checklists, engine, regimes
 from boucle.before.plans.law.engine import Answer, Coverage, DatedMilestone, Verdict
 from boucle.before.plans.law.regimes import ChecklistDiff, Version
 from boucle.before.plans.models import Measure, Plan, Regime, Section, StaffText
+from boucle.before.town.enums import Content
 from boucle.foundation.core import clock
 from boucle.foundation.figures.engine.figure import Figure
 from boucle.foundation.lifecycle.enums import State
@@ -147,13 +147,12 @@ def _list_listed_points(chosen: Iterable[Regime]) -> list[tuple[str, regimes.Poi
 
 def _build_listed_expression(point: regimes.Point) -> Exists:
     filters = {f"{name}__in": values for name, values in (point.listed or {}).items()}
-    return Exists(types.BY_CONTENT[point.content].model._default_manager.filter(section=OuterRef("pk"), **filters))
+    return Exists(types.BY_CONTENT[point.content].objects.filter(section=OuterRef("pk"), **filters))
 
 
 def _build_has_entries_expression() -> Case:
     lists = (
-        When(content=type_.content, then=Exists(type_.model._default_manager.filter(section=OuterRef("pk"))))
-        for type_ in types.TYPES
+        When(content=type_.content, then=Exists(type_.objects.filter(section=OuterRef("pk")))) for type_ in types.TYPES
     )
     return Case(*lists, default=Value(False), output_field=BooleanField())
 

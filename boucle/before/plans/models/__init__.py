@@ -2,20 +2,7 @@
 
 from boucle.before.plans.models.attachment import Attachment
 from boucle.before.plans.models.change import EntryChange
-from boucle.before.plans.models.entries import (
-    PUBLIC_MODELS,
-    Card,
-    Entry,
-    Means,
-    Message,
-    Person,
-    PersonPhoneKey,
-    Refuge,
-    Reserve,
-    Return,
-    Risk,
-    Stake,
-)
+from boucle.before.plans.models.entries import Card, Message, Return
 from boucle.before.plans.models.exercise import Exercise
 from boucle.before.plans.models.hazard_zone import HazardZone
 from boucle.before.plans.models.interview import Interview
@@ -28,38 +15,29 @@ from boucle.before.plans.models.section import Measure, Point, Section, StaffTex
 from boucle.before.plans.models.trigger import Trigger
 
 __all__ = [
-    "PUBLIC_MODELS",
     "Activation",
     "Attachment",
     "Card",
     "Debrief",
-    "Entry",
     "EntryChange",
     "Exercise",
     "HazardZone",
     "Inject",
     "Interview",
-    "Means",
     "Measure",
     "Message",
     "Milestone",
     "Note",
-    "Person",
-    "PersonPhoneKey",
     "Placement",
     "Plan",
     "Played",
     "Point",
     "Recipient",
-    "Refuge",
     "Regime",
     "Reminder",
-    "Reserve",
     "Return",
-    "Risk",
     "Scenario",
     "Section",
     "StaffText",
-    "Stake",
     "Trigger",
 ]

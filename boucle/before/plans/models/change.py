@@ -5,8 +5,8 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from boucle.before.plans.enums import Content, EntryVerb
 from boucle.before.plans.models.section import Section
+from boucle.before.town.enums import Content, EntryVerb
 
 
 class EntryChange(models.Model):

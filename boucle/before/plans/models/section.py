@@ -9,8 +9,10 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
-from boucle.before.plans.enums import Content, Discipline, Hazard
+from boucle.before.plans.enums import Hazard
 from boucle.before.plans.models.plan import Plan
+from boucle.before.town.enums import Content, Discipline
+from boucle.before.town.models import Means, Person, Refuge, Reserve, Risk, Stake
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
 from boucle.foundation.situations.enums import Phase
@@ -42,6 +44,14 @@ class Section(models.Model):
     evidence = models.CharField(max_length=500, blank=True)  # sources: a visit, an exercise, a text
     is_model = models.BooleanField(default=False)  # created from model text
     reviewed_on = models.DateField(null=True, blank=True)  # when a coordinator approved it without publishing it
+
+    # The town's records that the section lists. `filter(section=…)` thus works on every type of entry.
+    risks = models.ManyToManyField(Risk, related_name="sections", related_query_name="section", blank=True)
+    stakes = models.ManyToManyField(Stake, related_name="sections", related_query_name="section", blank=True)
+    persons = models.ManyToManyField(Person, related_name="sections", related_query_name="section", blank=True)
+    means = models.ManyToManyField(Means, related_name="sections", related_query_name="section", blank=True)
+    refuges = models.ManyToManyField(Refuge, related_name="sections", related_query_name="section", blank=True)
+    reserves = models.ManyToManyField(Reserve, related_name="sections", related_query_name="section", blank=True)
 
     objects = KindQuerySet.as_manager()
 

@@ -11,10 +11,11 @@ from django.utils.translation import pgettext
 
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.interview import model_text
-from boucle.before.plans.models import Entry, EntryChange, StaffText
+from boucle.before.plans.models import EntryChange, StaffText
 from boucle.before.plans.printing import parts
 from boucle.before.plans.printing.content import PlanContent
 from boucle.before.plans.zones import drawing
+from boucle.before.town.models import Entry
 from boucle.foundation.core import formatting
 from boucle.foundation.core.text import fold
 from boucle.foundation.documents.blocks import Boxes, Drawing, Part, Person, Table

@@ -6,19 +6,22 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, time
 from functools import cached_property
+from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import F, Q, QuerySet
 from django.utils import timezone
 
 from boucle.before.plans.copying.engine import CONTACT
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.entries import types
 from boucle.before.plans.entries.queries import EntryList
-from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Card, Entry, Measure, Person, Plan, Section, StaffText
+from boucle.before.plans.models import Card, Measure, Plan, Section, StaffText
 from boucle.before.plans.queries import REMOVED_STATES
 from boucle.before.plans.sections import engine as sections_engine
 from boucle.before.plans.sections.command_posts import CommandPost, find_command_posts
+from boucle.before.town.enums import Content
+from boucle.before.town.models import Entry, Person
+from boucle.before.town.records.types import EntryType
 from boucle.foundation.core import phones
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.enums import State
@@ -95,7 +98,7 @@ class PlanContent:
         return [contact for numbered in lists for contact in numbered.contacts]
 
     def iter_entries(self) -> Iterable[Entry]:
-        return (row.entry for numbered in self.sections if numbered.entry_list for row in numbered.entry_list.rows)
+        return dict.fromkeys(row.entry for each in self.sections if each.entry_list for row in each.entry_list.rows)
 
 
 def load_plan_content(plan: Plan, *, is_staff: bool) -> PlanContent:
@@ -145,21 +148,20 @@ def _load_entry_lists(plan: Plan, sections: Sequence[Section], *, is_staff: bool
         if not section_ids:
             continue
         entries_by_section: defaultdict[int, list[Entry]] = defaultdict(list)
-        for entry in entries_queries.select_related_columns(
-            _get_readable_entries(plan, type_, is_staff=is_staff), type_, is_staff=is_staff
-        ):
+        for entry in _get_readable_entries(type_, section_ids, is_staff=is_staff):
             if is_staff and type_.has_contact:
                 _format_phones(entry, plan.territory.country)
-            entries_by_section[entry.section_id].append(entry)
+            entries_by_section[entry.listed_in].append(entry)
         entry_lists |= {
             pk: entries_queries.build_entry_list(type_, entries_by_section[pk], is_staff=is_staff) for pk in section_ids
         }
     return entry_lists
 
 
-def _get_readable_entries(plan: Plan, type_: types.EntryType, *, is_staff: bool) -> QuerySet[Entry]:
-    entries = (entries_queries.list_all_entries if is_staff else entries_queries.list_public_entries)(type_.model, plan)
-    return entries.none() if type_.is_never_public and not is_staff else entries
+def _get_readable_entries(type_: EntryType, section_ids: list[int], *, is_staff: bool) -> QuerySet[Any]:
+    entries = type_.objects.filter(section__in=section_ids)
+    readable = entries if is_staff else entries.filter(is_open=True)
+    return entries_queries.select_related_columns(readable, type_, is_staff=is_staff).annotate(listed_in=F("section"))
 
 
 def _group_measures_by_section(sections: Sequence[Section]) -> defaultdict[int, list[Measure]]:

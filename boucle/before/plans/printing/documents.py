@@ -15,13 +15,13 @@ from django.utils.translation import pgettext
 
 from boucle.before.plans import queries
 from boucle.before.plans.activation.board import ActivationStats
-from boucle.before.plans.enums import Content
 from boucle.before.plans.law import coverage
 from boucle.before.plans.models import Activation, Card, Plan
 from boucle.before.plans.printing import annexes, first_page
 from boucle.before.plans.printing import parts as printing_parts
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.printing.packs import PackTask, RolePack
+from boucle.before.town.enums import Content
 from boucle.foundation.core import formatting
 from boucle.foundation.documents import blocks
 from boucle.foundation.documents.blocks import Document, Lines, Markdown, Part, Table

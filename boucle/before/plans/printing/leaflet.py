@@ -10,12 +10,14 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import queries as entries_queries
-from boucle.before.plans.enums import Content, Hazard
+from boucle.before.plans.enums import Hazard
 from boucle.before.plans.hazards import ADVICE, GENERAL
-from boucle.before.plans.models import HazardZone, Plan, Refuge, Risk
+from boucle.before.plans.models import HazardZone, Plan
 from boucle.before.plans.printing import annexes, parts
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.zones import drawing
+from boucle.before.town.enums import Content
+from boucle.before.town.models import Refuge, Risk
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.documents.blocks import Block, Card, Document, Drawing, Markdown, Part, Prose, Table
 

@@ -5,9 +5,10 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from boucle.before.plans.entries import queries as entries_queries
-from boucle.before.plans.enums import Content, Discipline
-from boucle.before.plans.models import Card, Entry, Means, Measure, Person
+from boucle.before.plans.models import Card, Measure
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
+from boucle.before.town.enums import Content, Discipline
+from boucle.before.town.models import Entry, Means, Person
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
 

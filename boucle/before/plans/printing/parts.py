@@ -9,15 +9,16 @@ from django.utils.translation import get_language, pgettext
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.attachments import pictures
-from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.entries.queries import CallChainLink, EntryList, EntryRow
 from boucle.before.plans.law.charts import format_duty_status
 from boucle.before.plans.law.checklists import localize
 from boucle.before.plans.law.coverage import ChecklistCoverage
-from boucle.before.plans.models import Card, Entry, Measure, Message
-from boucle.before.plans.models import Person as DirectoryEntry
+from boucle.before.plans.models import Card, Measure, Message
 from boucle.before.plans.printing.content import NumberedSection
 from boucle.before.plans.templatetags.plans_active import after_start
+from boucle.before.town.models import Entry
+from boucle.before.town.models import Person as DirectoryEntry
+from boucle.before.town.records.queries import format_value
 from boucle.foundation.core import formatting
 from boucle.foundation.documents import blocks
 from boucle.foundation.documents.blocks import Block, Markdown, Part
@@ -142,7 +143,7 @@ def list_message_blocks(rows: Iterable[EntryRow]) -> Iterator[blocks.Message]:
 
 
 def _list_message_tags(message: Message) -> Iterator[str]:
-    tags = (entries_queries.format_value(message, "channel"), entries_queries.format_value(message, "hazard"))
+    tags = (format_value(message, "channel"), format_value(message, "hazard"))
     yield from (each for each in tags if each)
     if message.language[:2] != (get_language() or "fr")[:2]:
         yield message.language
@@ -185,7 +186,7 @@ def build_person(row: EntryRow) -> blocks.Person:
     return blocks.Person(
         rank=str(entry.rank or ""),
         function=entry.function,
-        affiliation=" · ".join(filter(None, (entry.organisation, entries_queries.format_value(entry, "discipline")))),
+        affiliation=" · ".join(filter(None, (entry.organisation, format_value(entry, "discipline")))),
         name=contact.name if contact else "",
         phones=tuple(phones) or (_("No phone number"),),
         mail=contact.email if contact else "",

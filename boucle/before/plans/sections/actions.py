@@ -8,6 +8,7 @@ from django.db.models import Max
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import actions, rules
+from boucle.before.plans.entries.actions import listing
 from boucle.before.plans.models import Measure, Plan, Point, Section, StaffText
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -28,10 +29,13 @@ def save_section_content(contribution: Contribution, content: dict[str, Any]) ->
     section = Section.objects.filter(pk=contribution.pk).first() or Section(contribution=contribution)
     if section._state.adding:
         section.plan = Plan.objects.get(slug=content["plan"])
+    has_new_list = not section._state.adding and content.get("content", section.content) != section.content
     for name in SECTION_FIELDS:
         if name in content:
             setattr(section, name, content[name])
     section.save(force_insert=section._state.adding)
+    if has_new_list:
+        listing.replace_list(section=section)
 
 
 @transaction.atomic
@@ -44,10 +48,12 @@ def add_section(
     parent: Section | None = None,
     keeper: User | None = None,
     form_key: UUID | None = None,
+    starts_empty: bool = False,
     **fields: Any,
 ) -> Section:
     """Create a draft section, last among its siblings. `fields` are those of SECTION_FIELDS.
 
+    Unless it `starts_empty`, a list shows the town's records that the plan does not show yet.
     Raises if the user does not manage the plan, the title is empty, or the parent belongs to another plan.
     """
     rules.check_manage(plan, user)
@@ -68,6 +74,8 @@ def add_section(
         last = plan.sections.filter(parent=parent).exclude(pk=section.pk).aggregate(last=Max("position"))["last"] or 0
         section.parent, section.position, section.keeper = parent, last + 1, keeper
         section.save()
+        if not starts_empty:
+            listing.list_town_records(section=section, user=user)
     return section
 
 
@@ -149,6 +157,7 @@ def restore_section(*, section: Section, user: User, note: str = "", seen: int |
     is_draft = section.contribution.state == State.WITHDRAWN
     by = lifecycle_rules.Principal(user=user, author_of=section.contribution.uid if is_draft else None)
     lifecycle_actions.restore(contribution=section.contribution, by=by, note=note, seen=seen)
+    listing.revive_records(section=section)
     actions.invalidate_pages(section.plan)
     return reload_section(section)
 

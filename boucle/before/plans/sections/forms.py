@@ -7,11 +7,12 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
-from boucle.before.plans.enums import Content, Discipline, Hazard
+from boucle.before.plans.enums import Hazard
 from boucle.before.plans.forms import MemberField
 from boucle.before.plans.models import Measure, Section
 from boucle.before.plans.sections.actions import SECTION_FIELDS
 from boucle.before.plans.sections.tree import PlanTree
+from boucle.before.town.enums import Content, Discipline
 from boucle.foundation.core.fields import LineField, TextField, textarea
 from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.lifecycle.forms import VersionedForm

@@ -1,22 +1,33 @@
 """Suggest inviting the people named in a plan. Copy missing contact details between accounts and the directory."""
 
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 from dataclasses import replace
 from typing import Any
 
 from boucle.before.plans.activation import recipients
 from boucle.before.plans.interview import queries as interview_queries
-from boucle.before.plans.models import Person, PersonPhoneKey, Plan
+from boucle.before.plans.models import Plan
+from boucle.before.town.models import Person, PersonPhoneKey
+from boucle.before.town.records import queries as records_queries
+from boucle.before.town.records.actions import contacts, locking
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.accounts.registry import Candidate
 from boucle.foundation.core import identity, phones
 from boucle.foundation.core.identity import Identity
 from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.models import Territory
 
 MAX_CANDIDATES = 40
+MAX_PHONE_LENGTH = 100
 LEADERS = 2  # the mayor and the head of the crisis cell come first in the call order
+
+
+_pending_copies: ContextVar[set[Plan] | None] = ContextVar("pending_copies", default=None)
 
 
 def list_candidates(territory: Territory, reader: User | None) -> list[Candidate]:
@@ -66,6 +77,53 @@ def link_new_member(*, scope: Scope, **kwargs: Any) -> None:
         if user == scope.user:
             _fill_email(people[index], user.email)
             _fill_phone(people[index], user.phone)
+
+
+@contextmanager
+def defer_phone_copies() -> Iterator[None]:
+    """Copy phone numbers to accounts once, at the end of the block. Each copy reads the whole directory."""
+    pending: set[Plan] = set()
+    token = _pending_copies.set(pending)
+    try:
+        yield
+    finally:
+        _pending_copies.reset(token)
+    for plan in pending:
+        copy_phones_to_accounts(plan)
+
+
+def queue_phone_copies(plan: Plan) -> None:
+    if (pending := _pending_copies.get()) is None:
+        copy_phones_to_accounts(plan)
+    else:
+        pending.add(plan)
+
+
+def follow_contact_phone(*, contact: Contact, old_phone: str, **kwargs: Any) -> None:
+    """Give a member the number that replaced theirs in the town's contacts."""
+    for plan in Plan.objects.filter(sections__persons__contact=contact).select_related("territory").distinct():
+        copy_phones_to_accounts(plan, replaced_phone=old_phone)
+
+
+def follow_account_phone(*, user: User, old_phone: str, **kwargs: Any) -> None:
+    """Give a member's new number to the contact that has their email address, in place of the old one."""
+    for town in Territory.objects.filter(pk__in=user.scopes.values("territory")):
+        outdated = set(phones.list_numbers(f"{old_phone}, {user.phone}", town.country))
+        own = records_queries.select_current_holders(town).filter(contact__email__iexact=user.email)
+        for contact in (holder.contact for holder in own.select_related("contact")):
+            # A town hall's mailbox may be several people's.
+            if (
+                identity.score_match(
+                    recipients.identify(user, town.country), recipients.identify(contact, town.country)
+                )
+                > identity.MAILBOX_ONLY
+            ):
+                locking.lock_town(town)
+                kept = [
+                    each for each in phones.split(contact.phone) if phones.normalize(each, town.country) not in outdated
+                ]
+                phone = ", ".join([user.phone, *kept])[:MAX_PHONE_LENGTH]
+                contacts.correct_contact(contact, ContactDetails(contact.name, contact.email, phone), user)
 
 
 def copy_phones_to_accounts(plan: Plan, *, replaced_phone: str = "") -> None:

@@ -8,7 +8,8 @@ from django.utils.translation import ngettext
 
 from boucle.before.plans.activation import board, rules
 from boucle.before.plans.hazards import ADVICE
-from boucle.before.plans.models import Activation, Person
+from boucle.before.plans.models import Activation
+from boucle.before.town.models import Person
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation

@@ -2,8 +2,8 @@
 
 from django.urls import path
 
-from boucle.before.plans.entries.views import detail, downloads, edit, imports
-from boucle.before.plans.models import Means, Stake
+from boucle.before.plans.entries.views import detail, downloads, edit
+from boucle.before.town.models import Means, Stake
 
 ENTRIES = "s/<str:reference>/entries/"
 ENTRY = f"{ENTRIES}<int:number>/"
@@ -16,7 +16,8 @@ patterns = [
     path(f"{ENTRIES}add/", edit.create_entry, name="entry_add"),
     path(f"{ENTRIES}check/", edit.verify_all_entries, name="entries_check"),
     path(f"{ENTRIES}verified/", edit.verify_directory, name="contacts_verified"),
-    path(f"{ENTRIES}import/", imports.import_list, name="entries_import"),
+    path(f"{ENTRIES}import/", edit.import_list, name="entries_import"),
+    path(f"{ENTRIES}link/", edit.list_town_records, name="entries_link"),
     path(ENTRY, edit.edit_entry, name="entry"),
     path(f"{ENTRY}remove/", edit.delete_entry, name="entry_remove"),
     path(f"{ENTRY}move/", edit.move_entry, name="entry_move"),

@@ -10,6 +10,7 @@ patterns: list[URLPattern] = [
     path("t/<slug:slug>/plans/work/", plans.managed_plan_list, name="managed_plans"),
     path("t/<slug:slug>/plans/new/", plans.create_plan, name="new"),
     path("t/<slug:slug>/plans/interview/", interview_views.answer_interview, name="interview"),
+    path("t/<slug:slug>/plans/official-risks/", interview_views.add_official_risks, name="official_risks"),
     path("plans/<slug:slug>/change/", plans.edit_plan, name="change"),
     path("plans/<slug:slug>/open/", plans.open_plan, name="open"),
     path("plans/<slug:slug>/close/", plans.close_plan, name="close"),

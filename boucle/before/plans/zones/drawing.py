@@ -12,8 +12,9 @@ import shapely
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import types
-from boucle.before.plans.models import Entry, HazardZone, Means, Plan, Refuge, Stake
+from boucle.before.plans.models import HazardZone, Plan
 from boucle.before.plans.sections.command_posts import CommandPost
+from boucle.before.town.models import Entry, Means, Refuge, Stake
 from boucle.commons.maps.queries import background, streets
 from boucle.foundation.core import tiles
 from boucle.foundation.territories.basemap import stylesheet, tilefile
@@ -56,7 +57,7 @@ def build_map(
 ) -> PlanMap | None:
     """Draw the map. Return None if there is no zone and no entry with coordinates."""
     places = [(post.place, post.label, point) for post in posts if (point := post.locate(plan.territory))] + [
-        (str(entry), str(types.get_entry_type(entry).content.label), (entry.lat, entry.lon))
+        (str(entry), str(types.BY_MODEL[type(entry)].content.label), (entry.lat, entry.lon))
         for entry in entries
         if isinstance(entry, Refuge | Stake | Means) and entry.lat is not None and entry.lon is not None
     ]

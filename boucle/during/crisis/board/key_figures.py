@@ -11,7 +11,8 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.activation.board import count_roll_call
 from boucle.before.plans.entries.presets import PresetMessage
-from boucle.before.plans.models import Recipient, Refuge
+from boucle.before.plans.models import Recipient
+from boucle.before.town.models import Refuge
 from boucle.during.crisis.alerts import initial_data
 from boucle.during.crisis.models import PublicAlert, Room
 from boucle.during.crisis.open_items.scope import format_other_crises

@@ -3,7 +3,7 @@
 from django.db import models
 from django.db.models import Q
 
-from boucle.before.plans.models import Means, Reserve
+from boucle.before.town.models import Means, Reserve
 from boucle.during.crisis.models.room import Room
 from boucle.foundation.tasks.models import Task
 

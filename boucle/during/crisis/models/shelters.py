@@ -3,7 +3,7 @@
 from django.conf import settings
 from django.db import models
 
-from boucle.before.plans.models import Refuge
+from boucle.before.town.models import Refuge
 from boucle.during.crisis.models.room import Room
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory

@@ -6,8 +6,9 @@ from typing import Any
 from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from boucle.before.plans.entries import presets
-from boucle.before.plans.enums import Ownership
-from boucle.before.plans.models import Means, Section
+from boucle.before.plans.models import Section
+from boucle.before.town.enums import Ownership
+from boucle.before.town.models import Means
 from boucle.during.crisis.alerts import evacuations
 from boucle.during.crisis.enums import OrderKind, ZoneKind
 from boucle.during.crisis.models import MunicipalOrder, Room

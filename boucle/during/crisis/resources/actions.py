@@ -7,7 +7,7 @@ from django.db import transaction
 from django.db.models import Prefetch
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.models import Reserve
+from boucle.before.town.models import Reserve
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Commitment, Resource, Room

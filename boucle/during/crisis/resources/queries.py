@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import presets
-from boucle.before.plans.models import Means, Reserve
+from boucle.before.town.models import Means, Reserve
 from boucle.during.crisis.models import Commitment, Resource, Room
 from boucle.during.crisis.queries import is_exercise
 from boucle.foundation.core.open_items import ItemSource, OpenItem

@@ -25,7 +25,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.before.plans.entries import presets
-from boucle.before.plans.models import Refuge
+from boucle.before.town.models import Refuge
 from boucle.during.crisis.enums import Instruction
 from boucle.during.crisis.models import Household, Party, Room, Shelter
 from boucle.during.crisis.queries import is_exercise
@@ -128,32 +128,18 @@ def match_evacuated() -> Exists:
 
 
 def list_unopened_refuges(room: Room) -> list[Refuge]:
-    """Return the shelters that are listed in the plans and have not been opened for this room, without duplicates.
-
-    Each is annotated with `is_public`.
-    """
-    refuges = presets.select_usable_entries(Refuge, room.situation.territory).select_related("section__plan")
-    candidates = list(refuges.annotate(is_public=ExpressionWrapper(presets.IS_PUBLIC, BooleanField())))
-    shelters = list(select_shelters(room).select_related("refuge__section")) if candidates else []
-    first_plan_ids: dict[tuple[str, int], int] = {}  # by name and town
-    unique = [
-        each
-        for each in candidates
-        if first_plan_ids.setdefault((build_name_key(each.name), each.section.plan.territory_id), each.section.plan_id)
-        == each.section.plan_id
-    ]
-    return [refuge for refuge in unique if not any(is_same_place(shelter, refuge) for shelter in shelters)]
+    """Return the town's shelters that have not been opened for this room. Each is annotated with `is_public`."""
+    refuges = presets.select_usable_entries(Refuge, room.situation.territory)
+    candidates = list(refuges.annotate(is_public=ExpressionWrapper(presets.match_public(Refuge), BooleanField())))
+    shelters = list(select_shelters(room)) if candidates else []
+    return [refuge for refuge in candidates if not any(is_same_place(shelter, refuge) for shelter in shelters)]
 
 
 def is_same_place(shelter: Shelter, refuge: Refuge) -> bool:
-    """Return whether the shelter is the place that a plan entry describes.
-
-    Two plans of a town may list the same place, so entries of different plans are compared by name.
-    """
-    if shelter.refuge is not None and shelter.refuge.section.plan_id == refuge.section.plan_id:
-        return shelter.refuge_id == refuge.pk  # one plan may list two halls with the same name
-    is_same_town = shelter.territory_id == refuge.section.plan.territory_id
-    return is_same_town and build_name_key(shelter.name) == build_name_key(refuge.name)
+    """A shelter that was typed in during the crisis refers to no place, so it is compared by name."""
+    if shelter.refuge_id is not None:
+        return shelter.refuge_id == refuge.pk
+    return shelter.territory_id == refuge.town_id and build_name_key(shelter.name) == build_name_key(refuge.name)
 
 
 def list_alternatives(shelter: Shelter) -> list[Shelter]:

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from boucle.before.plans.models import Person
+from boucle.before.town.models import Person
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import phones
@@ -10,7 +10,7 @@ from boucle.foundation.territories.models import Territory
 
 
 def find_territory(number: str) -> Territory | None:
-    """Return the territory that knows this number as a subscriber, a vulnerable person or a plan contact."""
+    """Return the territory that knows this number as a subscriber, a vulnerable person or a town's contact."""
     subscribers = AlertSubscriber.objects.filter(destination=number, confirmed_at__isnull=False)
     if subscriber := subscribers.select_related("territory").last():
         return subscriber.territory
@@ -22,11 +22,11 @@ def find_territory(number: str) -> Territory | None:
 def _list_candidates(key: str) -> Iterator[tuple[int, str, str]]:
     """Yield (territory id, country, phone number as stored) for each person whose number may match.
 
-    `key` comes from `phones.get_index_key`. The register of vulnerable people and the plans' directories are searched.
+    `key` comes from `phones.get_index_key`. The register of vulnerable people and the towns' contacts are searched.
     """
     registered = RegisteredPerson.objects.filter(phone_keys__key=key)
     for pk, country, numbers in registered.values_list("territory", "territory__country", "phones"):
         yield from ((pk, country, each) for each in numbers)
-    columns = ("section__plan__territory", "section__plan__territory__country", "contact__phone", "public_phone")
+    columns = ("town", "town__country", "contact__phone", "public_phone")
     for pk, country, *cells in Person.objects.filter(phone_keys__key=key).values_list(*columns):
         yield from ((pk, country, each) for cell in cells for each in phones.split(cell or ""))

@@ -12,13 +12,12 @@ MAX_TASK_MESSAGES = 20
 
 
 def list_roles(room: Room) -> list[str]:
-    """Return the roles known in this crisis: those of its tasks, its field staff, its room and the plan."""
-    plan = recipients.find_own_plan(room.situation.territory)
+    """Return the roles known in this crisis: those of its tasks, its field staff, its room and the town."""
     roles = [
         *room.situation.tasks.order_by("id").values_list("role", flat=True),
         *room.field_members.values_list("role", flat=True),
         *room.roles,
-        *(person.function[:60] for person in (recipients.list_people(plan) if plan else ())),
+        *(person.function[:60] for person in recipients.list_town_people(room.situation.territory)),
     ]
     return sorted({text.fold(role): role for role in reversed(roles) if role}.values(), key=text.fold)
 

@@ -7,7 +7,7 @@ from uuid import uuid5
 from django.utils.translation import gettext as _
 
 from boucle.before.dominos.models import Service
-from boucle.before.plans.enums import NEVER_OPEN_STAKES
+from boucle.before.town.enums import NEVER_OPEN_STAKES
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.zones.impact import Impact

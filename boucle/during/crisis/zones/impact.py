@@ -11,7 +11,7 @@ import shapely
 from django.db.models import Q, QuerySet
 
 from boucle.before.plans.entries.presets import ACTIVE_STATES
-from boucle.before.plans.models import Stake
+from boucle.before.town.models import Stake
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import address_base, streets
 from boucle.during.crisis.maps.engine import shapes
@@ -92,16 +92,18 @@ class Impact:
     @cached_property
     def sites(self) -> Group[Stake]:
         places = Within.objects.filter(outside=self.territory).values("inside")
-        held = Q(section__plan__territory__in=places) | Q(section__plan__shared_with__in=places)
-        stakes = Stake.objects.filter(held, section__contribution__state__in=ACTIVE_STATES).distinct()
+        shared = Stake.objects.filter(
+            section__plan__shared_with__in=places, section__contribution__state__in=ACTIVE_STATES
+        )
+        stakes = Stake.objects.filter(Q(town__in=places) | Q(pk__in=shared.values("pk")), is_retired=False)
         return _group_by_verdict(
             (
                 each,
-                self.contains_address(each.address, each.section.plan.territory)
+                self.contains_address(each.address, each.town)
                 if each.lat is None
-                else self.contains_place(each.address, each.section.plan.territory_id, each.lat, each.lon),
+                else self.contains_place(each.address, each.town_id, each.lat, each.lon),
             )
-            for each in stakes.select_related("section__plan__territory", "contact").order_by("name", "pk")
+            for each in stakes.select_related("town", "contact").order_by("name", "pk")
         )
 
     @cached_property

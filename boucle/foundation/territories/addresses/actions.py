@@ -14,6 +14,7 @@ from boucle.foundation.territories import actions
 from boucle.foundation.territories.addresses import files, house_numbers, tokens
 from boucle.foundation.territories.engine import codes, names
 from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.events import addresses_loaded
 from boucle.foundation.territories.models import PostalName, Street, StreetWord, StreetWordUse, Territory
 
 BATCH_SIZE = 5000
@@ -73,6 +74,7 @@ def load_addresses(
     with transaction.atomic():
         _replace_streets(content, territories, report)
         actions.bump_revisions(territory_ids=set(territories.values()))
+    addresses_loaded.send(ImportReport)
     return report
 
 

@@ -6,8 +6,9 @@ from typing import Any
 from django.db.models import Max, QuerySet
 from django.utils.translation import gettext_lazy as _
 
-from boucle.before.plans.entries import presets
-from boucle.before.plans.models import Means, Refuge
+from boucle.before.plans.entries import queries as entries_queries
+from boucle.before.plans.models import EntryChange, Section
+from boucle.before.town.models import Means, Refuge
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_within
 from boucle.site.catalogue import engine
@@ -30,19 +31,19 @@ FIELDS = (
 OWN_FIELDS = ("quantity", "seats", "beds", "hours_without_power", "access")
 
 
-def _select_entries(territory: Territory) -> list[QuerySet[Any]]:
-    is_here = match_within([territory.pk], "section__plan__territory")
-    return [model.objects.filter(presets.IS_PUBLIC, is_here).order_by("pk") for model in (Refuge, Means)]
+def _list_entries(territory: Territory) -> list[tuple[Section, Any]]:
+    sections = entries_queries.select_public_sections().filter(match_within([territory.pk], "plan__territory"))
+    tables: list[QuerySet[Any]] = [Refuge.objects.filter(is_open=True), Means.objects.filter(is_open=True)]
+    listed = (entries_queries.list_with_sections(rows, sections) for rows in tables)
+    return [pair for pairs in listed for pair in sorted(pairs, key=lambda pair: pair[1].pk)]
 
 
 def iter_rows(territory: Territory, selection: Selection) -> Iterator[Row]:
-    related = ("section__plan__territory", "section__contribution")
-    entries = (entry for rows in _select_entries(territory) for entry in rows.select_related(*related))
-    return engine.filter_rows(map(_build_row, entries), selection)
+    return engine.filter_rows((_build_row(*pair) for pair in _list_entries(territory)), selection)
 
 
-def _build_row(entry: Refuge | Means) -> Row:
-    plan = entry.section.plan
+def _build_row(section: Section, entry: Refuge | Means) -> Row:
+    plan = section.plan
     if isinstance(entry, Refuge):
         prefix, category, address = "refuge", "shelter", entry.address
     else:
@@ -54,14 +55,14 @@ def _build_row(entry: Refuge | Means) -> Row:
         **shared.serialize_place(plan.territory, address, entry.lat, entry.lon),
         **{name: getattr(entry, name, None) for name in OWN_FIELDS},
         "plan": plan.name,
-        "url": shared.build_url("plans:section", entry.section.contribution.reference),
+        "url": shared.build_url("plans:section", section.contribution.reference),
     }
     return Row((int(isinstance(entry, Means)), entry.pk), values)
 
 
 def summarize(territory: Territory) -> Summary:
-    tables = _select_entries(territory)
-    starts = [at for rows in tables for at in rows.values_list("section__plan__opened_at", flat=True)]
-    aggregates = (Max("section__contribution__verified_at"), Max("section__entry_changes__at"))
-    changes = [at for rows in tables for aggregate in aggregates if (at := rows.aggregate(at=aggregate)["at"])]
-    return Summary(len(starts), min(starts, default=None), max([*starts, *changes], default=None))
+    sections = [section for section, _entry in _list_entries(territory)]
+    starts = [at for each in sections if (at := each.plan.opened_at)]
+    changes = [each.contribution.verified_at for each in sections]
+    changes.append(EntryChange.objects.filter(section__in=set(sections)).aggregate(at=Max("at"))["at"])
+    return Summary(len(sections), min(starts, default=None), max(filter(None, [*starts, *changes]), default=None))

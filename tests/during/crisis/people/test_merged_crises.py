@@ -8,7 +8,7 @@ from uuid import uuid4
 import pytest
 from django.urls import reverse
 
-from boucle.before.plans.enums import Content
+from boucle.before.town.enums import Content
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts.queries import is_in_force
 from boucle.during.crisis.closure.actions import merge

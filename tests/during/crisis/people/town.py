@@ -4,7 +4,7 @@ from uuid import uuid4
 
 from django.urls import reverse
 
-from boucle.before.plans.enums import Content, StakeType
+from boucle.before.town.enums import Content, StakeType
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import address_base
 from boucle.during.crisis.models import Party, Shelter

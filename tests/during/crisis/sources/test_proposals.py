@@ -7,8 +7,8 @@ from django.db import IntegrityError
 from django.test import Client
 from django.urls import reverse
 
-from boucle.before.plans.enums import Content
 from boucle.before.plans.models import Activation, Scenario, Trigger
+from boucle.before.town.enums import Content
 from boucle.during.crisis.enums import SourceType
 from boucle.during.crisis.models import Proposal, Source
 from boucle.during.crisis.open_items import queries as open_items

@@ -15,6 +15,7 @@ from boucle.before.plans.activation.recipients import (
     identify,
     list_crisis_staff,
     list_people,
+    list_town_people,
     match_accounts,
 )
 from boucle.before.plans.models import Activation, Measure, Plan, Recipient
@@ -79,7 +80,7 @@ def _create_recipients(
         for user in list_crisis_staff(plan, territory)
     }
     members[by] = Recipient(activation=activation, user=by, reached_at=clock.now(), reached_by=by)
-    people = list_people(plan) if plan else []
+    people = list_people(plan) if activation.plan and plan else list_town_people(territory)
     accounts = match_accounts(people, list(members), territory.country)
     listed, starter = [], identify(by, territory.country)
     for index, person in enumerate(people):

@@ -4,17 +4,16 @@ from datetime import date
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.shortcuts import render
 from django.urls import reverse
 from django.views.decorators.http import require_safe
 
 from boucle.before.plans import rules, views
-from boucle.before.plans.entries import access, engine, queries, types
-from boucle.before.plans.entries.types import EntryType
-from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Entry, Plan, Section
-from boucle.foundation.accounts.models import User
-from boucle.foundation.accounts.views import current_user
+from boucle.before.plans.entries import access, queries, types
+from boucle.before.plans.entries.sets import SectionEntries
+from boucle.before.plans.models import Plan, Section
+from boucle.before.town.enums import Content
+from boucle.before.town.importing.views import can_import
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.shortcuts import or_404
@@ -32,7 +31,8 @@ def entry_list(request: HttpRequest, reference: str) -> HttpResponse:
         "has_points": visible is not None and any(getattr(row.entry, "lat", None) is not None for row in visible.rows),
         "can_edit": can_write,
         "can_export": can_write and access.can_export(section.plan, request.user),
-        "can_import": section.content == Content.RISKS or section.content in engine.HEADERS,
+        "can_import": visible is not None and can_import(visible.type),
+        "unlisted_count": SectionEntries(section).select_unlisted().count() if can_write and visible else 0,
         "verify_on": _find_pending_verification(request, section),
         "base_template": "site/work.html" if can_write else "site/base.html",
     }
@@ -84,22 +84,13 @@ def _get_readable_section(request: HttpRequest, reference: str) -> Section:
     return _set_section_context(request, section)
 
 
-def get_editable_section(request: HttpRequest, reference: str) -> tuple[Section, User, EntryType]:
-    """Return (section, user, entry type) for editing a section's entries.
-
-    Raises if the user may not edit the section, and Http404 if it is a text-only section.
-    """
+def get_editable_entries(request: HttpRequest, reference: str) -> SectionEntries:
+    """Raises if the user may not edit the section, and Http404 if it is a text-only section."""
     section = get_section_or_404(reference)
     rules.check_write(section, request.user)
-
-    type_ = or_404(types.BY_CONTENT.get(section.content))
-    return _set_section_context(request, section), current_user.get_member(request), type_
-
-
-def find_entry(section: Section, type_: EntryType, number: int) -> Entry | None:
-    entries = type_.model._default_manager.select_related("section__plan", "section__contribution")
-    entry: Entry | None = entries.filter(section=section, pk=number).first()
-    return entry
+    if section.content not in types.BY_CONTENT:
+        raise Http404
+    return SectionEntries(_set_section_context(request, section))
 
 
 def _set_section_context(request: HttpRequest, section: Section) -> Section:
@@ -119,7 +110,3 @@ def render_entries_page(
         **context,
     }
     return render(request, f"plans/entries/{template}.html", context, status=status)
-
-
-def redirect_to_entries(section: Section) -> HttpResponse:
-    return redirect("plans:entries", section.contribution.reference)

@@ -13,7 +13,8 @@ from django.views.decorators.http import require_safe
 from boucle.before.plans import rules
 from boucle.before.plans.entries import access, queries
 from boucle.before.plans.entries.views import detail
-from boucle.before.plans.models import Entry, Means, Person, Plan, Stake
+from boucle.before.plans.models import Plan, Section
+from boucle.before.town.models import Entry, Means, Person, Stake
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
@@ -100,47 +101,47 @@ def neighbour_list(request: HttpRequest, slug: str) -> HttpResponse:
     return page_cache.mark_public_if_anonymous(request, response, plan.territory)
 
 
-def _serialize_geojson(entries: Iterable[Entry]) -> bytes:
+def _serialize_geojson(entries: Iterable[tuple[Section, Entry]]) -> bytes:
     """Serialise as RFC 7946; an entry without a point gets a null geometry."""
-    features = [_build_feature(entry) for entry in entries]
+    features = [_build_feature(section, entry) for section, entry in entries]
     return orjson.dumps({"type": "FeatureCollection", "features": features}) + b"\n"
 
 
-def _build_feature(entry: Entry) -> dict[str, Any]:
+def _build_feature(section: Section, entry: Entry) -> dict[str, Any]:
     names = STAKE_COLUMNS if isinstance(entry, Stake) else MEANS_COLUMNS
     lat, lon = getattr(entry, "lat", None), getattr(entry, "lon", None)
     geometry = {"type": "Point", "coordinates": [lon, lat]} if lat is not None else None
-    properties = {name: getattr(entry, name) for name in names} | _get_common_values(entry)
+    properties = {name: getattr(entry, name) for name in names} | _get_common_values(section, entry)
     return {"type": "Feature", "geometry": geometry, "properties": properties}
 
 
-def _get_common_values(entry: Entry) -> dict[str, Any]:
+def _get_common_values(section: Section, entry: Entry) -> dict[str, Any]:
     return {
-        "section": entry.section.contribution.reference,
+        "section": section.contribution.reference,
         "checked_on": entry.checked_on.isoformat() if entry.checked_on else None,
     }
 
 
-def _list_directory_rows(people: Iterable[Person]) -> Iterator[list[Any]]:
+def _list_directory_rows(people: Iterable[tuple[Section, Person]]) -> Iterator[list[Any]]:
     """Yield the header, then one row per person in call order. Contains personal data."""
     yield [*PERSON_COLUMNS, "stands_in_for", *CONTACT_COLUMNS, *COMMON_COLUMNS, "on_call"]
-    for person in people:
+    for section, person in people:
         yield [
             *_list_cells(person, PERSON_COLUMNS),
             str(person.stands_in_for or ""),
             *_list_contact_cells(person),
-            *_get_common_values(person).values(),
+            *_get_common_values(section, person).values(),
             person.on_call,
         ]
 
 
-def _list_inventory_rows(means: Iterable[Means]) -> Iterator[list[Any]]:
+def _list_inventory_rows(means: Iterable[tuple[Section, Means]]) -> Iterator[list[Any]]:
     yield [*MEANS_COLUMNS, "lat", "lon", "is_open", *CONTACT_COLUMNS, *COMMON_COLUMNS]
-    for row in means:
+    for section, row in means:
         yield [
             *_list_cells(row, (*MEANS_COLUMNS, "lat", "lon", "is_open")),
             *_list_contact_cells(row),
-            *_get_common_values(row).values(),
+            *_get_common_values(section, row).values(),
         ]
 
 

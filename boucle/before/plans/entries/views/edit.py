@@ -1,205 +1,122 @@
-"""Views to add, edit, reorder, remove and verify entries."""
+"""Views to add, edit, reorder, remove, verify and import a section's entries."""
 
-from typing import Any
+from collections.abc import Callable
+from functools import partial
 
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import Http404, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.before.plans import views
-from boucle.before.plans.entries import access, queries
-from boucle.before.plans.entries.access import StaleEntryError
-from boucle.before.plans.entries.actions import editing, ordering, verification
-from boucle.before.plans.entries.base_form import EntryForm, build_entry_form
-from boucle.before.plans.entries.forms import MessageForm
+from boucle.before.plans.entries.actions import listing, milestones
+from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.entries.views import detail
-from boucle.before.plans.enums import EntryVerb
-from boucle.before.plans.models import Entry, Section
+from boucle.before.town.enums import EntryVerb
+from boucle.before.town.importing import views as importing_views
+from boucle.before.town.models import Entry
+from boucle.before.town.records import views as records_views
+from boucle.before.town.records.actions import ordering, verification
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import sms
-from boucle.foundation.core.params import get_seen
-from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 
 
 @member_view("GET", "POST")
 def create_entry(request: MemberRequest, reference: str) -> HttpResponseBase:
-    """Add an entry to a section. The "add another" button returns an empty form."""
-    section, user, _type = detail.get_editable_section(request, reference)
-    form = build_entry_form(section, form_actions.get_post_data(request))
-    if _is_message_preview(request, form):
-        return _render_message_preview(request, section, form)
-    if saved := form_actions.run_form_action(form, lambda: _add_entry_from_form(section, user, form)):
-        messages.success(request, _("“%(name)s” is added.") % {"name": saved.result})
-        return redirect("plans:entry_add", reference) if "more" in request.POST else detail.redirect_to_entries(section)
-    return _render_entry_form(request, section, form)
+    """Add an entry to a section."""
+    return records_views.create_entry(request, detail.get_editable_entries(request, reference))
 
 
-def _add_entry_from_form(section: Section, user: Any, form: EntryForm) -> Entry:
-    return editing.add_entry(
-        section=section,
-        user=user,
-        model=form.type.model,
-        fields=form.get_entry_values(),
-        contact=form.get_contact_details(),
-        form_key=form.cleaned_data["form_key"],
-    )
+@member_view("GET", "POST")
+def import_list(request: MemberRequest, reference: str) -> HttpResponseBase:
+    """Import a section's entries from a file."""
+    entry_set = detail.get_editable_entries(request, reference)
+    return importing_views.import_list(request, entry_set, back_label=str(entry_set.section))
+
+
+@member_view("POST")
+def list_town_records(request: MemberRequest, reference: str) -> HttpResponseBase:
+    """Add to a section the town's records that its plan does not show."""
+    entry_set = detail.get_editable_entries(request, reference)
+    listing.list_town_records(section=entry_set.section, user=request.user)
+    return redirect(entry_set.build_url())
+
+
+def _handle_entry(
+    request: MemberRequest, reference: str, number: int, handle: Callable[[SectionEntries, Entry], HttpResponse | None]
+) -> HttpResponse:
+    """Return the response of `handle`, or go back to the list. Raises Http404 if the entry never existed."""
+    entry_set = detail.get_editable_entries(request, reference)
+    removals = entry_set.section.entry_changes.filter(content=entry_set.type.content, verb=EntryVerb.REMOVED)
+    response = None
+    if entry := entry_set.select().filter(pk=number).first():
+        response = handle(entry_set, entry)
+    elif removals.filter(entry=number).exists():
+        messages.info(request, _("This line was removed already."))
+    else:
+        raise Http404
+    return response or redirect(entry_set.build_url())
 
 
 @member_view("GET", "POST")
 def edit_entry(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Edit an entry."""
-    section, user, type_ = detail.get_editable_section(request, reference)
-    entry = detail.find_entry(section, type_, number)
-    if entry is None:
-        return _redirect_removed_entry(request, section, number)
-    access.log_contact_access(entry=entry, reader=user)  # the form shows personal data
-    form = build_entry_form(section, form_actions.get_post_data(request), instance=entry)
-    if _is_message_preview(request, form):
-        return _render_message_preview(request, section, form, entry)
-    if form.is_valid() and _run_entry_action(form, lambda: _update_entry_from_form(entry, user, form)):
-        messages.success(request, _("“%(name)s” is saved.") % {"name": form.instance})
-        return detail.redirect_to_entries(section)
-    return _render_entry_form(request, section, form, entry)
-
-
-def _update_entry_from_form(entry: Entry, user: Any, form: EntryForm) -> Entry:
-    return editing.update_entry(
-        entry=entry,
-        user=user,
-        fields=form.get_entry_values(),
-        contact=form.get_contact_details(),
-        seen=form.cleaned_data["seen"],
-    )
-
-
-def _run_entry_action(form: EntryForm, action: Any) -> bool:
-    """Run the action and turn its errors into form errors. After an edit conflict, the form can be resubmitted."""
-    try:
-        action()
-    except NotAllowedError as error:
-        form.add_error(None, str(error))
-        if isinstance(error, StaleEntryError):
-            form.mark_conflict(form.type.model._default_manager.get(pk=form.instance.pk).version)
-        return False
-    return True
-
-
-def _render_entry_form(
-    request: HttpRequest, section: Section, form: EntryForm, entry: Entry | None = None
-) -> HttpResponse:
-    context = {
-        "form": form,
-        "entry": entry,
-        "type": form.type,
-        "conflicting_values": _list_conflicting_values(form),
-        "size": _measure_message_text(form),
-    }
-    views.hide_discipline_outside_belgium(form, section.plan)
-    return detail.render_entries_page(request, section, "edit", context, status=form_actions.get_form_status(form))
-
-
-def _list_conflicting_values(form: EntryForm) -> list[tuple[Any, str]]:
-    if not form.has_conflict:
-        return []
-    current = form.type.model._default_manager.get(pk=form.instance.pk)
-    return [(label, queries.format_value(current, name)) for name, label in form.type.labels.items()]
-
-
-def _is_message_preview(request: HttpRequest, form: EntryForm) -> bool:
-    return isinstance(form, MessageForm) and "compose" in request.POST
-
-
-def _render_message_preview(
-    request: HttpRequest, section: Section, form: EntryForm, entry: Entry | None = None
-) -> HttpResponse:
-    assert isinstance(form, MessageForm)
-    data = request.POST.copy()
-    data["text"] = form.compose_text() or data.get("text", "")
-    initial: dict[str, Any] = {name: data.get(name, "") for name in form.fields}
-    initial["is_open"] = "is_open" in data
-    preview_form = build_entry_form(section, instance=entry, initial=initial)
-    return _render_entry_form(request, section, preview_form, entry)
-
-
-def _measure_message_text(form: EntryForm) -> sms.MessageSize | None:
-    if not isinstance(form, MessageForm):
-        return None
-    text = str(form["text"].value() or "")
-    return sms.measure_message(text) if text else None
+    return _handle_entry(request, reference, number, partial(records_views.edit_entry, request))
 
 
 @member_view("GET", "POST")
 def delete_entry(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
-    """Confirm and delete an entry. Its last values stay in the history."""
-    section, user, type_ = detail.get_editable_section(request, reference)
-    entry = detail.find_entry(section, type_, number)
-    if entry is None:
-        return _redirect_removed_entry(request, section, number)
-    if request.method != "POST":
-        return detail.render_entries_page(request, section, "remove", {"entry": entry, "type": type_})
+    """Confirm and delete an entry, or take one of the town's records out of this list."""
 
-    form_actions.run_with_message(
-        request,
-        _("“%(name)s” is removed.") % {"name": entry},
-        lambda: editing.remove_entry(entry=entry, user=user, seen=get_seen(request)),
-    )
-    return detail.redirect_to_entries(section)
+    def remove(entry_set: SectionEntries, entry: Entry) -> HttpResponse | None:
+        if not (entry_set.lists_records and "only" in request.POST):
+            return records_views.delete_entry(request, entry_set, entry, can_unlist=entry_set.lists_records)
+        listing.unlist_record(entry_set=entry_set, entry=entry, user=request.user)
+        messages.success(
+            request, _("“%(name)s” is removed from this list, and stays in “My commune”.") % {"name": entry}
+        )
+        return None
 
-
-def _redirect_removed_entry(request: HttpRequest, section: Section, number: int) -> HttpResponse:
-    """Redirect with a notice if the entry was already removed; raise Http404 if it never existed."""
-    if not section.entry_changes.filter(entry=number, content=section.content, verb=EntryVerb.REMOVED).exists():
-        raise Http404
-    messages.info(request, _("This line was removed already."))
-    return detail.redirect_to_entries(section)
+    return _handle_entry(request, reference, number, remove)
 
 
 @member_view("POST")
 def move_entry(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Move an entry one place up or down."""
-    section, user, type_ = detail.get_editable_section(request, reference)
-    entry = detail.find_entry(section, type_, number)
-    if entry is None:
-        return _redirect_removed_entry(request, section, number)
-    is_up = request.POST.get("way") == "up"
-    form_actions.run_with_message(request, "", lambda: ordering.move_entry(entry=entry, user=user, is_up=is_up))
-    return detail.redirect_to_entries(section)
+
+    def move(entry_set: SectionEntries, entry: Entry) -> None:
+        is_up = request.POST.get("way") == "up"
+        action = partial(ordering.move_entry, entry_set=entry_set, entry=entry, user=request.user, is_up=is_up)
+        form_actions.run_with_message(request, "", action)
+
+    return _handle_entry(request, reference, number, move)
 
 
 @member_view("POST")
 def verify_entry(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
     """Mark an entry as verified today."""
-    section, user, type_ = detail.get_editable_section(request, reference)
-    entry = detail.find_entry(section, type_, number)
-    if entry is None:
-        return _redirect_removed_entry(request, section, number)
-    form_actions.run_with_message(
-        request,
-        _("“%(name)s”: checked today.") % {"name": entry},
-        lambda: verification.verify_entry(entry=entry, user=user),
-    )
-    return detail.redirect_to_entries(section)
+
+    def verify(entry_set: SectionEntries, entry: Entry) -> None:
+        action = partial(verification.verify_entry, entry_set=entry_set, entry=entry, user=request.user)
+        form_actions.run_with_message(request, _("“%(name)s”: checked today.") % {"name": entry}, action)
+
+    return _handle_entry(request, reference, number, verify)
 
 
 @member_view("POST")
 def verify_all_entries(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Mark all entries of a section as verified today."""
-    section, user, _type = detail.get_editable_section(request, reference)
-    done = verification.verify_entries(section=section, user=user)
+    entry_set = detail.get_editable_entries(request, reference)
+    done = verification.verify_entries(entry_set=entry_set, user=request.user)
     message = ngettext("%(count)s row checked today.", "%(count)s rows checked today.", done)
     messages.success(request, message % {"count": done} if done else _("All lines were checked today already."))
-    return detail.redirect_to_entries(section)
+    return redirect(entry_set.build_url())
 
 
 @member_view("POST")
 def verify_directory(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Record that the plan's contacts were verified, which restarts the legal deadline."""
-    section, user, _type = detail.get_editable_section(request, reference)
-    done = _("The contact check is recorded in the plan.")
-    form_actions.run_with_message(
-        request, done, lambda: verification.add_contacts_verified_milestone(plan=section.plan, user=user)
-    )
-    return detail.redirect_to_entries(section)
+    entry_set = detail.get_editable_entries(request, reference)
+    action = partial(milestones.add_contacts_verified_milestone, plan=entry_set.section.plan, user=request.user)
+    form_actions.run_with_message(request, _("The contact check is recorded in the plan."), action)
+    return redirect(entry_set.build_url())

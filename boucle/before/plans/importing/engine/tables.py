@@ -6,7 +6,7 @@ import re
 from dataclasses import replace
 from itertools import accumulate
 
-from boucle.before.plans.entries import engine as entries_engine
+from boucle.before.town.importing import engine as entries_engine
 from boucle.commons.imports.columns import PHONE_WORDS
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.files.engine.documents.blocks import Table

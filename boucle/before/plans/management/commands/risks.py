@@ -8,8 +8,10 @@ from django.core.management.base import BaseCommand, CommandError, CommandParser
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import queries as entries_queries
-from boucle.before.plans.entries import risk_import
-from boucle.before.plans.models import Section
+from boucle.before.plans.entries.sets import SectionEntries
+from boucle.before.plans.models import Plan, Section
+from boucle.before.town.enums import Content
+from boucle.before.town.importing import risk_import
 from boucle.commons.imports.report import Outcome, Report
 from boucle.commons.opendata.enums import Outcome as Printed
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -66,17 +68,27 @@ def _get_section(slug: str, reference: str) -> Section:
     if plan is None:
         raise CommandError(_("No plan has the address “%(slug)s”.") % {"slug": slug})
     if not reference:
-        return risk_import.get_risk_section(plan)
+        return _get_risk_section(plan)
     section = plan.sections.select_related("plan__territory").filter(contribution__reference=reference).first()
     if section is None:
         raise CommandError(_("The plan has no section “%(reference)s”.") % {"reference": reference})
     return section
 
 
+def _get_risk_section(plan: Plan) -> Section:
+    sections = plan.sections.filter(content=Content.RISKS).select_related("contribution", "plan__territory")
+    section = sections.order_by("parent", "position", "pk").first()
+    if section is None:
+        raise NotAllowedError(_("No section of this plan lists risks: add one, and choose “risks” as its content."))
+    return section
+
+
 def _import_file(path: Path, section: Section, is_dry_run: bool) -> Report[bool]:
     try:
         with path.open("rb") as file:
-            return risk_import.import_risks(section=section, user=None, file=file, is_dry_run=is_dry_run)
+            return risk_import.import_risks(
+                entry_set=SectionEntries(section, Content.RISKS), user=None, file=file, is_dry_run=is_dry_run
+            )
     except OSError as error:
         raise CommandError(
             _("%(file)s cannot be read: %(why)s.") % {"file": error.filename, "why": error.strerror}

@@ -7,8 +7,8 @@ from django.db import connection, transaction
 from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.enums import NEVER_OPEN_STAKES, StakeType
-from boucle.before.plans.models import Stake
+from boucle.before.town.enums import NEVER_OPEN_STAKES, StakeType
+from boucle.before.town.models import Stake
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.enums import Instruction, PartyKind, PartyStatus, StatusSource, ZoneKind
 from boucle.during.crisis.log.actions import entries
@@ -168,7 +168,7 @@ def _build_shelter(room: Room, shelter: Shelter) -> Party:
 def _build_site(room: Room, site: Stake, *, is_unlocated: bool) -> Party:
     numbers = [site.contact.phone] if site.contact and not is_exercise(room) else []
     identity = listing.describe(room.situation, site.name, numbers, site.address, site.need)
-    # By name, because two plans may list the same site.
+    # By name, so that a site that was entered twice is evacuated once.
     key = f"site:{text.fold(f'{site.name} {site.address}')}"[:240]
     place = {"lat": site.lat, "lon": site.lon, "is_unlocated": is_unlocated}
     return Party(key=key, kind=PartyKind.SITE, size=site.people or 1, **place, **identity)

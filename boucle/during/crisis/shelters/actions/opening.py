@@ -6,7 +6,7 @@ from uuid import UUID
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.models import Refuge
+from boucle.before.town.models import Refuge
 from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.models import Household, Room, Shelter
 from boucle.during.crisis.queries import is_exercise
@@ -37,7 +37,7 @@ class ShelterDraft:
 
 @transaction.atomic
 def open_refuge(*, room: Room, user: User, refuge: Refuge) -> tuple[Shelter, bool]:
-    """Open a `Refuge` (a shelter listed in a plan), and return (shelter, created).
+    """Open a `Refuge` (one of the town's shelters), and return (shelter, created).
 
     `created` is False if the shelter is already open, in this crisis or in an overlapping one.
     """
@@ -49,7 +49,7 @@ def open_refuge(*, room: Room, user: User, refuge: Refuge) -> tuple[Shelter, boo
         return shelter, False
     if existing:
         return reopen_shelter(shelter=existing[0], user=user), True
-    owner, territory = refuge.section.plan.territory, room.situation.territory
+    owner, territory = refuge.town, room.situation.territory
     shelter = Shelter(
         room=room,
         territory=owner if territories_queries.is_within(owner.pk, territory.pk) else territory,
@@ -66,7 +66,7 @@ def open_refuge(*, room: Room, user: User, refuge: Refuge) -> tuple[Shelter, boo
 
 @transaction.atomic
 def open_shelter(*, room: Room, user: User, draft: ShelterDraft, form_key: UUID) -> tuple[Shelter, bool]:
-    """Open a shelter that no plan lists, and return (shelter, created).
+    """Open a shelter that is not among the town's places, and return (shelter, created).
 
     `created` is False if a shelter with this name and address is already open.
     """

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from boucle.before.plans.entries import presets
-from boucle.before.plans.models import Refuge
+from boucle.before.town.models import Refuge
 from boucle.during.crisis import rules
 from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.queries import is_exercise

@@ -10,7 +10,7 @@ from typing import Any
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.entries import risk_import
+from boucle.before.town.importing import risk_import
 from boucle.foundation.core import isolation
 from boucle.foundation.files.engine import geojson
 from boucle.foundation.lifecycle.rules import NotAllowedError

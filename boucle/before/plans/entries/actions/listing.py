@@ -1,0 +1,132 @@
+"""Choose which of the town's records a section lists, and follow their changes in the plans."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from django.db import transaction
+from django.db.models import F
+
+from boucle.before.plans import actions
+from boucle.before.plans.cards import actions as cards_actions
+from boucle.before.plans.entries import types
+from boucle.before.plans.entries.actions import history
+from boucle.before.plans.entries.sets import SectionEntries
+from boucle.before.plans.models import Card, Plan, Section
+from boucle.before.plans.queries import REMOVED_STATES
+from boucle.before.plans.team import actions as team_actions
+from boucle.before.town.enums import EntryVerb
+from boucle.before.town.models import Entry, Person, Record, Reserve
+from boucle.before.town.records import queries as records_queries
+from boucle.before.town.records.actions import locking, ordering
+from boucle.before.town.records.sets import EntrySet
+from boucle.before.town.review import actions as review_actions
+from boucle.foundation.accounts.models import User
+
+
+def follow_change(
+    *,
+    entries: list[Entry],
+    verb: EntryVerb,
+    user: User | None,
+    changed: dict[str, list[str]],
+    entry_set: EntrySet | None = None,
+    successor: Entry | None = None,
+    **kwargs: Any,
+) -> None:
+    """List new records, then write the change in the history of every section that shows the entries."""
+    first = entries[0]
+    if verb == EntryVerb.ADDED and isinstance(first, Record):
+        _list_new_records(entries, entry_set.section if isinstance(entry_set, SectionEntries) else None)
+    elif verb == EntryVerb.ADDED:
+        cards_actions.create_measures(entries)
+    elif verb == EntryVerb.CHANGED and isinstance(first, Card):
+        cards_actions.update_measures(first)
+    listed = _group_by_section(entries)
+    for section, own in listed.items():
+        history.log_changes(section, own, user, verb, changed)
+        if (
+            successor
+            and not types.BY_MODEL[type(first)].objects.filter(pk=successor.pk, section__plan=section.plan).exists()
+        ):
+            _link(section, [successor])
+    has_new_number = verb == EntryVerb.ADDED or "contact" in changed
+    for plan in {section.plan for section in listed}:
+        actions.invalidate_pages(plan)
+        if has_new_number and any(isinstance(each, Person) and each.contact_id for each in entries):
+            team_actions.queue_phone_copies(plan)
+
+
+def _group_by_section(entries: list[Entry]) -> dict[Section, list[Entry]]:
+    by_id = {entry.pk: entry for entry in entries}
+    rows = type(entries[0])._default_manager.filter(pk__in=by_id).annotate(listed_in=F("section"))
+    grouped: defaultdict[int, list[Entry]] = defaultdict(list)
+    for pk, section_id in rows.order_by("pk").values_list("pk", "listed_in"):
+        grouped[section_id].append(by_id[pk])
+    sections = Section.objects.filter(pk__in=list(filter(None, grouped))).select_related("plan__territory")
+    return {section: grouped[section.pk] for section in sections}
+
+
+def _list_new_records(records: Sequence[Any], origin: Section | None) -> None:
+    """List records in the section where they were entered, and in each other plan's first list of their type.
+
+    People who are entered in a plan are called by that plan only: a heatwave plan's nurses are not called to a flood.
+    """
+    if origin is not None:
+        _link(origin, records)
+        if isinstance(records[0], Person | Reserve):
+            return
+    lists = Section.objects.filter(plan__territory=records[0].town_id, content=types.BY_MODEL[type(records[0])].content)
+    seen = {origin.plan_id} if origin else set()
+    for section in lists.exclude(contribution__state__in=REMOVED_STATES).order_by("pk"):
+        if section.plan_id not in seen:
+            seen.add(section.plan_id)
+            unlisted = set(SectionEntries(section).select_unlisted().values_list("pk", flat=True))
+            _link(section, [each for each in records if each.pk in unlisted])
+
+
+def _link(section: Section, records: Iterable[Entry]) -> None:
+    getattr(section, types.RELATIONS[section.content]).add(*records)
+
+
+@transaction.atomic
+def list_town_records(*, section: Section, user: User | None) -> int:
+    """List in a section the town's records that its plan does not show yet, and return how many."""
+    if section.content not in types.RELATIONS:
+        return 0
+    entry_set = SectionEntries(section)
+    locking.check_can_edit(entry_set, user)
+    if records := list(entry_set.select_unlisted()):
+        _link(section, records)
+        history.log_changes(section, records, user, EntryVerb.ADDED, {})
+        actions.invalidate_pages(section.plan)
+    return len(records)
+
+
+def complete_lists(*, plan: Plan, user: User) -> None:
+    for section in plan.sections.filter(content__in=types.RELATIONS).order_by("pk"):
+        list_town_records(section=section, user=user)
+
+
+@transaction.atomic
+def unlist_record(*, entry_set: SectionEntries, entry: Entry, user: User) -> None:
+    """Take a record out of one section. It stays the town's."""
+    locking.lock_for_edit(entry_set, user)
+    section = entry_set.section
+    values = {name: [value] for name, value in records_queries.format_values(entry, entry_set.type).items() if value}
+    history.log_changes(section, [entry], user, EntryVerb.REMOVED, values)
+    getattr(section, types.RELATIONS[section.content]).remove(entry)
+    ordering.renumber_ranks(entry_set, entry)
+    actions.invalidate_pages(section.plan)
+
+
+def replace_list(*, section: Section) -> None:
+    """Follow a change of the section's content. The records of its former type stay the town's."""
+    for relation in types.RELATIONS.values():
+        getattr(section, relation).clear()
+    list_town_records(section=section, user=None)
+
+
+def revive_records(*, section: Section) -> None:
+    if section.content in types.RELATIONS:
+        review_actions.revive_records(list(SectionEntries(section).select().filter(is_retired=True)))

@@ -1,0 +1,1 @@
+"""The yearly check: holders confirm their own details by a private link, and staff confirm the rest."""

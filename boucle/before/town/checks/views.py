@@ -1,0 +1,135 @@
+"""The pages of the yearly check: the staff's list, one person's details, and a holder's private link."""
+
+from collections import defaultdict
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+from django.views.decorators.http import require_http_methods
+
+from boucle.before.town import views
+from boucle.before.town.checks import actions, queries
+from boucle.before.town.checks.forms import HolderForm
+from boucle.before.town.models import Held, Holder
+from boucle.before.town.records import queries as records_queries
+from boucle.before.town.records import types
+from boucle.before.town.records.actions.locking import StaleEntryError
+from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import page_cache
+from boucle.foundation.core.fields import ListField
+from boucle.foundation.core.forms import ButtonForm
+from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.lifecycle import actions as lifecycle_actions
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.views import layout
+from boucle.foundation.territories.models import Territory
+
+MAX_SHOWN = 40  # of each list; the next ones appear as these are confirmed
+
+
+class ConfirmationForm(ButtonForm):
+    record = ListField()
+
+
+@member_view("GET", "POST")
+def yearly_check(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """Show what is left to confirm. A POST sends their link to the holders who have not answered."""
+    town = views.get_town(request, slug)
+    if request.method == "POST":
+        asked, left = actions.ask_holders(town=town, user=request.user)
+        message = _("Links queued: %(asked)d. People to phone: %(left)d.")
+        messages.success(request, message % {"asked": asked, "left": left})
+        return redirect("town:check", slug)
+    holders = list(
+        queries.select_pending_holders(town).select_related("contact").order_by("-has_left", "pk")[:MAX_SHOWN]
+    )
+    lifecycle_actions.log_contact_access(contacts=[each.contact for each in holders], reader=request.user)
+    roles: defaultdict[int | None, list[Held]] = defaultdict(list)
+    for role in records_queries.list_roles([each.contact_id for each in holders]):
+        roles[role.contact_id].append(role)
+    counts = queries.count_pending(town)
+    context = {
+        "place": town,
+        "started_on": queries.find_start(town),
+        "holder_count": counts[queries.PEOPLE],
+        "is_pending": any(counts.values()),
+        "holders": [(each, roles[each.contact_id]) for each in holders],
+        "lists": [
+            (content, views.TITLES[content], counts[content], _list_rows(town, content))
+            for content in queries.WALKED
+            if counts[content]
+        ],
+    }
+    return render(request, "town/check.html", context)
+
+
+def _list_rows(town: Territory, content: str) -> list[views.Row]:
+    records = queries.select_pending_records(town, content)[:MAX_SHOWN]
+    return [views.build_row(each, types.BY_CONTENT[content]) for each in records]
+
+
+@member_view("POST")
+def confirm_records(request: MemberRequest, slug: str, content: str) -> HttpResponseBase:
+    """Confirm the ticked places, equipment or service numbers."""
+    entry_set = views.get_entries(request, slug, content)
+    ids = [
+        each
+        for each in ConfirmationForm.parse(request)["record"]
+        if each.isascii() and each.isdigit() and len(each) < 12
+    ]
+    actions.confirm_records(town=entry_set.town, user=request.user, content=content, ids=ids)
+    return redirect("town:check", slug)
+
+
+@member_view("GET", "POST")
+def edit_holder(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
+    """Confirm or correct one person's details, in all their roles."""
+    town = views.get_town(request, slug)
+    holder = or_404(records_queries.select_current_holders(town).filter(pk=number).first())
+    lifecycle_actions.log_contact_access(contacts=[holder.contact], reader=request.user)
+    if "confirm" in request.POST:
+        actions.confirm_holder(holder=holder, user=request.user)
+        return redirect("town:check", slug)
+    form = HolderForm(form_actions.get_post_data(request), holder=holder)
+    if _save(form, holder, request.user):
+        messages.success(request, _("Your changes are saved."))
+        return redirect("town:check", slug)
+    roles = [
+        views.build_row(each, types.BY_MODEL[type(each)]) for each in records_queries.list_roles([holder.contact_id])
+    ]
+    context = {"place": town, "holder": holder, "form": form, "roles": roles}
+    return render(request, "town/holder.html", context, status=form_actions.get_form_status(form))
+
+
+def _save(form: HolderForm, holder: Holder, user: User | None) -> bool:
+    if not form.is_valid():
+        return False
+    try:
+        actions.confirm_holder(holder=holder, user=user, details=form.get_details(), seen=form.cleaned_data["seen"])
+    except StaleEntryError:
+        form.mark_conflict()
+        return False
+    return True
+
+
+@never_cache
+@require_http_methods(["GET", "HEAD", "POST"])
+def check_own_details(request: HttpRequest, token: str) -> HttpResponse:
+    """Let a holder confirm or correct their own details, or say that they have left, without an account."""
+    if (holder := queries.find_holder(token)) is None:
+        return page_cache.mark_private(render(request, "town/own_check.html", status=404))
+    layout.set_page_territory(request, holder.town)
+    if "left" in request.POST:
+        actions.report_departure(holder=holder)
+        messages.success(request, _("Thank you. The town hall will see that you must be replaced."))
+        return redirect(request.path)
+    form = HolderForm(form_actions.get_post_data(request), holder=holder)
+    if _save(form, holder, None):
+        messages.success(request, _("Thank you. Your details are confirmed."))
+        return redirect(request.path)
+    context = {"holder": holder, "form": form, "roles": records_queries.list_roles([holder.contact_id])}
+    response = render(request, "town/own_check.html", context, status=form_actions.get_form_status(form))
+    return page_cache.mark_private(response)

@@ -1,0 +1,1 @@
+"""Import a list of contacts, places, equipment or risks from a file."""

@@ -1,0 +1,1 @@
+"""The types of entries, their forms, and the actions that edit them."""

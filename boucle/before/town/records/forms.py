@@ -1,0 +1,175 @@
+"""One form per type of record, used both by pages and to validate imported rows."""
+
+from typing import Any
+
+from django import forms
+from django.db.models import Q
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.before.town.enums import NEVER_OPEN_STAKES, Content, Ownership, StakeType
+from boucle.before.town.models import Means, Person, Refuge, Reserve, Risk, Stake
+from boucle.before.town.records import on_call, types
+from boucle.before.town.records.base_form import EntryForm
+from boucle.foundation.core.fields import PhoneField
+from boucle.foundation.territories.models import Territory
+
+
+class PersonForm(EntryForm):
+    required_errors = {
+        "function": gettext_lazy("Enter the function: “chief executive”, “water services duty officer”.")
+    }
+    help_texts = {
+        "function": gettext_lazy("The function, not the name: people change, functions stay."),
+        "rank": gettext_lazy(
+            "Rank 1 is called first. If the rank is taken, its holder moves down one. Empty: not in the call order."
+        ),
+        "public_phone": gettext_lazy("A switchboard or a duty number. A private number goes below."),
+        "on_call": gettext_lazy(
+            "One on each line: 04/01/2027 18:00 - 11/01/2027 08:00, or every week: Friday 18:00 - Monday 08:00. "
+            "Empty: always on call."
+        ),
+    }
+    rows = {"on_call": 2}
+
+    public_phone = PhoneField(required=False, allows_short=True)
+
+    class Meta:
+        model = Person
+        fields = types.BY_CONTENT[Content.DIRECTORY].form_fields
+
+    def customize_fields(self) -> None:
+        field = self.fields["stands_in_for"]
+        assert isinstance(field, forms.ModelChoiceField)
+        field.queryset = Person.objects.filter(
+            Q(pk__in=self.entry_set.select()) | Q(pk=self.instance.stands_in_for_id)
+        ).exclude(pk=self.instance.pk)
+        field.empty_label = _("Nobody")
+
+    def clean_rank(self) -> int | None:
+        rank: int | None = self.cleaned_data["rank"]
+        if rank == 0:
+            raise forms.ValidationError(_("The call order starts at 1."))
+        return rank
+
+    def clean_on_call(self) -> str:
+        periods: str = self.cleaned_data["on_call"]
+        try:
+            on_call.parse_periods(periods)
+        except ValueError as error:
+            message = _("“%(line)s” is not a period. Write 04/01/2027 - 11/01/2027, or Friday 18:00 - Monday 08:00.")
+            raise forms.ValidationError(message % {"line": error.args[0][:80]}) from error
+        return periods
+
+    def clean_stands_in_for(self) -> Person | None:
+        chosen: Person | None = self.cleaned_data["stands_in_for"]
+        current = chosen
+        seen: set[Any] = set()
+        while current is not None and current.pk not in seen:
+            seen.add(current.pk)
+            if current.pk == self.instance.pk:
+                message = _("%(name)s already stands in for this line: choose somebody else.")
+                raise forms.ValidationError(message % {"name": chosen})
+            current = current.stands_in_for
+        return chosen
+
+
+class ReserveForm(EntryForm):
+    required_errors = {"name": gettext_lazy("Enter the group name.")}
+    rows = {"skills": 2}
+
+    class Meta:
+        model = Reserve
+        fields = types.BY_CONTENT[Content.RESERVE].form_fields
+
+
+class RiskForm(EntryForm):
+    required_errors = {"label": gettext_lazy("Enter the risk.")}
+    help_texts = {
+        "label": gettext_lazy("For example: “the stream overflows into rue du Thier”."),
+        "code": gettext_lazy("In France the GASPAR code; leave it empty if you do not know it."),
+        "territory": gettext_lazy("Leave it empty for all of them."),
+    }
+    rows = {"consequence": 3}
+
+    class Meta:
+        model = Risk
+        fields = types.BY_CONTENT[Content.RISKS].form_fields
+
+    def customize_fields(self) -> None:
+        field = self.fields["territory"]
+        assert isinstance(field, forms.ModelChoiceField)
+        field.queryset = self.entry_set.select_communes() | Territory.objects.filter(pk=self.instance.territory_id)
+        field.empty_label = _("All of them")
+
+
+class StakeForm(EntryForm):
+    required_errors = {"name": gettext_lazy("Enter a name."), "variety": gettext_lazy("Select a type.")}
+    help_texts = {
+        "name": gettext_lazy(
+            "For vulnerable people, do not enter names here: “three homes with a device, rue du Thier”. Enter their "
+            "contact details below."
+        ),
+        "need": gettext_lazy("Power, water, transport, somebody at the door, and within how long."),
+    }
+    rows = {"need": 3}
+
+    class Meta:
+        model = Stake
+        fields = types.BY_CONTENT[Content.STAKES].form_fields
+
+    def clean(self) -> dict[str, Any]:
+        data: dict[str, Any] = super().clean() or self.cleaned_data
+        variety = data.get("variety")
+        if data.get("is_open") and variety in NEVER_OPEN_STAKES:
+            message = _("“%(kind)s” is never public: the law forbids it. Untick the box.")
+            self.add_error("is_open", message % {"kind": StakeType(variety).label})
+        return data
+
+
+class MeansForm(EntryForm):
+    required_errors = {
+        "name": gettext_lazy("Enter a description of the resource: “15 kVA generator on a trailer”."),
+        "variety": gettext_lazy("Select a type."),
+    }
+    help_texts = {
+        "quantity": gettext_lazy("Empty: not known."),
+        "ownership": gettext_lazy("Shared items are also visible to the crisis teams of neighbouring plans."),
+    }
+
+    class Meta:
+        model = Means
+        fields = types.BY_CONTENT[Content.MEANS].form_fields
+
+    def customize_fields(self) -> None:
+        quantity = self.fields["quantity"]
+        assert isinstance(quantity, forms.IntegerField)
+        quantity.widget.attrs["min"] = 1
+
+    def clean_quantity(self) -> int | None:
+        quantity: int | None = self.cleaned_data["quantity"]
+        if quantity == 0:
+            raise forms.ValidationError(_("The quantity must be at least 1."))
+        return quantity
+
+    def clean(self) -> dict[str, Any]:
+        data: dict[str, Any] = super().clean() or self.cleaned_data
+        if data.get("is_open") and data.get("ownership") == Ownership.PRIVATE:
+            self.add_error("is_open", _("Private resources are never shown to the public: untick the box."))
+        return data
+
+
+class RefugeForm(EntryForm):
+    required_errors = {"name": gettext_lazy("Enter the name of the place.")}
+    help_texts = {"hours_without_power": gettext_lazy("With its own generator or stove; 0 if it depends on the grid.")}
+    rows = {"access": 2}
+
+    class Meta:
+        model = Refuge
+        fields = types.BY_CONTENT[Content.REFUGES].form_fields
+
+    def clean_hours_without_power(self) -> float | None:
+        hours: float | None = self.cleaned_data["hours_without_power"]
+        if hours is not None and not 0 <= hours <= 24 * 60:
+            raise forms.ValidationError(_("Hours go from 0 to 1440, which is sixty days."))
+        return hours

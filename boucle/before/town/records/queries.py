@@ -1,0 +1,66 @@
+"""Find the town's records and their holders, and write their values as text."""
+
+import re
+from collections.abc import Callable, Iterable
+from typing import Any, TypeVar
+
+from django.db.models import Model, QuerySet
+from django.utils import formats
+
+from boucle.before.town.models import HELD_MODELS, Entry, Held, Holder
+from boucle.before.town.records.types import EntryType
+from boucle.foundation.core import phones
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.territories.models import Territory
+
+E = TypeVar("E", bound=Model)
+NUMBER_END = 9  # digits that "06…" and "+33 6…" share
+PersonKey = tuple[str, frozenset[str], str]
+
+
+def select_records(model: type[E], town: Territory) -> QuerySet[E]:
+    return model._default_manager.filter(town=town, is_retired=False)
+
+
+def list_roles(contacts: Iterable[int] | QuerySet[Any]) -> list[Held]:
+    """Return the records that these contacts hold, directory roles first."""
+    found: list[Held] = []
+    for model in HELD_MODELS:
+        found += model.objects.filter(contact__in=contacts, is_retired=False)
+    return found
+
+
+def build_person_key(name: str, phone: str, email: str) -> PersonKey:
+    """Return a key that two contacts share only if they are exact duplicates, however the numbers are spaced."""
+    numbers = frozenset(re.sub(r"\D", "", each)[-NUMBER_END:] for each in phones.split(phone))
+    return " ".join(name.casefold().split()), numbers, email.casefold()
+
+
+def index_contacts(town: Territory) -> dict[PersonKey, Contact]:
+    """Map each of the town's named contacts to its key. A number without a name identifies nobody."""
+    contacts = Contact.objects.filter(holder__town=town).exclude(name="").order_by("-pk")
+    return {build_person_key(each.name, each.phone, each.email): each for each in contacts}
+
+
+def find_contact_by_name(town: Territory, name: str) -> Contact | None:
+    """Return the only holder of a role who has exactly this name."""
+    found = list(select_current_holders(town).filter(contact__name__iexact=name).select_related("contact")[:2])
+    return found[0].contact if len(found) == 1 else None
+
+
+def select_current_holders(town: Territory) -> QuerySet[Holder]:
+    return Holder.objects.filter(Holder.IS_CURRENT, town=town)
+
+
+def format_value(entry: Entry, name: str) -> str:
+    display: Callable[[], Any] | None = getattr(entry, f"get_{name}_display", None)
+    value = display() if display else getattr(entry, name)
+    if value is None:
+        return ""
+    if isinstance(value, list):
+        return "\n".join(map(str, value))
+    return str(formats.localize(value)) if isinstance(value, int | float) else str(value)
+
+
+def format_values(entry: Entry, type_: EntryType) -> dict[str, str]:
+    return {name: format_value(entry, name) for name in (*type_.fields, "is_open")}

@@ -1,0 +1,67 @@
+"""Find possible duplicates, places that are not on the map, and official risks that the town lacks."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from typing import Any
+
+from django.db.models import QuerySet
+
+from boucle.before.town.enums import Content, StakeType
+from boucle.before.town.models import Refuge, Risk, Stake
+from boucle.before.town.records import queries, types
+from boucle.foundation.core import text
+from boucle.foundation.territories.models import KnownRisk, Territory
+
+PEOPLE = "people"  # the kind of a doubt about holders; other kinds are values of `Content`
+# The columns on which two records look alike. The first one is their name.
+LIKENESS: dict[str, tuple[str, ...]] = {
+    PEOPLE: ("contact__name",),
+    Content.DIRECTORY: ("function", "organisation", "contact", "stands_in_for"),
+    Content.RESERVE: ("name",),
+    Content.STAKES: ("name",),
+    Content.REFUGES: ("name",),
+    Content.MEANS: ("name", "holder", "place"),
+    Content.RISKS: ("label", "territory"),
+}
+
+
+@dataclass(frozen=True)
+class Doubt:
+    """Rows that may be one person or one thing."""
+
+    kind: str
+    name: str
+    ids: list[int]
+
+
+def select_kind(town: Territory, kind: str) -> QuerySet[Any]:
+    if kind == PEOPLE:
+        return queries.select_current_holders(town)
+    return queries.select_records(types.BY_CONTENT[kind].model, town)
+
+
+def list_doubts(town: Territory, kinds: Iterable[str] = LIKENESS) -> Iterator[Doubt]:
+    for kind in kinds:
+        groups: defaultdict[tuple[Any, ...], list[Any]] = defaultdict(list)
+        rows = select_kind(town, kind).order_by("pk").values_list("pk", "is_distinct", *LIKENESS[kind])
+        for pk, is_distinct, name, *others in rows:
+            if name:
+                groups[frozenset(text.tokenize(name)), *others].append((pk, is_distinct, name))
+        for group in groups.values():
+            ids, answers, names = zip(*group, strict=True)
+            if len(ids) > 1 and not all(answers):
+                yield Doubt(kind, names[0], list(ids))
+
+
+def select_unlocated(model: type[Stake | Refuge]) -> QuerySet[Any]:
+    """The row that counts vulnerable people at home has no place of its own."""
+    places: QuerySet[Any] = model.objects.filter(lat=None, is_retired=False)
+    return places.exclude(variety=StakeType.VULNERABLE) if model is Stake else places
+
+
+def list_new_risks(town: Territory) -> list[KnownRisk]:
+    recorded = list(queries.select_records(Risk, town).values_list("code", "label"))
+    codes, labels = {code for code, _label in recorded}, {label.casefold() for _code, label in recorded}
+    official = KnownRisk.objects.filter(territory=town).order_by("code")
+    return [risk for risk in official if risk.code not in codes and risk.label.casefold() not in labels]

@@ -1,0 +1,19 @@
+"""Say which open crises use one of the town's shelters, pieces of equipment or groups."""
+
+from collections.abc import Iterator
+
+from django.urls import reverse
+
+from boucle.before.town.models import Entry, Means, Refuge, Reserve
+from boucle.before.town.registry import Use
+from boucle.during.crisis.models import Commitment, Shelter
+
+
+def list_uses(entry: Entry) -> Iterator[Use]:
+    if isinstance(entry, Refuge):
+        for shelter in Shelter.objects.filter(refuge=entry, closed_at=None):
+            yield Use(shelter.room.situation.name, reverse("crisis:shelter", args=[shelter.room_id, shelter.pk]))
+    if isinstance(entry, Means | Reserve):
+        column = "resource__means" if isinstance(entry, Means) else "resource__reserve"
+        for each in Commitment.objects.filter(released_at=None, room__situation__closed_at=None, **{column: entry}):
+            yield Use(each.room.situation.name, reverse("crisis:resources", args=[each.room_id]))
