@@ -3,8 +3,8 @@
 python -m benchmarks.reading [FOLDER] [--write]
 
 FOLDER holds the public files listed in `boucle/during/crisis/data/ATTRIBUTION.md`. `--write` trains on all of them and
-replaces the weights and scores that Boucle ships. Word lists were chosen on the same folds, so the scores are optimistic.
-Real French messages were not measured, only model-labelled ones.
+replaces the weights and scores that Boucle ships. Word lists were chosen on the same folds, so the scores are
+optimistic. Real French messages were not measured, only model-labelled ones.
 """
 
 import csv
