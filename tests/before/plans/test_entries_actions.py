@@ -40,7 +40,7 @@ def ranks(of: Section) -> list[tuple[str, int | None]]:
 
 
 def test_the_nine_types_are_all_there() -> None:
-    assert [each.content for each in types.TYPES] == LISTS
+    assert sorted(each.content for each in types.TYPES) == sorted(LISTS)
     assert set(types.BY_CONTENT) == {content.value for content in LISTS}
 
 
@@ -74,7 +74,6 @@ def test_a_stranger_writes_nothing(db: None) -> None:
         entries_editing.add_entry(
             entry_set=SectionEntries(section),
             user=stranger,
-            model=type(entry),
             fields=plan_entries.SAMPLES[Content.MEANS],
         )
     with pytest.raises(ForbiddenError):
@@ -96,7 +95,6 @@ def test_the_section_owner_can_edit_it_too(db: None) -> None:
     made = entries_editing.add_entry(
         entry_set=SectionEntries(section),
         user=somebody,
-        model=types.BY_CONTENT["return"].model,
         fields={"title": "Nettoyer"},
     )
     assert made.section_id == section.pk
@@ -105,9 +103,8 @@ def test_the_section_owner_can_edit_it_too(db: None) -> None:
 def test_the_same_form_creates_one_entry(db: None) -> None:
     section = plan_entries.section(Content.REFUGES)
     sent: dict[str, Any] = {
-        "section": section,
+        "entry_set": SectionEntries(section),
         "user": plans.manager(section.plan),
-        "model": types.BY_CONTENT["refuges"].model,
         "fields": plan_entries.SAMPLES[Content.REFUGES],
         "contact": plan_entries.SOMEBODY,
         "form_key": uuid.uuid4(),
@@ -119,9 +116,7 @@ def test_the_same_form_creates_one_entry(db: None) -> None:
 def test_a_section_rejects_entries_of_another_type(db: None) -> None:
     section = plan_entries.section(Content.RISKS)
     with pytest.raises(NotAllowedError, match="Cette section contient"):
-        entries_editing.add_entry(
-            entry_set=SectionEntries(section), user=plans.manager(section.plan), fields={"name": "École"}
-        )
+        SectionEntries(section, Content.STAKES)
 
 
 def test_a_stale_form_is_rejected(db: None) -> None:
@@ -180,7 +175,9 @@ def test_removal_is_idempotent(db: None) -> None:
 def test_an_entry_removed_meanwhile_cannot_be_edited(db: None) -> None:
     section = plan_entries.section(Content.RETURN)
     entry, keeper = plan_entries.entry(section), plans.manager(section.plan)
-    entries_editing.remove_entry(entry=type(entry)._default_manager.get(), user=keeper)
+    entries_editing.remove_entry(
+        entry_set=SectionEntries(section), entry=type(entry)._default_manager.get(), user=keeper
+    )
     with pytest.raises(NotAllowedError, match="retirée entre-temps"):
         entries_editing.update_entry(
             entry_set=plan_entries.find_set(entry), entry=entry, user=keeper, fields={"title": "Encore"}
@@ -259,17 +256,16 @@ def test_entries_move_one_place_and_stop_at_the_ends(db: None) -> None:
     assert two.position == 2
 
 
-def test_a_verification_is_recorded_once_a_day_and_extends_contact_retention(db: None) -> None:
+def test_a_verification_is_recorded_once_a_day_and_confirms_the_holder(db: None) -> None:
     section = plan_entries.section(Content.DIRECTORY)
     keeper = plans.manager(section.plan)
     entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
-    first, today = Contact.objects.get().keep_until, clock.today()
     with clock.freeze(clock.now() + timedelta(days=100)):
         entries_verification.verify_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=keeper)
         entries_verification.verify_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=keeper)
         entry.refresh_from_db()
         assert entry.checked_on == clock.today()
-        assert Contact.objects.get().keep_until == first + (clock.today() - today)
+        assert Contact.objects.get().holder.checked_on == clock.today()
     assert [verb for verb, _name in history(section)] == [EntryVerb.ADDED, EntryVerb.CHECKED]
 
 

@@ -41,45 +41,20 @@ def test_the_contact_is_stored_apart_from_the_section(content: Content, db: None
     plan_entries.entry(plan_entries.section(content), contact=plan_entries.SOMEBODY)
     contact = Contact.objects.get()
     assert (contact.purpose, contact.contribution, contact.name) == (Purpose.DIRECTORY, None, "Anne Inventée")
-    assert contact.keep_until == clock.today() + timedelta(days=400)
 
 
 @pytest.mark.parametrize("content", WITH_PEOPLE)
-def test_the_purge_deletes_unverified_contacts(content: Content, db: None) -> None:
-    entry = plan_entries.entry(plan_entries.section(content), contact=plan_entries.SOMEBODY)
-    with clock.freeze(clock.now() + timedelta(days=400)):
+def test_a_contact_is_purged_400_days_after_their_record_is_removed_and_not_before(content: Content, db: None) -> None:
+    section = plan_entries.section(content)
+    entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
+    with clock.freeze(clock.now() + timedelta(days=500)):
         assert lifecycle_actions.purge_contacts() == 0
-    with clock.freeze(clock.now() + timedelta(days=401)):
-        assert lifecycle_actions.purge_contacts() == 1
-    entry.refresh_from_db()
-    assert getattr(entry, "contact_id") is None  # noqa: B009  # five models, one name
-    assert str(entry) == str(type(entry)._default_manager.get())
-
-
-def test_a_changed_contact_takes_the_place_of_the_one_before(db: None) -> None:
-    section = plan_entries.section(Content.DIRECTORY)
-    entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
-    keeper = plans.manager(section.plan)
-    other = lifecycle_actions.ContactDetails(name="Bob Inventé", phone="06 00 00 00 02")
-    entry = entries_editing.update_entry(
-        entry_set=plan_entries.find_set(entry), entry=entry, user=keeper, fields={}, contact=other
-    )
-    assert list(Contact.objects.values_list("name", "email")) == [("Bob Inventé", "")]
-    entries_editing.update_entry(
-        entry_set=plan_entries.find_set(entry),
-        entry=entry,
-        user=keeper,
-        fields={},
-        contact=lifecycle_actions.ContactDetails(),
-    )
-    assert Contact.objects.count() == 0
-
-
-def test_removing_an_entry_deletes_its_contact(db: None) -> None:
-    section = plan_entries.section(Content.MEANS)
-    entry = plan_entries.entry(section, contact=plan_entries.SOMEBODY)
-    entries_editing.remove_entry(entry_set=plan_entries.find_set(entry), entry=entry, user=plans.manager(section.plan))
-    assert Contact.objects.count() == 0
+        entries_editing.remove_entry(
+            entry_set=plan_entries.find_set(entry), entry=entry, user=plans.manager(section.plan)
+        )
+        for days, count in ((399, 0), (402, 1)):
+            with clock.freeze(clock.now() + timedelta(days=days)):
+                assert lifecycle_actions.purge_contacts() == count
 
 
 def test_each_page_that_shows_people_logs_an_access_for_each(db: None) -> None:

@@ -113,7 +113,7 @@ def test_the_interview_ticks_known_risks_resumes_and_is_purged_when_abandoned() 
 def test_a_french_draft_is_private_with_a_dicrim_and_no_belgian_role(pcs: Plan) -> None:
     assert sorted(Plan.objects.filter(opened_at=None).values_list("regimes__code", flat=True)) == ["dicrim", "pcs"]
     assert not Interview.objects.exists() and not Person.objects.exclude(discipline="").exists()
-    assert Risk.objects.filter(label="Séisme").count() == 2
+    assert Risk.objects.filter(label="Séisme").get().sections.count() == 2
     assert Person.objects.get(stands_in_for__isnull=False).stands_in_for.function == "Maire"
     client, reference = plan_pages.client_for(pcs.created_by), pcs.sections.get(content="cards").contribution.reference
     assert not re.search(r"\bD4\b", client.get(f"/s/{reference}/write/").text)  # a random token may hold it
@@ -258,7 +258,8 @@ def test_the_interview_completes_an_imported_plan_without_asking_twice() -> None
     assert "Aucun contenu" not in client.get(f"/s/{command.parent.contribution.reference}/").text
     assert plan.regimes.get().code == "pcs" and plan.scenarios.count() == 2
     assert plan.sections.filter(content__in=["directory", "refuges", "means"]).count() == 3
-    assert sorted(Refuge.objects.values_list("name", "is_open")) == [("Gymnase", False), ("Gymnase", True)]
+    assert sorted(Refuge.objects.values_list("name", "is_open")) == [("Gymnase", False)]
+    assert client.get(f"/t/{plan.territory.slug}/town/").context["has_only_private_shelters"]
     mayor = Person.objects.get(contact__name="Anne Roy")
     assert (mayor.function, mayor.rank, mayor.deputies.get().contact.name) == ("Maire", 1, "Paul Gay")
     assert Person.objects.get(rank=2).contact.email == "luc@exemple.fr"
