@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils import formats, timezone
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from boucle.after.lessons.debrief import queries, shortfalls
 from boucle.after.lessons.models import Change, Decision
@@ -103,7 +104,7 @@ def _build_people(room: Room) -> Part:
 
 def _build_shortfalls(room: Room) -> Part:
     rows = [[each.title, each.role, capfirst(each.status)] for each in shortfalls.list_shortfalls(room)]
-    return _build_table(_("Late or missed"), {_("Task"): 2, _("Role"): 1, _("Outcome"): 1}, rows)
+    return _build_table(_("Late or missed"), {pgettext("shortfall", "Subject"): 2, _("Role"): 1, _("Outcome"): 1}, rows)
 
 
 def _build_task_section(title: str, tasks: QuerySet[Task], as_of: datetime | None = None) -> Part:

@@ -4,13 +4,19 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
 
+from django.db.models import Exists, OuterRef, QuerySet, Sum
+from django.db.models.functions import Greatest
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
+from django.utils.translation import ngettext, pgettext
 
-from boucle.before.plans.models import Activation
-from boucle.during.crisis.enums import Origin
-from boucle.during.crisis.models import Room
+from boucle.before.plans.models import Activation, Recipient
+from boucle.during.crisis.enums import Instruction, Origin, PartyStatus
+from boucle.during.crisis.models import AlertCall, LogEntry, Party, Room, Signal
+from boucle.during.crisis.people import engine as people_engine
+from boucle.during.crisis.people import queries as people_queries
+from boucle.during.crisis.signals import queue
+from boucle.during.crisis.signals.actions.triage import EMERGENCY_SERVICES
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.tasks import engine
 from boucle.foundation.tasks.enums import TaskStatus
@@ -24,11 +30,19 @@ class Shortfall:
     url: str
     role: str = ""
     is_from_plan: bool = False  # its title holds no personal data, so a published debrief may quote it
+    is_danger: bool = False  # somebody may have been left in danger
 
 
 def list_shortfalls(room: Room) -> list[Shortfall]:
-    """Return unread injects, missed deadlines with the longest delay first, then the other tasks that were not done."""
-    return [*_iter_unread_injects(room), *_iter_tasks(room)]
+    """Return what was missed, gravest first: emergencies, people, unread injects, then tasks."""
+    emergencies = _list_unanswered_emergencies(room)
+    return [
+        *map(_describe_emergency, emergencies),
+        *_iter_residents(room),
+        *_iter_silent_team(room),
+        *_iter_unread_injects(room, emergencies),
+        *_iter_tasks(room, emergencies),
+    ]
 
 
 def find_end(room: Room) -> datetime:
@@ -37,14 +51,75 @@ def find_end(room: Room) -> datetime:
     return ended_at or room.situation.closed_at or clock.now()
 
 
-def _iter_unread_injects(room: Room) -> Iterator[Shortfall]:
-    unread = room.messages.filter(origin=Origin.INJECT, is_unread=True).order_by("id")
+def _list_unanswered_emergencies(room: Room) -> list[Signal]:
+    """Return the open emergencies that no team dealt with, and that nobody passed to the emergency services."""
+    done = Task.objects.filter(signals=OuterRef("pk"), status=TaskStatus.DONE)
+    passed = LogEntry.objects.filter(signal=OuterRef("pk"), recipient=EMERGENCY_SERVICES, strike=None)
+    signals = room.signals.filter(queue.OPEN, queue.URGENT, ~Exists(done), ~Exists(passed))
+    return list(signals.prefetch_related("tasks").order_by("first_at", "id"))
+
+
+def _describe_emergency(signal: Signal) -> Shortfall:
+    roles = ", ".join(dict.fromkeys(task.role for task in signal.tasks.all() if task.role))
+    url = reverse("crisis:signal", args=[signal.room_id, signal.pk])
+    return Shortfall(signal.title, _("emergency not dealt with"), url, roles, is_danger=True)
+
+
+def _iter_residents(room: Room) -> Iterator[Shortfall]:
+    """Yield counts only: names stay on the list of people, which logs who reads them."""
+    url = reverse("crisis:people", args=[room.pk])
+    parties = people_queries.select_parties(room.situation)
+    # `status`, unlike `current`, does not go back to "to warn" when good news grows old.
+    unwarned = parties.filter(status=PartyStatus.TO_WARN).exclude(instruction=Instruction.RETURN)
+
+    if count := _count_people(parties.filter(status__in=people_engine.EMERGENCIES)):
+        title = ngettext("%(count)d person missing or to rescue", "%(count)d people missing or to rescue", count)
+        yield Shortfall(title % {"count": count}, _("not known to be safe"), url, is_danger=True)
+    if count := _count_people(unwarned.filter(people_queries.IS_NAMED)):
+        title = ngettext("%(count)d person to warn", "%(count)d people to warn", count)
+        yield Shortfall(title % {"count": count}, _("no contact made"), url, is_danger=True)
+    if count := unwarned.filter(people_queries.IS_ADDRESS).count():
+        title = ngettext("%(count)d address to evacuate", "%(count)d addresses to evacuate", count)
+        yield Shortfall(title % {"count": count}, _("no contact made"), url, is_danger=True)
+    if count := _count_unreached_subscribers(room):
+        title = ngettext("%(count)d subscriber to alert by phone", "%(count)d subscribers to alert by phone", count)
+        alerts_url = reverse("crisis:alerts", args=[room.pk])
+        yield Shortfall(title % {"count": count}, _("no contact made"), alerts_url, is_danger=True)
+
+
+def _count_people(parties: QuerySet[Party]) -> int:
+    """An address, whose occupants are not known, stands for one person."""
+    return int(parties.aggregate(count=Sum(Greatest("headcount", 1), default=0))["count"])
+
+
+def _count_unreached_subscribers(room: Room) -> int:
+    """Leave out those who are on the list of people, which counts them already."""
+    calls = AlertCall.objects.filter(alert__room=room)
+    reached = calls.filter(subscriber=OuterRef("subscriber"), is_reached=True)
+    listed = Party.objects.filter(situation=room.situation, subscriber=OuterRef("subscriber"))
+    return calls.filter(~Exists(reached), ~Exists(listed)).order_by().values("subscriber").distinct().count()
+
+
+def _iter_silent_team(room: Room) -> Iterator[Shortfall]:
+    called = Recipient.objects.filter(activation__situation=room.situation, call_at__lte=find_end(room))
+    silent = list(called.filter(answer="", reached_at=None).select_related("user"))
+    if silent:
+        title = ngettext("%(count)d member of the crisis team", "%(count)d members of the crisis team", len(silent))
+        url = reverse("plans:board", args=[silent[0].activation_id])
+        yield Shortfall(
+            title % {"count": len(silent)}, _("no answer to the call-out"), url, ", ".join(map(str, silent))
+        )
+
+
+def _iter_unread_injects(room: Room, listed: list[Signal]) -> Iterator[Shortfall]:
+    unread = room.messages.filter(origin=Origin.INJECT, is_unread=True).exclude(signal__in=listed).order_by("id")
     for text, signal in unread.values_list("text", "signal"):
         url = reverse("crisis:signal", args=[room.pk, signal])
         yield Shortfall(text.partition("\n")[0], _("inject not read"), url)
 
 
-def _iter_tasks(room: Room) -> Iterator[Shortfall]:
+def _iter_tasks(room: Room, listed: list[Signal]) -> Iterator[Shortfall]:
+    """Yield rescues, then the longest delays. The tasks of the `listed` emergencies would repeat them."""
     end = find_end(room)
 
     def count_late_minutes(task: Task) -> int:
@@ -53,8 +128,8 @@ def _iter_tasks(room: Room) -> Iterator[Shortfall]:
             return 0
         return max(1, int((at - task.due_at).total_seconds() // 60))
 
-    tasks = room.situation.tasks.select_related("origin").order_by("id")
-    for task in sorted(tasks, key=count_late_minutes, reverse=True):
+    tasks = room.situation.tasks.exclude(signals__in=listed).select_related("origin").order_by("id")
+    for task in sorted(tasks, key=lambda each: (each.is_rescue, count_late_minutes(each)), reverse=True):
         minutes = count_late_minutes(task)
         if task.status != TaskStatus.DONE and task.evidence and not task.is_refused:
             status = _("not confirmed as done")

@@ -23,8 +23,7 @@ def build_progress_chart(board: Board) -> Figure:
 
 def build_outcome_chart(stats: ActivationStats) -> Figure:
     tally = stats.tally
-    headline = _("%(done)s done out of %(total)s") % {"done": tally.done, "total": tally.total - tally.dropped}
-    headline += _(", %(dropped)s dropped") % {"dropped": tally.dropped} if tally.dropped else ""
+    headline = _("%(done)s done out of %(total)s") % {"done": tally.done, "total": tally.total}
     headline += _(", %(late)s of them late") % {"late": tally.late_done} if tally.late_done else ""
     return _build_role_chart("outcome", headline, _("One bar per role, as of closing."), stats.by_role)
 
@@ -34,7 +33,7 @@ def _build_role_chart(key: str, headline: str, reading: str, roles: Roles) -> Fi
         pgettext("tasks", "done"),
         pgettext("tasks", "under way"),
         pgettext("tasks", "late"),
-        pgettext("tasks", "to do"),
+        pgettext("tasks", "not done"),
     )
     return Figure(
         key=key,
@@ -72,19 +71,16 @@ def _format_role(role: str) -> str:
 
 
 def _format_tally(tally: TaskCounts) -> str:
-    text = _("%(done)s of %(total)s") % {"done": tally.done, "total": tally.total - tally.dropped}
-    text += _(", %(dropped)s dropped") % {"dropped": tally.dropped} if tally.dropped else ""
+    text = _("%(done)s of %(total)s") % {"done": tally.done, "total": tally.total}
     return text + (_(", %(late)s late") % {"late": tally.late_open} if tally.late_open else "")
 
 
 def _compute_shares(tally: TaskCounts) -> list[float]:
-    """Return the done, under way, late and remaining shares of the tasks that were not dropped."""
-    total = tally.total - tally.dropped
-    if not total:
-        return [0.0, 0.0, 0.0, 0.0]
+    """Return the done, under way, late and remaining shares. Dropped tasks are not done, so they remain."""
     late = min(tally.late_open, tally.open)
     under_way = min(tally.under_way, tally.open - late)
-    return [part / total for part in (tally.done, under_way, late, tally.open - late - under_way)]
+    remaining = tally.total - tally.done - under_way - late
+    return [part / tally.total for part in (tally.done, under_way, late, remaining)]
 
 
 def _build_role_row(role: str, tally: TaskCounts) -> list[str | float]:
