@@ -8,7 +8,8 @@ A *regime* is a legal checklist, and its *points* are the requirements that sect
 event, such as the plan's adoption. A *clock* is a legal deadline counted from milestones.
 
 A *measure* is what a role must do in a crisis. A *scenario* groups measures and *injects*, the fictional events of an
-exercise. Its *activation* opens a situation with one task per measure, and ends with a *debrief*.
+exercise. Its *activation* opens a situation with one task per measure, and ends with a *debrief*. A *standing duty* is
+a measure that lasts the whole crisis: its role's holder is reminded of it, and it is never a task.
 
 An *approach* (stored as `model`) is one of four ways to plan. A *placement* is where a person puts an approach on a
 two-axis chart.

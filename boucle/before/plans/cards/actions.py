@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from boucle.before.plans.cards import engine
 from boucle.before.plans.models import Card, Entry, Measure, Scenario
 
-DERIVED_FIELDS = ("title", "detail", "minutes", "role", "discipline", "position")
+DERIVED_FIELDS = ("title", "detail", "minutes", "moment", "role", "discipline", "position")
 
 
 def create_measures(entries: Sequence[Entry]) -> None:

@@ -1,19 +1,43 @@
-"""Parse one line of an action card into a task's title, detail and deadline."""
+"""Convert between one line of an action card and a task's title, detail and deadline."""
 
 import re
 from typing import Any
 
 MAX_TITLE_LENGTH = 160
-DELAY_PATTERN = re.compile(r"\s*\((?:(\d{1,3})\s*h\s*(\d{1,2})?|(\d{1,4})\s*min)\)\.?$")
+# Written in place of a deadline, in the plan's language, this marks a standing duty. Since it is part of the text, it
+# prints, and survives a copy or a Word export.
+STANDING_MARKS = {"fr": "en continu", "en": "ongoing"}
+DELAY_PATTERN = re.compile(
+    r"\s*\((?:(?P<hours>\d{1,3})\s*h\s*(?P<rest>\d{1,2})?|(?P<minutes>\d{1,4})\s*min"
+    rf"|(?P<mark>(?i:{'|'.join(STANDING_MARKS.values())})))\)\.?$"
+)
 
 
 def parse_step(step: str) -> dict[str, Any]:
-    """Return a step's title, detail and deadline. The deadline comes last, as in “(30 min)” or “(1 h 30)”."""
+    """Return a step's title, detail and deadline. The deadline comes last: “(30 min)”, “(1 h 30)” or “(en continu)”."""
     delay = DELAY_PATTERN.search(step)
-    title = (step[: delay.start()] if delay else step) or step
-    is_long = len(title) > MAX_TITLE_LENGTH
-    return {
-        "title": f"{title[: MAX_TITLE_LENGTH - 1]}…" if is_long else title,
-        "detail": title if is_long else "",
-        "minutes": int(delay[1] or 0) * 60 + int(delay[2] or delay[3] or 0) if delay else None,
-    }
+    fields: dict[str, Any] = {"title": step, "detail": "", "minutes": None, "moment": ""}
+    if delay:
+        fields["title"] = step[: delay.start()] or step
+    if delay and delay["mark"]:
+        fields["moment"] = delay["mark"]
+    elif delay:
+        fields["minutes"] = int(delay["hours"] or 0) * 60 + int(delay["rest"] or delay["minutes"] or 0)
+    if len(fields["title"]) > MAX_TITLE_LENGTH:
+        fields["detail"] = fields["title"]
+        fields["title"] = f"{fields['detail'][: MAX_TITLE_LENGTH - 1]}…"
+    return fields
+
+
+def format_step(text: str, minutes: int | None, moment: str) -> str:
+    """Return the line that `parse_step` reads back."""
+    if minutes is None:
+        return f"{text} ({moment})" if moment else text
+    hours, rest = divmod(minutes, 60)
+    if not hours:
+        return f"{text} ({rest} min)"
+    return f"{text} ({hours} h {rest:02})" if rest else f"{text} ({hours} h)"
+
+
+def is_standing(minutes: int | None, moment: str) -> bool:
+    return minutes is None and moment.lower() in STANDING_MARKS.values()

@@ -28,7 +28,7 @@ class Recipient(models.Model):
     contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
     function = models.CharField(max_length=160, blank=True)
     service_phone = models.CharField(max_length=30, blank=True)
-    roles = models.JSONField(default=list)  # the roles of the tasks assigned to this person
+    roles = models.JSONField(default=list)  # the roles of this person's tasks and standing duties
     email = models.ForeignKey(OutgoingEmail, models.SET_NULL, null=True, blank=True, related_name="+")
     sms = models.ManyToManyField(OutgoingSms, blank=True, related_name="+")  # one for each of their mobiles
     reached_at = models.DateTimeField(null=True, blank=True)

@@ -9,6 +9,7 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
+from boucle.before.plans.cards import engine as cards_engine
 from boucle.before.plans.enums import Content, Discipline, Hazard
 from boucle.before.plans.models.plan import Plan
 from boucle.foundation.lifecycle.enums import State
@@ -133,7 +134,7 @@ class StaffText(models.Model):
 
 
 class Measure(models.Model):
-    """An action that a role must take in a crisis. It becomes a task when its scenario is activated."""
+    """An action that a role must take in a crisis. Unless it is a standing duty, it becomes a task on activation."""
 
     section = models.ForeignKey(Section, models.CASCADE, related_name="measures")
     # Set if the measure is a step of this action card. It is then derived from the card, and edited only there.
@@ -143,7 +144,7 @@ class Measure(models.Model):
     detail = models.TextField(max_length=2000, blank=True)  # Markdown
     role = models.CharField(max_length=60)
     discipline = models.CharField(max_length=7, choices=Discipline.choices, blank=True)
-    moment = models.CharField(max_length=60, blank=True)  # free text: "before 4 p.m.", "the evening before"
+    moment = models.CharField(max_length=60, blank=True)  # free text: "before 4 p.m.", "en continu"
     minutes = models.IntegerField(null=True, blank=True)  # deadline after activation; None: no deadline
     is_retired = models.BooleanField(default=False)  # skipped by new activations
 
@@ -159,3 +160,8 @@ class Measure(models.Model):
 
     def __str__(self) -> str:
         return self.title
+
+    @property
+    def is_standing(self) -> bool:
+        """Whether it lasts the whole crisis, such as keeping the log, so that nobody could ever tick it."""
+        return cards_engine.is_standing(self.minutes, self.moment)

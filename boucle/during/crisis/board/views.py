@@ -49,6 +49,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
     shortcuts = {
         "entry_key": ids.uuid7(),
         "first_steps": reader.get("first steps", lambda: key_figures.get_first_steps(room)),
+        "role_cards": team_queries.list_own_role_cards(reader, room, ctx.user, ctx.seat),
         "seat_places": [each for each in role_seats if each.seats != [ctx.seat]],
     }
     return render_room(request, ctx, "crisis/board/board.html", context | shortcuts)

@@ -3,9 +3,11 @@
 from collections import defaultdict
 from dataclasses import dataclass
 
-from boucle.before.plans.activation import recipients
+from boucle.before.plans.activation import duties, recipients
 from boucle.during.crisis.models import FieldMember, Message, Room, Seat
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
+from boucle.foundation.live.summaries import Reader
 from boucle.foundation.tasks.models import Task
 
 MAX_TASK_MESSAGES = 20
@@ -21,6 +23,16 @@ def list_roles(room: Room) -> list[str]:
         *(person.function[:60] for person in (recipients.list_people(plan) if plan else ())),
     ]
     return sorted({text.fold(role): role for role in reversed(roles) if role}.values(), key=text.fold)
+
+
+def list_own_role_cards(reader: Reader, room: Room, user: User, seat: Seat | None) -> list[duties.RoleCard]:
+    """Return the standing duties of the role that a member took in the room, and of those that the plan gives them."""
+    cards = reader.get("role cards", lambda: duties.list_role_cards(room.pk))
+    if not cards:
+        return []
+    planned = reader.get("planned roles", lambda: duties.get_roles_by_member(room.pk))
+    taken = [seat.role] if seat else []
+    return duties.select_cards(cards, [*taken, *planned.get(user.pk, [])])
 
 
 def list_task_messages(task: Task) -> list[str]:

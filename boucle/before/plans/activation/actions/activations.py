@@ -55,7 +55,7 @@ def activate_scenario(
     form_key: UUID | None = None,
     plays_alone: bool = False,
 ) -> Activation:
-    """Open a situation, create one task per measure of the scenario, and alert the plan's contacts.
+    """Open a situation, create the scenario's tasks, and alert the plan's contacts.
 
     Task deadlines count from `starts_at`, which defaults to now. With `plays_alone`, an exercise's injects (fictional
     events) play automatically. Idempotent on `form_key`.
@@ -96,7 +96,8 @@ def activate_cell(
     territory's members. With `plays_alone`, an exercise's injects (fictional events) play automatically.
     """
     measures = list(queries.list_active_measures(scenario)) if scenario else []
-    drafts = [_build_task_draft(measure, start) for measure in measures]
+    tasked = [measure for measure in measures if not measure.is_standing]
+    drafts = [_build_task_draft(measure, start) for measure in tasked]
     tasks = tasks_actions.create_tasks(territory=situation.territory, drafts=drafts, by=user, situation=situation)
     activation = Activation.objects.create(
         scenario=scenario,
@@ -108,7 +109,7 @@ def activate_cell(
     )
     action_recorded.send(sender=None, situation=situation, text=_format_activation(activation, tasks), user=user)
     stand_down.cancel_superseded(situation)
-    alert_people(activation=activation, measure_tasks=list(zip(measures, tasks, strict=True)), by=user)
+    alert_people(activation=activation, measures=measures, measure_tasks=list(zip(tasked, tasks, strict=True)), by=user)
     return activation
 
 

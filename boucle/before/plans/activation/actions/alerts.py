@@ -35,11 +35,14 @@ MeasureTasks = Sequence[tuple[Measure, Task]]
 
 
 @transaction.atomic
-def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: User) -> None:
-    """Create the activation's recipients, email each of them once, and start the SMS call-out."""
+def alert_people(*, activation: Activation, measures: Sequence[Measure], measure_tasks: MeasureTasks, by: User) -> None:
+    """Create the activation's recipients, email each of them once, and start the SMS call-out.
+
+    `measures` includes standing duties: a role that has no task is still called out.
+    """
     territory, email_context = activation.situation.territory, _build_email_context(activation)
     plan = activation.plan or find_own_plan(territory)
-    recipients, listed = _create_recipients(activation, plan, measure_tasks, by)
+    recipients, listed = _create_recipients(activation, plan, measures, by)
     call_out.arrange_deputies(listed, at=activation.started_at)
     call_out.carry_over_answers(activation, recipients)
     own_tasks = {
@@ -66,7 +69,7 @@ def alert_people(*, activation: Activation, measure_tasks: MeasureTasks, by: Use
 
 
 def _create_recipients(
-    activation: Activation, plan: Plan | None, measure_tasks: MeasureTasks, by: User
+    activation: Activation, plan: Plan | None, measures: Sequence[Measure], by: User
 ) -> tuple[list[Recipient], list[tuple[ListedPerson, Recipient]]]:
     """Create one recipient per person.
 
@@ -83,7 +86,7 @@ def _create_recipients(
     accounts = match_accounts(people, list(members), territory.country)
     listed, starter = [], identify(by, territory.country)
     for index, person in enumerate(people):
-        roles = sorted({task.role for measure, task in measure_tasks if person.is_responsible_for(measure)})
+        roles = sorted({measure.role for measure in measures if person.is_responsible_for(measure)})
         if index in accounts or person.email or roles or person.is_on_call_list or person.stands_in_for_id:
             recipient = members.pop(accounts[index]) if index in accounts else Recipient(activation=activation)
             recipient.contact, recipient.function = person.contact, person.function

@@ -10,7 +10,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from boucle.before.plans import rules
-from boucle.before.plans.activation import board, charts, queries
+from boucle.before.plans.activation import board, charts, duties, queries
 from boucle.before.plans.activation import rules as activation_rules
 from boucle.before.plans.activation.actions import activations, call_out
 from boucle.before.plans.activation.forms import EndActivationForm
@@ -77,10 +77,12 @@ def _build_live_board_context(
     )
     show = request.GET.get("show", "")
     own_roles = {name for each in people if each.user_id == user.pk for name in each.roles}
+    role_cards = duties.list_role_cards(situation.pk) if own_roles else []
     return {
         "situation": situation,
         "activation": activation,
         "plan": activation.plan if activation else None,
+        "role_cards": duties.select_cards(role_cards, own_roles),
         "board": shown,
         "lanes": board.select_lanes(shown, own_roles, show=show),
         "shows_finished": show == "finished",
@@ -114,7 +116,7 @@ def mark_reached(request: MemberRequest, number: int) -> HttpResponseBase:
 
 def _format_board_summary(board: board.Board) -> str:
     tally = board.tally
-    text = _("%(done)s done out of %(total)s") % {"done": tally.done, "total": tally.total - tally.dropped}
+    text = _("%(done)s done out of %(total)s") % {"done": tally.done, "total": tally.total}
     return text + (_(", %(late)s late") % {"late": tally.late_open} if tally.late_open else "") + "."
 
 

@@ -8,6 +8,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
+from boucle.before.plans.activation import duties
 from boucle.before.plans.activation.actions import call_out
 from boucle.before.plans.models import Recipient
 from boucle.foundation.situations.views import layout
@@ -52,5 +53,6 @@ def answer_call_out(request: HttpRequest, token: str) -> HttpResponseBase:
         "is_over": is_over,
         "delays": DELAYS_MINUTES,
         "tasks_path": tasks_path,
+        "role_cards": [] if is_over else duties.select_cards(duties.list_role_cards(situation.pk), recipient.roles),
     }
     return render(request, "plans/active/call_out.html", context)

@@ -115,7 +115,7 @@ def confirm_activation(request: MemberRequest, slug: str, number: int) -> HttpRe
         "plan": plan,
         "scenario": scenario,
         "form": form,
-        "measures": list(queries.list_active_measures(scenario)),
+        "measures": [each for each in queries.list_active_measures(scenario) if not each.is_standing],
         "has_injects": queries.list_injects(scenario).exists(),
         "history": queries.get_scenario_history(scenario),
         "has_sms_gateway": sms_queries.has_gateway(),
