@@ -11,7 +11,9 @@ from boucle.after.lessons.models import Lesson, Testimony
 from boucle.after.lessons.reviews import actions as reviews_actions
 from boucle.after.lessons.steps.actions import changes, decisions, lessons
 from boucle.after.lessons.testimonies import actions as testimonies_actions
-from boucle.before.plans.models import Plan
+from boucle.before.plans.models import Plan, Scenario
+from boucle.before.plans.notes.tasks.actions import propose_task
+from boucle.before.plans.notes.tasks.queries import PlannedTask
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.demo.plans.context import days_ago
 from boucle.foundation.accounts.models import User
@@ -188,6 +190,9 @@ def _finish_task(context: SeedContext, content: dict[str, Any]) -> None:
 
 def _seed_change(context: SeedContext, key: str, content: dict[str, Any]) -> None:
     lesson = context.lesson(key)
+    if "task" in content:
+        _seed_plan_task(context, lesson, content["task"])
+        return
     if "section" not in content:
         fields = {"words": content["words"], "evidence": content["evidence"]}
         changes.record_change(lesson=lesson, user=context.user, target=Target(content["target"]), **fields)
@@ -200,6 +205,12 @@ def _seed_change(context: SeedContext, key: str, content: dict[str, Any]) -> Non
         ).contribution
     versions = (section.number - 1, section.number)
     changes.record_change(lesson=lesson, user=context.user, target=Target.SECTION, section=section, revisions=versions)
+
+
+def _seed_plan_task(context: SeedContext, lesson: Lesson, content: dict[str, Any]) -> None:
+    scenario = Scenario.objects.get(activations__situation=context.event)
+    task = PlannedTask(**content, scenarios=[scenario.pk])
+    propose_task(plan=scenario.plan, user=context.user, source=lesson.contribution, task=task, accept=True)
 
 
 def _mark_lesson_done(context: SeedContext, key: str) -> None:

@@ -60,6 +60,7 @@ class Target(models.TextChoices):
     """The kind of thing that is changed because of a lesson."""
 
     SECTION = "section", _("a section of a plan")
+    TASK = "task", _("a task of a plan")
     RULE = "rule", _("a rule, an agreement")
     TRAINING = "training", _("training")
     EQUIPMENT = "equipment", _("equipment")

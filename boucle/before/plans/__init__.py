@@ -2,7 +2,7 @@
 
 A *plan* is a tree of *sections*. Each section is a contribution with a public text, a staff-only text and a review
 date. It may also hold *entries*, the rows of a structured list such as risks, shelters or the phone directory. A *note*
-is a public comment or a proposed change on a section.
+is a public comment, or a proposed change to a section's text or tasks.
 
 A *regime* is a legal checklist, and its *points* are the requirements that sections cover. A *milestone* is a dated
 event, such as the plan's adoption. A *clock* is a legal deadline counted from milestones.

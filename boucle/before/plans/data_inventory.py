@@ -66,7 +66,7 @@ declare(
     Table("plans.Message", text="title text", territory=SECTION),
     Table("plans.Reserve", text="name skills meeting_point", territory=SECTION),
     Table("plans.Return", text="title service detail", territory=SECTION),
-    Table("plans.Note", text="passage proposed answer", territory=SECTION),
+    Table("plans.Note", text="passage proposed task former_task answer", territory=SECTION),
     Table("plans.Section", text="holder evidence", territory="plan__territory"),
     Table("plans.Milestone", text="note", territory="plan__territory"),
     Table("plans.Plan", text="introduction", territory="territory"),

@@ -66,9 +66,9 @@ def test_keeping_the_log_is_on_the_role_card_and_is_neither_a_task_nor_a_miss(vi
     assert not situation.tasks.filter(due_at=None).exists()
     assert LOG not in [each.title for each in shortfalls.list_shortfalls(room)]
     client, url = plan_pages.client_for(user), reverse("crisis:board", args=[room.pk])
+    assert "Signaler les moyens qui manquent" in client.get(url).text  # the coordinator holds every vacant role
+    crisis_actions.take_seat(room=room, user=user, role="secrétariat")
     assert "Signaler les moyens qui manquent" not in client.get(url).text
-    crisis_actions.take_seat(room=room, user=user, role="logistique")
-    assert "Signaler les moyens qui manquent" in client.get(url).text
     card = read_main(client.get(url)).get("region", "Mon rôle : Secrétariat")
     assert [each.text for each in card.all("listitem")] == [
         LOG,

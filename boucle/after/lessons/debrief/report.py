@@ -13,6 +13,7 @@ from django.utils.translation import pgettext
 
 from boucle.after.lessons.debrief import queries, shortfalls
 from boucle.after.lessons.models import Change, Decision
+from boucle.before.plans.notes.tasks import queries as task_queries
 from boucle.during.crisis.board import debrief as board_debrief
 from boucle.during.crisis.enums import EntryKind, Priority
 from boucle.during.crisis.models import Room
@@ -184,6 +185,8 @@ def _format_decision(decision: Decision | None) -> str:
 
 
 def _format_change(change: Change) -> str:
+    if change.note and (task := task_queries.build_task_change(change.note)):
+        return f"{capfirst(change.get_target_display())}, {change.words}\n{task.after}"
     if change.section is None:
         return f"{change.words}\n{change.evidence}"
     text = _("Section “%(title)s”, from version %(before)s to %(after)s")

@@ -73,6 +73,8 @@ class Change(models.Model):
     section = models.ForeignKey(Contribution, models.PROTECT, null=True, blank=True, related_name="lesson_changes")
     before = models.PositiveIntegerField(null=True, blank=True)  # section revision numbers
     after = models.PositiveIntegerField(null=True, blank=True)
+    # The accepted proposal of a task. It has the details, which only the plan's crisis staff may read.
+    note = models.ForeignKey("plans.Note", models.SET_NULL, null=True, blank=True, related_name="+")
     words = models.CharField(max_length=500, blank=True)  # description, when not a section
     evidence = models.CharField(max_length=1000, blank=True)  # a report, an invoice, an attendance sheet
     on = models.DateField()

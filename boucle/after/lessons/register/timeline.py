@@ -14,6 +14,7 @@ from boucle.before.plans import queries as plans_queries
 from boucle.before.plans import rules as plans_rules
 from boucle.before.plans.notes import queries as notes_queries
 from boucle.before.plans.notes import targets
+from boucle.before.plans.notes.tasks import queries as task_queries
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.commons.moderation.queries import versions
 from boucle.foundation.accounts import queries as accounts_queries
@@ -36,6 +37,7 @@ class ChangeDisplay:
     pieces: Sequence[moderation_engine.DiffChunk]
     title: str
     url: str
+    task: task_queries.TaskChange | None = None  # for the plan's crisis staff
 
     @property
     def is_new(self) -> bool:
@@ -80,7 +82,7 @@ def build_timeline(lesson: Lesson, user: accounts_queries.AnyUser) -> LessonTime
         tasks=list(Task.objects.filter(origin=lesson.pk).select_related("owner", "ended_by")),
         changes=[
             _build_change_display(change, user)
-            for change in lesson.changes.select_related("section__section__plan")
+            for change in lesson.changes.select_related("section__section__plan", "note__section__plan")
             if change.section is None or _can_see_changes(change.section, user)
         ],
         checks=list(lesson.checks.select_related("event", "by")),
@@ -102,6 +104,10 @@ def _can_see_changes(section: Contribution, user: accounts_queries.AnyUser) -> b
 
 
 def _build_change_display(change: Change, user: accounts_queries.AnyUser) -> ChangeDisplay:
+    if change.note and plans_rules.is_staff(change.note.section.plan, user):
+        section = change.note.taken_into or change.note.section
+        url = plans_queries.build_section_url(section.contribution.reference)
+        return ChangeDisplay(change, (), "", url, task_queries.build_task_change(change.note))
     if change.section is None:
         return ChangeDisplay(change, (), "", "")
     before, after = change.before or 0, change.after or 0

@@ -26,7 +26,7 @@ class ChangeForm(forms.Form):
 
     target = forms.ChoiceField(
         label=gettext_lazy("What changed"),
-        choices=Target.choices,
+        choices=[(each.value, each.label) for each in Target if each != Target.TASK],  # only a proposal changes a task
         widget=forms.RadioSelect,
         error_messages={"required": gettext_lazy("Enter what changed.")},
     )

@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from boucle.before.plans.enums import NoteResolution, NoteType, Speaker
-from boucle.before.plans.models.section import Section
+from boucle.before.plans.models.section import Measure, Section
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import LinkType, Origin, State
 from boucle.foundation.lifecycle.models import Contribution, KindQuerySet
@@ -29,6 +29,10 @@ class Note(models.Model):
     type = models.CharField(max_length=6, choices=NoteType.choices, default=NoteType.REMARK, db_column="variety")
     passage = models.CharField(max_length=300, blank=True)  # quoted from the section
     proposed = models.TextField(max_length=8000, blank=True)  # Markdown: replacement text
+    # Set if it proposes a task rather than a text: see `notes.tasks.queries.PlannedTask`. `proposed` is then its title.
+    task = models.JSONField(null=True, blank=True)
+    former_task = models.JSONField(null=True, blank=True)  # dated copy of the task that it changes
+    measure = models.ForeignKey(Measure, models.SET_NULL, null=True, blank=True, related_name="+")
     speaker = models.CharField(max_length=8, choices=Speaker.choices, default=Speaker.RESIDENT)
     resolution = models.CharField(
         max_length=8, choices=NoteResolution.choices, default=NoteResolution.WAITING, db_column="fate"
@@ -72,6 +76,14 @@ class Note(models.Model):
     @property
     def is_public(self) -> bool:
         return self.contribution.is_public and self.section.plan.is_public
+
+    @property
+    def changes_text(self) -> bool:
+        return self.type == NoteType.CHANGE and self.task is None
+
+    @property
+    def type_label(self) -> str:
+        return str(_("proposed task") if self.task else self.get_type_display())
 
     @property
     def awaits_moderation(self) -> bool:

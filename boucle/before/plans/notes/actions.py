@@ -97,26 +97,58 @@ def propose_change(
     section.contribution = record.lock(section.contribution)
     if not rules.can_see(section, user):
         rules.check_staff(section.plan, user)
-    by = lifecycle_rules.Principal(user=user)
     is_moderated = section.is_public and source.is_public and not rules.can_write(section, user)
     fields = {"proposed": core_text.clean(proposed), "speaker": Speaker.OTHER}
+    content = _build_first_content(section, revision, NoteType.CHANGE, reason, fields)
+    origin = Origin.FORM if is_moderated else Origin.STAFF
+    note = _create_proposal(section, user, source, content, origin, form_key, on_created)
+    return _accept_unless_conflicting(note, user) if accept else note
+
+
+@transaction.atomic
+def propose_to_staff(
+    *,
+    section: Section,
+    user: User,
+    source: Contribution,
+    proposed: str,
+    fields: dict[str, Any],
+    form_key: UUID | None,
+    on_created: Callable[[Contribution], object] | None,
+) -> Note:
+    """Create a proposal that changes no text, and is never published. `fields` are the note's own columns."""
+
+    def complete(contribution: Contribution) -> None:
+        Note.objects.filter(pk=contribution.pk).update(**fields)
+        if on_created is not None:
+            on_created(contribution)
+
+    content = _build_first_content(section, None, NoteType.REMARK, proposed, {"speaker": Speaker.OTHER})
+    content |= {"variety": NoteType.CHANGE, "proposed": proposed}
+    return _create_proposal(section, user, source, content, Origin.STAFF, form_key, complete)
+
+
+def _create_proposal(
+    section: Section,
+    user: User,
+    source: Contribution,
+    content: dict[str, Any],
+    origin: Origin,
+    form_key: UUID | None,
+    on_created: Callable[[Contribution], object] | None,
+) -> Note:
+    by = lifecycle_rules.Principal(user=user)
     result = lifecycle_actions.propose(
-        kind="note",
-        territory=section.plan.territory,
-        content=_build_first_content(section, revision, NoteType.CHANGE, reason, fields),
-        by=by,
-        origin=Origin.FORM if is_moderated else Origin.STAFF,
-        form_key=form_key,
+        kind="note", territory=section.plan.territory, content=content, by=by, origin=origin, form_key=form_key
     )
     if result.is_new:
-        if not is_moderated:
+        if origin == Origin.STAFF:
             record.clear_assignment(result.contribution)
             result.contribution.save()
         lifecycle_actions.create_link(source=result.contribution, target=source, type=LinkType.LEARNT_FROM, by=by)
         if on_created is not None:
             on_created(result.contribution)
-    note = queries.list_notes().get(pk=result.contribution.pk)
-    return _accept_unless_conflicting(note, user) if accept else note
+    return queries.list_notes().get(pk=result.contribution.pk)
 
 
 def _accept_unless_conflicting(note: Note, user: User) -> Note:
@@ -177,7 +209,7 @@ def answer_note(
         raise NotAllowedError(_("Select the outcome: answered, incorporated or declined."))
     if not words:
         raise NotAllowedError(_("Give the author a reason."))
-    locked = _lock_note(note, user, note_seen)
+    locked = lock_note(note, user, note_seen)
     if locked.resolution == NoteResolution.TAKEN:
         raise NotAllowedError(_("This note has already been incorporated."))
     return (
@@ -206,7 +238,7 @@ def accept_note(
 
     Raises if the user cannot edit the section, or if `into` belongs to another plan.
     """
-    locked = _lock_note(note, user, note_seen)
+    locked = lock_note(note, user, note_seen)
     if locked.resolution == NoteResolution.TAKEN:  # duplicate submission
         return locked
     target = into or locked.section
@@ -214,16 +246,21 @@ def accept_note(
         raise NotAllowedError(_("This section belongs to another plan."))
     before = record.lock(target.contribution).number
     section = sections_actions.revise_section(section=target, user=user, content=content, note=why, seen=seen)
+    after = section.contribution.number
+    return mark_taken(locked, user, section, core_text.clean(words), (before, after) if after > before else None)
+
+
+def mark_taken(
+    locked: Note, user: User, section: Section, words: str = "", revisions: tuple[int, int] | None = None
+) -> Note:
+    """Close a note whose change has been made in `section`, and notify its author and its source."""
     by = lifecycle_rules.Principal(user=user)
     lifecycle_actions.create_link(source=locked.contribution, target=section.contribution, type=LinkType.CHANGES, by=by)
     locked.taken_into = section
-    after = section.contribution.number
-    return _record_answer(
-        locked, user, NoteResolution.TAKEN, core_text.clean(words), (before, after) if after > before else None
-    )
+    return _record_answer(locked, user, NoteResolution.TAKEN, words, revisions)
 
 
-def _lock_note(note: Note, user: User, note_seen: int | None) -> Note:
+def lock_note(note: Note, user: User, note_seen: int | None) -> Note:
     """`note_seen` is the note's revision that the user read: a decision must not publish words that nobody has read."""
     record.lock(note.contribution)
     locked = queries.list_notes().get(pk=note.pk)

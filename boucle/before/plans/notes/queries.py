@@ -12,6 +12,7 @@ from boucle.before.plans import queries
 from boucle.before.plans.enums import NoteResolution, NoteType, Speaker
 from boucle.before.plans.models import Note, Plan, Section
 from boucle.before.plans.notes.engine import merge, plain_text
+from boucle.before.plans.notes.tasks import queries as task_queries
 from boucle.before.plans.sections import tree
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.documents import engine as documents_engine
@@ -40,6 +41,7 @@ class NoteDisplay:
     tone: str
     pieces: Sequence[moderation_engine.DiffChunk]
     is_outdated: bool  # the section has changed since the note was written
+    task: task_queries.TaskChange | None
 
     @property
     def title(self) -> str:
@@ -81,11 +83,12 @@ def build_note_display(note: Note) -> NoteDisplay:
         tone=TONES[NoteResolution(note.resolution)],
         pieces=_diff_note(note),
         is_outdated=note.resolution != NoteResolution.TAKEN and note.revision != note.section.contribution.number,
+        task=task_queries.build_task_change(note),
     )
 
 
 def _diff_note(note: Note) -> list[moderation_engine.DiffChunk]:
-    if note.type != NoteType.CHANGE:
+    if not note.changes_text:
         return []
     return diff_wording(get_revision_text(note.section, note.revision), note.proposed)
 
@@ -127,7 +130,7 @@ def suggest_reason(note: Note) -> str:
 def list_rivals(note: Note) -> QuerySet[Note]:
     """Return the other changes that await a decision on the note's section."""
     waiting = list_unanswered_notes(note.section.plan)
-    return waiting.filter(section=note.section, type=NoteType.CHANGE).exclude(pk=note.pk)
+    return waiting.filter(section=note.section, type=NoteType.CHANGE, task__isnull=True).exclude(pk=note.pk)
 
 
 def list_unanswered_notes(plan: Plan) -> QuerySet[Note]:

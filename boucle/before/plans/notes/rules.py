@@ -19,7 +19,9 @@ def can_see(note: Note, user: AnyUser) -> bool:
         return False
     if note.awaits_moderation:
         return contribution.author_id == user.pk or rules.can_manage(plan, user)
-    return rules.is_staff(plan, user) or (contribution.author_id == user.pk and note.section.is_public)
+    if rules.is_staff(plan, user):
+        return True
+    return contribution.author_id == user.pk and note.section.is_public and note.task is None
 
 
 def list_visible_proposals(source: Contribution, user: AnyUser) -> list[Note]:
@@ -31,6 +33,8 @@ def can_publish(note: Note) -> bool:
     """A staff proposal quotes its section and its source: if it was made in private, it stays private."""
     if note.contribution.origin != Origin.STAFF:
         return True
+    if note.task is not None:  # it may quote a private action card
+        return False
     dates = (note.section.plan.opened_at, note.section.contribution.published_at)
     was_public = all(date is not None and date <= note.contribution.created_at for date in dates)
     is_into_public = note.taken_into is None or note.taken_into.contribution.is_public

@@ -1,10 +1,11 @@
-"""The sections that a proposal may change, and the one that it most likely concerns."""
+"""The plans and sections that a proposal may change, and the section that it most likely concerns."""
 
 from django.db.models import Q
 
 from boucle.before.plans import rules
 from boucle.before.plans.models import Plan
 from boucle.before.plans.sections import tree
+from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.enums import LinkType
@@ -15,13 +16,24 @@ MIN_STEM_LENGTH = 4  # shorter words are mostly articles and prepositions
 
 def list_targets(source: Contribution, user: User) -> list[tree.SectionNode]:
     """Return the sections that the user may read, in the plans of the source's territory, then within and around it."""
-    place = source.territory_id
-    near = Q(territory__inward__inside=place) | Q(territory__outward__outside=place) | Q(shared_with=place)
     nodes = []
-    for plan in sorted(Plan.objects.filter(near).distinct(), key=lambda plan: (plan.territory_id != place, plan.pk)):
+    for plan in _list_plans(source, Q()):
         if (is_staff := rules.is_staff(plan, user)) or plan.is_public:
             nodes += tree.build_tree(plan, is_staff=is_staff).nodes
     return nodes
+
+
+def list_task_plans(source: Contribution, user: User) -> list[Plan]:
+    """Return the plans that have scenarios, and whose crisis staff the user works with."""
+    plans = _list_plans(source, Q(scenarios__isnull=False))
+    return [plan for plan in plans if rules.is_staff(plan, user, Right.OPERATE)]
+
+
+def _list_plans(source: Contribution, condition: Q) -> list[Plan]:
+    place = source.territory_id
+    near = Q(territory__inward__inside=place) | Q(territory__outward__outside=place) | Q(shared_with=place)
+    plans = Plan.objects.filter(near, condition).distinct()
+    return sorted(plans, key=lambda plan: (plan.territory_id != place, plan.pk))
 
 
 def suggest_target(nodes: list[tree.SectionNode], source: Contribution, text: str) -> tree.SectionNode | None:

@@ -26,13 +26,14 @@ def list_roles(room: Room) -> list[str]:
 
 
 def list_own_role_cards(reader: Reader, room: Room, user: User, seat: Seat | None) -> list[duties.RoleCard]:
-    """Return the standing duties of the role that a member took in the room, and of those that the plan gives them."""
+    """Return the standing duties of the role that a member took in the room, or else of their roles in the plan."""
     cards = reader.get("role cards", lambda: duties.list_role_cards(room.pk))
     if not cards:
         return []
+    if seat and (taken := duties.select_cards(cards, [seat.role])):
+        return taken
     planned = reader.get("planned roles", lambda: duties.get_roles_by_member(room.pk))
-    taken = [seat.role] if seat else []
-    return duties.select_cards(cards, [*taken, *planned.get(user.pk, [])])
+    return duties.select_cards(cards, planned.get(user.pk, []))
 
 
 def list_task_messages(task: Task) -> list[str]:

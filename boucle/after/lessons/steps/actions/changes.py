@@ -60,7 +60,7 @@ def record_accepted_proposal(*, note: Note, revisions: tuple[int, int] | None, *
     The right to edit the section is enough: the lesson's managers gave their consent by proposing.
     """
     section, user = note.taken_into, note.answered_by
-    if not (revisions and section and user and note.source):
+    if not (section and user and note.source and (revisions or note.task)):
         return
     lesson = Lesson.objects.select_for_update(of=("self",)).filter(pk=note.source.pk).first()
     if lesson is None:
@@ -73,12 +73,28 @@ def record_accepted_proposal(*, note: Note, revisions: tuple[int, int] | None, *
         stages.move_lesson(lesson, Stage.DECIDED, user)
     if lesson.stage == Stage.DECIDED:
         stages.move_lesson(lesson, Stage.UNDER_WAY, user)
-    fields = {"target": Target.SECTION, "on": today, **_clean_section_fields(section.contribution, revisions)}
-    _get_or_create_change(lesson, user, fields)
+    if note.task:
+        fields = _build_task_fields(note)
+        # The link brings the lesson back when the scenario is next activated or rehearsed.
+        by = lifecycle_rules.Principal(user=user)
+        lifecycle_actions.create_link(
+            source=lesson.contribution, target=section.contribution, type=LinkType.CHANGES, by=by
+        )
+    else:
+        fields = {"target": Target.SECTION, **_clean_section_fields(section.contribution, revisions)}
+    _get_or_create_change(lesson, user, {**fields, "on": today})
+
+
+@site_language()
+def _build_task_fields(note: Note) -> dict[str, Any]:
+    """These words are public with the lesson, so they do not quote the plan."""
+    words = _("changed for future crises") if note.former_task else _("added for future crises")
+    evidence = _("proposal %(reference)s, accepted") % {"reference": note.contribution.reference}
+    return {"target": Target.TASK, "note": note, "words": words, "evidence": evidence}
 
 
 def _get_or_create_change(lesson: Lesson, user: User, fields: dict[str, Any]) -> Change:
-    key = {name: fields[name] for name in ("target", "words", "section", "after") if name in fields}
+    key = {name: fields[name] for name in ("target", "words", "section", "after", "note") if name in fields}
     existing = lesson.changes.filter(**key).first()
     if existing is not None:
         _set_changed_on_if_empty(lesson, clock.today())

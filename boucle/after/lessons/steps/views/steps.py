@@ -33,6 +33,7 @@ from boucle.after.lessons.steps.forms import (
 )
 from boucle.after.lessons.steps.verification_forms import ChangeForm, CheckForm
 from boucle.after.lessons.views import base
+from boucle.before.plans.models import Scenario
 from boucle.before.plans.notes.views import proposal
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
@@ -230,11 +231,12 @@ def _save_task(request: HttpRequest, *, due: date, key: UUID | None, **fields: A
 
 @member_view("GET", "POST")
 def propose_plan_change(request: MemberRequest, reference: str) -> HttpResponseBase:
-    """Propose a lesson as a change to a plan section."""
+    """Propose a lesson as a task or as a change to a section's text."""
     lesson, _user = base.get_managed_lesson(request, reference)
     row, url = lesson.contribution, reverse("lessons:lesson", args=[reference])
+    scenario = Scenario.objects.filter(activations__situation=lesson.event_id or 0).first()
     return proposal.proposal_page(
-        request, source=row, addition=_get_proposed_text(lesson), reason=row.title, back_url=url
+        request, source=row, addition=_get_proposed_text(lesson), reason=row.title, back_url=url, scenario=scenario
     )
 
 

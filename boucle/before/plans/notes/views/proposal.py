@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from functools import partial
+from typing import Any
 
 from django.http import Http404, HttpResponseBase
 from django.shortcuts import render
@@ -10,11 +11,13 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans import queries, rules
 from boucle.before.plans.enums import NoteResolution
-from boucle.before.plans.models import Note
+from boucle.before.plans.models import Note, Scenario
 from boucle.before.plans.notes import actions, targets
 from boucle.before.plans.notes.forms import ProposalForm
+from boucle.before.plans.notes.tasks import views as task_views
 from boucle.before.plans.notes.views import staff
 from boucle.foundation.accounts.views.current_user import MemberRequest
+from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.views import form_actions
 
@@ -27,11 +30,34 @@ def proposal_page(
     reason: str,
     back_url: str,
     on_created: Callable[[Contribution], object] | None = None,
+    scenario: Scenario | None = None,
 ) -> HttpResponseBase:
-    """Offer the section named by `?section=`, or the likeliest one, with the Markdown `addition` at its end.
+    """Offer the Markdown `addition` as a task (`?task=`) or as text. The caller checks who may speak for `source`.
 
-    Without a section, list those to choose from. The caller checks that the user may speak for `source`.
+    The page opens on a task if `source` comes from a crisis that used `scenario`.
     """
+    plans = targets.list_task_plans(source, request.user)
+    context = {"source": source, "back_url": back_url, "task_plans": plans}
+    if "task" in request.GET:
+        plan = or_404(next((each for each in plans if each.slug == request.GET.get("plan")), None))
+    elif scenario and scenario.plan in plans and not request.GET:
+        plan = scenario.plan
+    else:
+        return _text_page(request, source, addition, reason, on_created, context)
+    return task_views.task_page(
+        request, plan=plan, source=source, addition=addition, scenario=scenario, on_created=on_created, context=context
+    )
+
+
+def _text_page(
+    request: MemberRequest,
+    source: Contribution,
+    addition: str,
+    reason: str,
+    on_created: Callable[[Contribution], object] | None,
+    context: dict[str, Any],
+) -> HttpResponseBase:
+    """Offer the section named by `?section=`, or the likeliest one. Without one, list those to choose from."""
     nodes = targets.list_targets(source, request.user)
     if "section" in request.GET or request.method == "POST":
         node = next((each for each in nodes if str(each.section.pk) == request.GET.get("section")), None)
@@ -40,8 +66,7 @@ def proposal_page(
     if node is None:
         if request.method == "POST":
             raise Http404
-        context = {"nodes": nodes, "source": source, "reason": reason, "back_url": back_url}
-        return render(request, "plans/work/choose_section.html", context)
+        return render(request, "plans/work/choose_section.html", {**context, "nodes": nodes})
     section, row = node.section, node.section.contribution
     initial = {"reason": reason, "proposed": f"{row.text}\n\n{addition}".strip(), "revision": row.number}
     form = ProposalForm(form_actions.get_post_data(request), initial=initial, is_public=section.is_public)
@@ -52,11 +77,10 @@ def proposal_page(
         template="plans/work/proposal.html",
         save=lambda data: propose(**data),
         success=lambda note: staff.format_acceptance(note) if note.taken_into else _("Your proposal is saved."),
-        next_url=lambda note: _get_next_url(note, back_url, accept=form.cleaned_data["accept"]),
+        next_url=lambda note: _get_next_url(note, context["back_url"], accept=form.cleaned_data["accept"]),
         node=node,
-        source=source,
-        back_url=back_url,
         may_write=rules.can_write(section, request.user),
+        **context,
     )
 
 

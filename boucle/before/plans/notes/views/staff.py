@@ -15,6 +15,7 @@ from boucle.before.plans.notes import actions, queries
 from boucle.before.plans.notes import rules as notes_rules
 from boucle.before.plans.notes.engine import merge
 from boucle.before.plans.notes.forms import AnswerForm
+from boucle.before.plans.notes.tasks import views as task_views
 from boucle.before.plans.sections import tree
 from boucle.before.plans.sections.forms import AcceptNoteForm, get_section_initial, select_content
 from boucle.commons.moderation import engine as moderation_engine
@@ -87,6 +88,8 @@ def accept_note(request: MemberRequest, reference: str) -> HttpResponseBase:
     note, user = _get_answerable_note(request, reference)
     if note.resolution == NoteResolution.TAKEN:
         return redirect("plans:note", reference)
+    if note.task is not None:
+        return task_views.decision_page(request, note)
     targets = _list_writable_sections(note, user)
     into = _get_target_section(request, note, targets)
     initial = _get_revision_initial(note, into)
