@@ -9,6 +9,7 @@ import json
 import shutil
 import sqlite3
 from contextlib import closing
+from datetime import date
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +19,8 @@ from django.db import DatabaseError, connection, transaction
 from pytest_django import Settings
 
 from boucle.before.plans.models import Measure
+from boucle.before.town.models import HELD_MODELS, Holder, Person
+from boucle.before.town.records import types
 from boucle.during.crisis.models import LogEntry, Message, PublicAlert, SituationReport, Strike
 from boucle.during.mutual_aid.models import Match, Need
 from boucle.foundation.lifecycle.models import Contribution, Delivery
@@ -74,11 +77,27 @@ def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
         for table in tables:
             cursor.execute(f'SELECT count(*) FROM "{table}"')
             found[table] = cursor.fetchone()[0]
+    found |= count_before_merging(found)
     if not has_card_measures:  # a migration derives them from the action cards
         found["plans_measure"] -= Measure.objects.exclude(card=None).count()
     if "lifecycle_delivery" in found:
         found["lifecycle_delivery"] -= len(list_queued_by_migration())
     return found
+
+
+def count_before_merging(found: dict[str, int]) -> dict[str, int]:
+    """Exact duplicates are now one record, which each of their sections lists, and a person has one contact."""
+    rows = {each.model._meta.db_table: each.objects.filter(section__isnull=False).count() for each in types.TYPES}
+    named = sum(model.objects.filter(section__isnull=False, contact__isnull=False).count() for model in HELD_MODELS)
+    rows["lifecycle_contact"] = found["lifecycle_contact"] - Holder.objects.count() + named
+    return {table: count for table, count in rows.items() if table in found}
+
+
+def read_directory(backup: Path, folder: Path) -> set[tuple[int, str, str, str, str]]:
+    archive.extract_files(backup, folder)
+    with closing(sqlite3.connect(folder / "boucle.sqlite3")) as old:
+        columns = "section_id, function, name, phone, email"
+        return set(old.execute(f"SELECT {columns} FROM plans_person JOIN lifecycle_contact c ON c.id = contact_id"))
 
 
 def dump_rows() -> dict[str, list[Any]]:
@@ -205,12 +224,15 @@ def test_a_played_exercise_is_restored_with_its_log_still_append_only() -> None:
 
 @pytest.mark.shared
 @pytest.mark.parametrize("name", ["demo-2026-12", "demo-6cbb49f", "demo-c0bb95c", "demo-1c0b568"])
-def test_the_whole_demo_of_each_release_is_restored(name: str) -> None:
+def test_the_whole_demo_of_each_release_is_restored(name: str, tmp_path: Path) -> None:
     folder = SHARED / "data" / "released"
     expected = json.loads((folder / f"{name}.counts.json").read_text(encoding="utf-8"))
     has_card_measures = name in ("demo-c0bb95c", "demo-1c0b568")
     check_restored(restore.restore_backup(source=folder / f"{name}.backup"), has_card_measures=has_card_measures)
     assert counts(list(expected["tables"]), has_card_measures=has_card_measures) == expected["tables"]
+    held = Person.objects.filter(contact__keep_until=date.max)
+    listed = set(held.values_list("section", "function", "contact__name", "contact__phone", "contact__email"))
+    assert listed == read_directory(folder / f"{name}.backup", tmp_path) != set()
     kinds = Contribution.objects.values_list("kind", "state").order_by("kind", "state")
     found: dict[str, int] = {}
     for kind, state in kinds:

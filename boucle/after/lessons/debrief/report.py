@@ -9,9 +9,11 @@ from django.urls import reverse
 from django.utils import formats, timezone
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from boucle.after.lessons.debrief import queries, shortfalls
 from boucle.after.lessons.models import Change, Decision
+from boucle.before.plans.notes.tasks import queries as task_queries
 from boucle.during.crisis.board import debrief as board_debrief
 from boucle.during.crisis.enums import EntryKind, Priority
 from boucle.during.crisis.models import Room
@@ -103,7 +105,7 @@ def _build_people(room: Room) -> Part:
 
 def _build_shortfalls(room: Room) -> Part:
     rows = [[each.title, each.role, capfirst(each.status)] for each in shortfalls.list_shortfalls(room)]
-    return _build_table(_("Late or missed"), {_("Task"): 2, _("Role"): 1, _("Outcome"): 1}, rows)
+    return _build_table(_("Late or missed"), {pgettext("shortfall", "Subject"): 2, _("Role"): 1, _("Outcome"): 1}, rows)
 
 
 def _build_task_section(title: str, tasks: QuerySet[Task], as_of: datetime | None = None) -> Part:
@@ -183,6 +185,8 @@ def _format_decision(decision: Decision | None) -> str:
 
 
 def _format_change(change: Change) -> str:
+    if change.note and (task := task_queries.build_task_change(change.note)):
+        return f"{capfirst(change.get_target_display())}, {change.words}\n{task.after}"
     if change.section is None:
         return f"{change.words}\n{change.evidence}"
     text = _("Section “%(title)s”, from version %(before)s to %(after)s")

@@ -26,7 +26,9 @@ class ChangeForm(forms.Form):
 
     target = forms.ChoiceField(
         label=gettext_lazy("What changed"),
-        choices=Target.choices,
+        choices=[
+            (each.value, each.label) for each in Target if each not in (Target.TASK, Target.RECORD)
+        ],  # these need a proposal
         widget=forms.RadioSelect,
         error_messages={"required": gettext_lazy("Enter what changed.")},
     )

@@ -6,7 +6,7 @@ from boucle.before.plans.cards import engine
 from boucle.before.plans.models import Card, Measure, Scenario
 from boucle.before.town.models import Entry
 
-DERIVED_FIELDS = ("title", "detail", "minutes", "role", "discipline", "position")
+DERIVED_FIELDS = ("title", "detail", "minutes", "moment", "role", "discipline", "position")
 
 
 def create_measures(entries: Sequence[Entry]) -> None:

@@ -38,6 +38,7 @@ class CardForm(EntryForm):
         help_text=gettext_lazy(
             "Scenarios can use these steps as tasks. Begin with a verb,"
             " and end with the deadline if there is one: “Open the hall (30 min)”."
+            " A step that ends with “(ongoing)” is a standing duty."
         ),
         error_messages={"required": gettext_lazy("Enter at least one step.")},
     )

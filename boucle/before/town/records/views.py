@@ -27,15 +27,15 @@ class RemovalForm(ButtonForm):
     uses = LineField()  # how many other uses the page showed
 
 
-def create_entry(request: MemberRequest, entry_set: EntrySet) -> HttpResponse:
+def create_entry(request: MemberRequest, entry_set: EntrySet, next_url: str = "", lede: str = "") -> HttpResponse:
     """The "add another" button returns an empty form."""
     form = build_entry_form(entry_set, form_actions.get_post_data(request))
     if (initial := form.build_preview()) is not None:
         return _render_form(request, build_entry_form(entry_set, initial=initial))
     if saved := form_actions.run_form_action(form, lambda: _add_from_form(request, form)):
         messages.success(request, _("“%(name)s” is added.") % {"name": saved.result})
-        return redirect(entry_set.build_url("add" if "more" in request.POST else ""))
-    return _render_form(request, form)
+        return redirect(entry_set.build_url("add") if "more" in request.POST else next_url or entry_set.build_url())
+    return _render_form(request, form, lede=lede)
 
 
 def _add_from_form(request: MemberRequest, form: EntryForm) -> Entry:
@@ -48,7 +48,9 @@ def _add_from_form(request: MemberRequest, form: EntryForm) -> Entry:
     )
 
 
-def edit_entry(request: MemberRequest, entry_set: EntrySet, entry: Entry, next_url: str = "") -> HttpResponse:
+def edit_entry(
+    request: MemberRequest, entry_set: EntrySet, entry: Entry, next_url: str = "", lede: str = ""
+) -> HttpResponse:
     if isinstance(entry, Held) and entry.contact:  # the form shows personal data
         lifecycle_actions.log_contact_access(contacts=[entry.contact], reader=request.user)
     form = build_entry_form(entry_set, form_actions.get_post_data(request), instance=entry)
@@ -57,7 +59,7 @@ def edit_entry(request: MemberRequest, entry_set: EntrySet, entry: Entry, next_u
     if form.is_valid() and _update_from_form(request, form, entry):
         messages.success(request, _("“%(name)s” is saved.") % {"name": form.instance})
         return redirect(next_url or entry_set.build_url())
-    return _render_form(request, form, entry)
+    return _render_form(request, form, entry, lede)
 
 
 def _update_from_form(request: MemberRequest, form: EntryForm, entry: Entry) -> bool:
@@ -79,7 +81,7 @@ def _update_from_form(request: MemberRequest, form: EntryForm, entry: Entry) -> 
     return True
 
 
-def _render_form(request: MemberRequest, form: EntryForm, entry: Entry | None = None) -> HttpResponse:
+def _render_form(request: MemberRequest, form: EntryForm, entry: Entry | None = None, lede: str = "") -> HttpResponse:
     entry_set = form.entry_set
     # Disciplines are Belgian.
     if entry_set.town.country != "BE" and "discipline" in form.fields and not form["discipline"].value():
@@ -87,6 +89,7 @@ def _render_form(request: MemberRequest, form: EntryForm, entry: Entry | None = 
     contact_id = getattr(entry, "contact_id", None)
     context = {
         "form": form,
+        "lede": lede,
         "entry": entry,
         "entry_set": entry_set,
         "remove_url": entry_set.build_url("remove", entry.pk) if entry else "",

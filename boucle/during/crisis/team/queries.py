@@ -3,9 +3,11 @@
 from collections import defaultdict
 from dataclasses import dataclass
 
-from boucle.before.plans.activation import recipients
+from boucle.before.plans.activation import duties, recipients
 from boucle.during.crisis.models import FieldMember, Message, Room, Seat
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
+from boucle.foundation.live.summaries import Reader
 from boucle.foundation.tasks.models import Task
 
 MAX_TASK_MESSAGES = 20
@@ -20,6 +22,17 @@ def list_roles(room: Room) -> list[str]:
         *(person.function[:60] for person in recipients.list_town_people(room.situation.territory)),
     ]
     return sorted({text.fold(role): role for role in reversed(roles) if role}.values(), key=text.fold)
+
+
+def list_own_role_cards(reader: Reader, room: Room, user: User, seat: Seat | None) -> list[duties.RoleCard]:
+    """Return the standing duties of the role that a member took in the room, or else of their roles in the plan."""
+    cards = reader.get("role cards", lambda: duties.list_role_cards(room.pk))
+    if not cards:
+        return []
+    if seat and (taken := duties.select_cards(cards, [seat.role])):
+        return taken
+    planned = reader.get("planned roles", lambda: duties.get_roles_by_member(room.pk))
+    return duties.select_cards(cards, planned.get(user.pk, []))
 
 
 def list_task_messages(task: Task) -> list[str]:
