@@ -1,7 +1,7 @@
 """Emergency plans, which are written with residents, activated in a crisis and revised afterwards.
 
 A *plan* is a tree of *sections*. Each section is a contribution with a public text, a staff-only text and a review
-date. It may also hold *entries*, the rows of a structured list such as risks, shelters or the phone directory. A *note*
+date. It may also list *entries*: the town's records, such as shelters, or its own action cards and messages. A *note*
 is a public comment, or a proposed change to a section's text or tasks.
 
 A *regime* is a legal checklist, and its *points* are the requirements that sections cover. A *milestone* is a dated
