@@ -62,7 +62,7 @@ def _build_section_kind() -> "registry.Kind":
         is_moderated=False,
         review_months=queries.get_review_months,
         archives_when_overdue=False,
-        check=rules.check_first_publication,
+        check=rules.check_publication,
         hidden=queries.CLOSED_SECTIONS,
     )
 

@@ -74,6 +74,7 @@ declare(
     Table("plans.Played", text="seen", territory="activation__situation__territory"),
     Table("plans.Debrief", text="expected happened why next", territory="activation__situation__territory"),
     Table("plans.Recipient", text="function service_phone reply", territory="activation__situation__territory"),
+    Table("plans.AdoptedCopy", text="content"),
     Table("plans.Attachment", "name content"),
     Table("plans.PersonPhoneKey", "key"),
     _build_role("Recipient", "activation__situation__territory"),

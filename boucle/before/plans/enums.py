@@ -63,6 +63,9 @@ class MilestoneType(models.TextChoices):
     CALENDAR = "calendar", _("calendar of exercises drawn up")
 
 
+ADOPTIONS = (MilestoneType.ADOPTED, MilestoneType.REVISED)
+
+
 class Stage(models.TextChoices):
     AHEAD = "ahead", _("two months before")
     CLOSE = "close", _("two weeks before")
@@ -72,7 +75,7 @@ class Stage(models.TextChoices):
 class Mark(models.TextChoices):
     CURRENT = "current", _("up to date")
     SOON = "soon", _("to review soon")
-    LATE = "late", _("late")
+    LATE = "late", pgettext_lazy("section", "to review")
     DRAFT = "draft", _("draft")
     MODEL = "model", _("model text")
     GONE = "gone", _("archived")

@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 @dataclass(frozen=True)
 class Advice:
     icon: str
-    steps: tuple[Any, ...] = ()  # lazy translations
+    steps: tuple[Any, ...]  # lazy translations
 
 
 SHELTER_IN_PLACE = (
@@ -17,7 +17,18 @@ SHELTER_IN_PLACE = (
     _("Close doors and windows, and stop the ventilation."),
     _("Leave your children at school."),
 )
-GENERAL = Advice("triangle-alert")
+GENERAL = Advice(
+    "triangle-alert",
+    (_("Follow the authorities’ instructions."), _("Listen to the radio."), _("Call 112 only if a life is in danger.")),
+)
+RADON = Advice(
+    "house",
+    (
+        _("Air your home for ten minutes a day."),
+        _("Never block the air vents."),
+        _("Measure the radon in your home in winter."),
+    ),
+)
 ADVICE = {
     "flood": Advice(
         "waves-horizontal",
@@ -53,9 +64,9 @@ ADVICE = {
     "drought": Advice(
         "droplet-off",
         (
-            _("Drink and cook with bottled water."),
-            _("Wait for the all-clear before drinking tap water."),
-            _("Call neighbours who live alone."),
+            _("Follow the water restrictions."),
+            _("Do not water gardens or fill pools."),
+            _("Light no fire outdoors."),
         ),
     ),
     "ground": Advice(
@@ -101,5 +112,15 @@ ADVICE = {
             _("If breathing is hard, call 112."),
         ),
     ),
-    "cyber": Advice("shield-alert"),
+    "cyber": Advice(
+        "shield-alert",
+        (_("Beware of messages in the town’s name."), _("Never give a password or bank details.")),
+    ),
 }
+
+
+def get_advice(hazard: str, label: str) -> Advice:
+    """Radon has no hazard code, because it never causes a crisis: only its label names it."""
+    if "radon" in label.casefold():
+        return RADON
+    return ADVICE.get(hazard, GENERAL)

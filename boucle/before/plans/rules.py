@@ -2,11 +2,13 @@
 
 from django.utils.translation import gettext as _
 
+from boucle.before.plans import blanks
 from boucle.before.plans.models import Plan, Section
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Verb
 from boucle.foundation.lifecycle.models import Contribution
@@ -79,8 +81,16 @@ def build_principal(section: Section, user: User) -> lifecycle_rules.Principal:
     )
 
 
-def check_first_publication(contribution: Contribution, verb: str) -> None:
-    """Forbid the first publication of a section while its plan is not public."""
-    is_first = verb == Verb.PUBLISH and contribution.published_at is None
-    if is_first and Plan.objects.filter(sections=contribution.pk, opened_at=None).exists():
+def check_publication(contribution: Contribution, verb: str) -> None:
+    """Forbid publishing a text with blanks, and the first publication of a section while its plan is not public.
+
+    Feeds, exports and the search index repeat a published text as it is, so blanks are stopped here.
+    """
+    if verb != Verb.PUBLISH:
+        return
+    if contribution.published_at is None and Plan.objects.filter(sections=contribution.pk, opened_at=None).exists():
         raise NotAllowedError(_("Open the plan to the public first: then its sections can be published one by one."))
+    waiting = lifecycle_queries.get_pending_revision(contribution)
+    text = waiting.content["text"] if waiting else contribution.text
+    if blanks.count_blanks(f"{contribution.title} {text}"):
+        raise NotAllowedError(_("Fill in or delete the passages marked “à compléter” before you publish this section."))

@@ -27,9 +27,10 @@ TABS = (
     ("law", gettext_lazy("Legal requirements")),
     ("scenarios", gettext_lazy("Scenarios")),
     ("documents", gettext_lazy("Printable version")),
+    ("changes", gettext_lazy("History")),
     ("approaches", gettext_lazy("Planning methods")),
 )
-STAFF_ONLY_TABS = ("scenarios",)
+STAFF_ONLY_TABS = ("scenarios", "changes")
 
 
 def get_readable_plan(request: HttpRequest, slug: str) -> Plan:

@@ -7,6 +7,7 @@ from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.enums import Hazard, MilestoneType
 from boucle.before.plans.interview import actions as interview_actions
 from boucle.before.plans.models import Plan, Scenario
+from boucle.before.plans.printing import actions as printing_actions
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.commons.moderation.actions import close
 from boucle.demo.plans.context import days_ago
@@ -34,7 +35,7 @@ def seed_plan(town: Territory, mayor: User) -> Scenario:
             actions.open_to_public(plan=each, user=mayor)
             for section in each.sections.select_related("contribution").order_by("pk"):
                 sections_actions.publish_section(section=section, user=mayor)
-        actions.add_milestone(plan=plan, user=mayor, type=MilestoneType.ADOPTED, on=clock.today())
+        printing_actions.record_milestone(plan=plan, user=mayor, type=MilestoneType.ADOPTED, on=clock.today())
     return get_flood_scenario()
 
 

@@ -14,7 +14,7 @@ from boucle.after.lessons.queries import lookups
 from boucle.before.plans import queries as plans_queries
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law import coverage, deadlines
-from boucle.before.plans.law.engine import Status, Verdict
+from boucle.before.plans.law.engine import Status
 from boucle.before.plans.models import Milestone, Plan
 from boucle.during.crisis.subscribers import queries as subscribers_queries
 from boucle.foundation.accounts import queries as accounts_queries
@@ -62,9 +62,12 @@ def _describe_plan(place: Territory) -> Figure:
         count = Plan.objects.filter(match_within([place.pk])).count() or int(plan is not None)
         note, tone = ("", "") if count else (_("Write the first one"), "warning")
         return Figure(_("Plans"), count, reverse("plans:managed_plans", args=[place.slug]), note=note, tone=tone)
-    left = total - sum(each.counts.get(Verdict.COVERED, 0) + each.done_count for each in checklists)
+    left = total - sum(each.covered_count + each.done_count for each in checklists)
     note = ngettext("%(count)s to complete", "%(count)s to complete", left) % {"count": left} if left else ""
     url, tone = plans_queries.build_law_url(plan), "warning" if left else "success"
+    if to_review := sum(each.late_count for each in checklists):
+        note = _("%(count)s to review") % {"count": to_review}
+        tone = "warning"
     if late := sum(each.status == Status.LATE for each in deadlines.list_legal_deadlines(plan, is_staff=True)):
         note = ngettext("%(count)s deadline missed", "%(count)s deadlines missed", late) % {"count": late}
         tone = "warning"

@@ -113,6 +113,7 @@ POLICIES = {
     "sms.IncomingSms": Policy(is_bookkeeping=True, is_in_progress=lambda row: row["next_at"] is not None),
     "sms.OptOut": SAME,
     "outgoing.OutgoingEmail": OUTBOX,
+    "plans.Plan": Policy({"printed_at": _greatest}),
     "plans.Played": SAME,
     "plans.Recipient": Policy(_site_wins("email_id call_at called_at took_over_at reached_at reached_by_id")),
     "exchange.Need": Policy({"attention_at": _least, "acknowledged_at": _least, "urgent_since": _least}),

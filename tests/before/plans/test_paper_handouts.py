@@ -6,7 +6,7 @@ import pypdf
 import pytest
 from PIL import Image
 
-from boucle.before.plans import actions
+from boucle.before.plans import actions, blanks
 from boucle.before.plans.entries.actions import editing
 from boucle.before.plans.models import Plan, Refuge
 from boucle.before.plans.sections import actions as sections_actions
@@ -66,6 +66,8 @@ def test_the_dicrim_is_a_leaflet_with_the_towns_own_advice_and_nothing_private(p
     actions.open_to_public(plan=dicrim, user=dicrim.created_by)
     assert "Montez au fort" not in client.get(f"/plans/{dicrim.slug}/").text
     for section in dicrim.sections.all():
+        text = blanks.strip_blanks(section.contribution.text)
+        sections_actions.revise_section(section=section, user=dicrim.created_by, content={"text": text})
         sections_actions.publish_section(section=section, user=dicrim.created_by)
     panel = read_main(client.get(f"/plans/{dicrim.slug}/")).get("region", "Séisme")
     assert "Éloignez-vous des bâtiments." in panel.names("listitem")

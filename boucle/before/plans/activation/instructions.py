@@ -21,7 +21,10 @@ def list_first_instructions(*, territory: Territory, template: Template | None, 
     hazards = model_text.load("hazards")
     advice = model_text.load("advice") | {code: each["advice"] for code, each in hazards.items() if "advice" in each}
     named = (code for code, each in hazards.items() if "topic" in each and re.search(each["topic"], fold(name)))
-    text = advice.get(hazard or next(named, ""), advice[Hazard.OTHER])
+    code = hazard or next(named, "")
+    if code == Hazard.DROUGHT and re.search(hazards["water"]["topic"], fold(name)):
+        code = "water"  # older plans file their water cut under drought
+    text = advice.get(code, advice[Hazard.OTHER])
     country = territory.country if territory.country in model_text.COUNTRIES else model_text.COUNTRIES[0]
     return re.split(r"(?<=\.) ", model_text.fill(text, model_text.load(country)["terms"]))
 

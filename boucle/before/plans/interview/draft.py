@@ -30,7 +30,7 @@ class Draft:
         }
         self.known_risks = queries.list_known_risks(territory)
         terms = model_text.load(territory.country)["terms"]
-        chosen = [*answers["risks"]["hazards"], Hazard.OTHER.value]
+        chosen = model_text.list_scenario_codes(answers["risks"]["hazards"])
         self.hazards = model_text.fill({code: model_text.load("hazards")[code] for code in chosen}, terms)
         terms = terms | self._build_terms(terms)
         self.country = model_text.fill(model_text.load(territory.country), terms)
@@ -38,7 +38,7 @@ class Draft:
 
     @property
     def _named_hazards(self) -> dict[str, Any]:
-        return {code: hazard for code, hazard in self.hazards.items() if code != Hazard.OTHER}
+        return {code: hazard for code, hazard in self.hazards.items() if code in model_text.list_hazard_codes()}
 
     def _build_terms(self, terms: dict[str, str]) -> dict[str, str]:
         channels, hazards = self.answers["equipment"]["channels"], self._named_hazards.values()
@@ -169,6 +169,7 @@ class Draft:
 
     def _list_alerts(self) -> list[Row]:
         alerts = [(code, hazard["name"], hazard["alert"]) for code, hazard in self._named_hazards.items()]
+        alerts += [("", water["name"], water["alert"])] if (water := self.hazards.get("water")) else []
         alerts += [("", title, text) for title, text in self.shared["alerts"]]
         sender = sms.transliterate(self.territory.name)
         chosen = self.answers["equipment"]["channels"]

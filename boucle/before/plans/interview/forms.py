@@ -105,7 +105,7 @@ class RisksForm(StepForm):
         hazards = forms.MultipleChoiceField(
             label=_("Risks to prepare for"),
             help_text=hint % {"risks": ", ".join(risk.label for risk in known)} if known else unknown,
-            choices=[(code, capfirst(Hazard(code).label)) for code in model_text.load("hazards") if code != "other"],
+            choices=[(code, capfirst(Hazard(code).label)) for code in model_text.list_hazard_codes()],
             initial=[*COMMON_HAZARDS, *described, *([risk.hazard for risk in known] or [Hazard.FLOOD])],
             widget=forms.CheckboxSelectMultiple,
             error_messages={"required": _("Tick at least one risk.")},

@@ -16,6 +16,17 @@ def load(name: str) -> dict[str, Any]:
     return tomllib.loads((DATA_DIR / f"{name.lower()}.toml").read_text(encoding="utf-8"))
 
 
+def list_hazard_codes() -> list[str]:
+    """Return the hazards for which a town can ask for a model scenario."""
+    return [code for code in load("hazards") if code not in ("water", "other")]
+
+
+def list_scenario_codes(hazards: list[str]) -> list[str]:
+    """Return the keys in `hazards.toml` of the scenarios that a town with these hazards gets."""
+    water = ["water"] if "drought" in hazards else []
+    return [*hazards, *water, "other"]
+
+
 def fill(value: Any, terms: dict[str, str]) -> Any:
     """Return a copy of nested lists and dicts, in which each `{placeholder}` is replaced by its value in `terms`."""
     if isinstance(value, dict):

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
-from boucle.before.plans.law import checklists
+from boucle.before.plans.law import checklists, engine
 from boucle.before.plans.law.engine import Coverage, Duty, EvaluatedChapter, Verdict, WaffleChart, WaffleRow
 from boucle.before.plans.law.regimes import Checklist
 from boucle.foundation.core import formatting
@@ -34,20 +34,21 @@ def build_coverage_chart(checklist: Checklist, coverage: Coverage) -> Figure:
 
 
 def _format_coverage_headline(counts: Mapping[Verdict, int]) -> str:
-    covered, total = counts[Verdict.COVERED], sum(counts.values())
+    covered, total = engine.count_covered(counts), sum(counts.values())
     message = ngettext("%(n)s of %(all)s points is covered", "%(n)s of %(all)s points are covered", covered)
-    return ", ".join([message % {"n": covered, "all": total}, *_format_gaps(counts)])
+    return _add_gaps(message % {"n": covered, "all": total}, counts)
 
 
-def _format_gaps(counts: Mapping[Verdict, int]) -> list[str]:
-    """Return the counts of the points that are not fully covered, as phrases such as "2 in part" or "3 are missing"."""
+def _add_gaps(share: str, counts: Mapping[Verdict, int]) -> str:
+    """Follow the covered share with phrases such as "4 of them to review", "2 in part" or "3 missing"."""
     messages = {
+        Verdict.LATE: _("%(n)s of them to review"),
         Verdict.PARTIAL: _("%(n)s in part"),
-        Verdict.LATE: _("%(n)s overdue for review"),
         Verdict.UNREVIEWED: _("%(n)s awaiting review"),
         Verdict.MISSING: ngettext("%(n)s missing", "%(n)s missing", counts[Verdict.MISSING]),
     }
-    return [messages[verdict] % {"n": n} for verdict, n in counts.items() if n and verdict != Verdict.COVERED]
+    gaps = [message % {"n": counts[verdict]} for verdict, message in messages.items() if counts[verdict]]
+    return ", ".join([share, *gaps])
 
 
 def _format_chart_caption(checklist: Checklist, name: str) -> str:
@@ -56,11 +57,11 @@ def _format_chart_caption(checklist: Checklist, name: str) -> str:
 
 
 def format_chapter_label(chapter: EvaluatedChapter) -> str:
-    return ", ".join([_format_covered_share(chapter), *_format_gaps(_count_verdicts(chapter))])
+    return _add_gaps(_format_covered_share(chapter), _count_verdicts(chapter))
 
 
 def _format_covered_share(chapter: EvaluatedChapter) -> str:
-    return _("%(n)s of %(all)s") % {"n": chapter.count(Verdict.COVERED), "all": len(chapter.lines)}
+    return _("%(n)s of %(all)s") % {"n": engine.count_covered(_count_verdicts(chapter)), "all": len(chapter.lines)}
 
 
 def _count_verdicts(chapter: EvaluatedChapter) -> dict[Verdict, int]:

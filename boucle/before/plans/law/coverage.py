@@ -98,6 +98,14 @@ class ChecklistCoverage:
         return sum(self.counts.values())
 
     @property
+    def covered_count(self) -> int:
+        return engine.count_covered(self.counts)
+
+    @property
+    def late_count(self) -> int:
+        return self.counts.get(Verdict.LATE, 0)
+
+    @property
     def uncertain_count(self) -> int:
         return sum(not line.is_certain for chapter in self.chapters for line in chapter.lines)
 

@@ -97,7 +97,7 @@ def _list_milestone_dates(facts: Iterable[DatedMilestone], types: Sequence[str])
 class Verdict(StrEnum):
     COVERED = "covered"
     PARTIAL = "partial"
-    LATE = "late"
+    LATE = "late"  # covered, by a section whose review is overdue
     UNREVIEWED = "unreviewed"
     MISSING = "missing"
 
@@ -199,9 +199,14 @@ def compute_verdict(answers: Sequence[Answer], today: date) -> Verdict:
     if not reviewed:
         return Verdict.UNREVIEWED if non_empty else Verdict.MISSING
     best = max(reviewed, key=lambda answer: (answer.is_whole, not answer.is_late(today)))
-    if best.is_late(today):
-        return Verdict.LATE
-    return Verdict.COVERED if best.is_whole else Verdict.PARTIAL
+    if not best.is_whole:
+        return Verdict.PARTIAL
+    return Verdict.LATE if best.is_late(today) else Verdict.COVERED
+
+
+def count_covered(counts: Mapping[Verdict, int]) -> int:
+    """Content whose review is overdue is still in the plan, so it counts."""
+    return counts.get(Verdict.COVERED, 0) + counts.get(Verdict.LATE, 0)
 
 
 @dataclass(frozen=True)

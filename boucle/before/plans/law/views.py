@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from boucle.before.plans import actions, queries, rules, views
+from boucle.before.plans import queries, rules, views
 from boucle.before.plans.activation import queries as activation_queries
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law import charts, checklists, coverage, deadlines, regimes
@@ -18,6 +18,7 @@ from boucle.before.plans.law.actions import adoption
 from boucle.before.plans.law.engine import Verdict
 from boucle.before.plans.law.forms import ChecklistForm, DutyForm, MilestoneForm, PointsForm
 from boucle.before.plans.models import Plan, Section
+from boucle.before.plans.printing import actions as printing_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
@@ -157,7 +158,9 @@ def edit_milestones(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a plan's milestones with the resulting deadlines, and record a new one."""
     plan, user = _get_managed_plan(request, slug)
     form = MilestoneForm(form_actions.get_post_data(request), country=plan.territory.country)
-    if form_actions.run_form_action(form, lambda: actions.add_milestone(plan=plan, user=user, **form.cleaned_data)):
+    if form_actions.run_form_action(
+        form, lambda: printing_actions.record_milestone(plan=plan, user=user, **form.cleaned_data)
+    ):
         messages.success(request, _("Date saved and deadlines recalculated."))
         return redirect("plans:law_dates", plan.slug)
     context = {
@@ -181,7 +184,7 @@ def confirm_duty(request: MemberRequest, slug: str, code: str, point: str) -> Ht
         title=checklists.localize(duty.point.title),
         lede=plan.name,
         submit_label=_("I confirm that it was done"),
-        save=lambda data: actions.add_milestone(
+        save=lambda data: printing_actions.record_milestone(
             plan=plan, user=user, type=MilestoneType(duty.point.proved_by[0]), **data
         ),
         success=_("Date saved and deadlines recalculated."),

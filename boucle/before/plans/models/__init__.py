@@ -21,7 +21,7 @@ from boucle.before.plans.models.hazard_zone import HazardZone
 from boucle.before.plans.models.interview import Interview
 from boucle.before.plans.models.note import Note
 from boucle.before.plans.models.placement import Placement
-from boucle.before.plans.models.plan import Milestone, Plan, Regime, Reminder
+from boucle.before.plans.models.plan import AdoptedCopy, Milestone, Plan, Regime, Reminder
 from boucle.before.plans.models.recipient import Recipient
 from boucle.before.plans.models.scenario import Activation, Debrief, Inject, Played, Scenario
 from boucle.before.plans.models.section import Measure, Point, Section, StaffText
@@ -30,6 +30,7 @@ from boucle.before.plans.models.trigger import Trigger
 __all__ = [
     "PUBLIC_MODELS",
     "Activation",
+    "AdoptedCopy",
     "Attachment",
     "Card",
     "Debrief",

@@ -1,7 +1,10 @@
 """Plans, their legal regimes, milestones and sent reminders."""
 
+from datetime import date
+
 from django.conf import settings
 from django.db import models
+from django.utils import timezone
 from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 
@@ -23,6 +26,7 @@ class Plan(models.Model):
     created_at = models.DateTimeField()
     created_by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")
     opened_at = models.DateTimeField(null=True, blank=True)  # when it became public
+    printed_at = models.DateTimeField(null=True, blank=True)  # when staff last downloaded the whole plan
 
     class Meta:
         ordering = ["name", "id"]
@@ -84,6 +88,26 @@ class Milestone(models.Model):
 
     def __str__(self) -> str:
         return f"{self.type} {self.on}"
+
+    @property
+    def written_on(self) -> date:
+        return timezone.localdate(self.written_at)
+
+
+class AdoptedCopy(models.Model):
+    """The plan as a PDF, made when its adoption or full revision was recorded, and never changed.
+
+    It has no contact details, which could be neither corrected nor erased in it.
+    """
+
+    milestone = models.OneToOneField(Milestone, models.CASCADE, related_name="copy")
+    content = models.BinaryField()
+
+    class Meta:
+        ordering = ["id"]
+
+    def __str__(self) -> str:
+        return str(self.milestone_id)
 
 
 class Reminder(models.Model):

@@ -9,6 +9,7 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
+from boucle.before.plans import blanks
 from boucle.before.plans.enums import Content, Discipline, Hazard
 from boucle.before.plans.models.plan import Plan
 from boucle.foundation.lifecycle.enums import State
@@ -21,7 +22,6 @@ PHASE_LABELS: dict[str, Any] = {
     Phase.DURING: _("During the crisis"),
     Phase.AFTER: _("After the crisis"),
 }
-BLANK_MARKER = "[à compléter"  # marks the blanks that the town must fill in
 
 
 class Section(models.Model):
@@ -90,7 +90,11 @@ class Section(models.Model):
 
     @property
     def has_blanks(self) -> bool:
-        return BLANK_MARKER in self.contribution.text
+        return blanks.MARKER in self.contribution.text
+
+    def hide_blanks(self) -> None:
+        """Remove the blanks in memory only, for the public. Earlier releases let a town publish them."""
+        self.contribution.text = blanks.strip_blanks(self.contribution.text)
 
     @property
     def review_due_on(self) -> date | None:

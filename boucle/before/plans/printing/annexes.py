@@ -9,10 +9,9 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from boucle.before.plans.enums import MilestoneType
-from boucle.before.plans.interview import model_text
+from boucle.before.plans.enums import ADOPTIONS, Discipline
 from boucle.before.plans.models import Entry, EntryChange, StaffText
-from boucle.before.plans.printing import parts
+from boucle.before.plans.printing import calls, parts
 from boucle.before.plans.printing.content import PlanContent
 from boucle.before.plans.zones import drawing
 from boucle.foundation.core import formatting
@@ -42,16 +41,32 @@ def _build_box(person: Person) -> tuple[str, str]:
 
 
 def _build_organisation(whole_plan: PlanContent) -> Boxes:
-    """Put the mayor, then the coordinator, above the other roles."""
+    """Put the mayor, then the coordinator, above the other roles. A Belgian chart ends with the five disciplines."""
+    model = calls.load_model(whole_plan)
     holders = {fold(str(row.entry)): row.contact.name for row in reversed(whole_plan.people) if row.contact}
     boxes = {fold(role): (role, holders.get(fold(role), "")) for role in whole_plan.roles}
-    leaders = (
-        fold(model_text.load(country)["roles"][key]["name"])
-        for key in ("director", "coordinator")
-        for country in model_text.COUNTRIES
-    )
+    leaders = (fold(model["roles"][key]["name"]) for key in ("director", "coordinator"))
     rows = [[boxes.pop(name)] for name in leaders if name in boxes]
-    return Boxes([*rows, list(boxes.values())] if boxes else rows)
+    disciplines = []
+    if "discipline_services" in model:
+        for discipline in Discipline:
+            if discipline != Discipline.COMMAND:
+                disciplines.append(_build_discipline_box(whole_plan, discipline, boxes))
+    return Boxes([row for row in (*rows, list(boxes.values()), disciplines) if row])
+
+
+def _build_discipline_box(
+    whole_plan: PlanContent, discipline: Discipline, role_boxes: dict[str, tuple[str, str]]
+) -> tuple[str, str]:
+    """Name the discipline's roles, which are taken out of `role_boxes`, and the service that leads it."""
+    model = calls.load_model(whole_plan)
+    tasks = (*whole_plan.cards, *(measure for each in whole_plan.sections for measure in each.measures))
+    roles = dict.fromkeys(fold(task.role.strip()) for task in tasks if task.discipline == discipline)
+    lines = [line for role in roles if role in role_boxes for line in role_boxes.pop(role)]
+    if key := model["discipline_services"].get(discipline):
+        listed = calls.list_services(whole_plan, [key])
+        lines.append(str(listed[0].entry) if listed else model["services"][key])
+    return str(discipline.label), "\n".join(filter(None, lines))
 
 
 def list_map_parts(whole_plan: PlanContent, entries: Iterable[Entry]) -> Iterator[Part]:
@@ -85,7 +100,7 @@ def list_form_parts(whole_plan: PlanContent) -> Iterator[Part]:
 def _build_updates(whole_plan: PlanContent) -> Table:
     titles = {each.section.pk: f"{each.number} {each.section.contribution.title}" for each in whole_plan.sections}
     changes: defaultdict[date, list[str]] = defaultdict(list)
-    for milestone in whole_plan.plan.milestones.filter(type__in=(MilestoneType.ADOPTED, MilestoneType.REVISED)):
+    for milestone in whole_plan.plan.milestones.filter(type__in=ADOPTIONS):
         changes[milestone.on].append(capfirst(milestone.get_type_display()))
     revisions = Revision.objects.filter(contribution__in=titles, number__gt=1, is_waiting=False)
     edits = [

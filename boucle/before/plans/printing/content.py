@@ -14,8 +14,8 @@ from boucle.before.plans.copying.engine import CONTACT
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.entries import types
 from boucle.before.plans.entries.queries import EntryList
-from boucle.before.plans.enums import Content
-from boucle.before.plans.models import Card, Entry, Measure, Person, Plan, Section, StaffText
+from boucle.before.plans.enums import StakeType
+from boucle.before.plans.models import Card, Entry, Measure, Person, Plan, Section, StaffText, Stake
 from boucle.before.plans.queries import REMOVED_STATES
 from boucle.before.plans.sections import engine as sections_engine
 from boucle.before.plans.sections.command_posts import CommandPost, find_command_posts
@@ -89,11 +89,6 @@ class PlanContent:
     def has_directory(self) -> bool:
         return any(isinstance(entry, Person) for entry in self.iter_entries())
 
-    @property
-    def directory_contacts(self) -> list[Contact]:
-        lists = (numbered for numbered in self.sections if numbered.section.content == Content.DIRECTORY)
-        return [contact for numbered in lists for contact in numbered.contacts]
-
     def iter_entries(self) -> Iterable[Entry]:
         return (row.entry for numbered in self.sections if numbered.entry_list for row in numbered.entry_list.rows)
 
@@ -102,6 +97,9 @@ def load_plan_content(plan: Plan, *, is_staff: bool) -> PlanContent:
     """Load the plan's sections and entries for printing. The public gets only published sections and public entries."""
     sections = _list_sections(plan)
     visible = [section for section in sections if is_staff or (plan.is_public and section.contribution.is_public)]
+    if not is_staff:
+        for section in visible:
+            section.hide_blanks()
     lists = _load_entry_lists(plan, visible, is_staff=is_staff)
     measures = _group_measures_by_section(visible)
     texts = _get_latest_staff_texts(visible) if is_staff else {}
@@ -214,6 +212,10 @@ def _strip_section_contacts(numbered: NumberedSection) -> NumberedSection:
         return numbered
     if numbered.entry_list.type.is_never_public:
         return replace(numbered, entry_list=None)
-    entries = (row.entry for row in numbered.entry_list.rows)
+    entries = (row.entry for row in numbered.entry_list.rows if not _is_about_vulnerable_people(row.entry))
     shown = entries_queries.build_entry_list(numbered.entry_list.type, entries, is_staff=False)
     return replace(numbered, entry_list=shown)
+
+
+def _is_about_vulnerable_people(entry: Entry) -> bool:
+    return isinstance(entry, Stake) and entry.variety == StakeType.VULNERABLE

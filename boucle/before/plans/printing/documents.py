@@ -18,7 +18,7 @@ from boucle.before.plans.activation.board import ActivationStats
 from boucle.before.plans.enums import Content
 from boucle.before.plans.law import coverage
 from boucle.before.plans.models import Activation, Card, Plan
-from boucle.before.plans.printing import annexes, first_page
+from boucle.before.plans.printing import annexes, calls, first_page
 from boucle.before.plans.printing import parts as printing_parts
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.printing.packs import PackTask, RolePack
@@ -93,6 +93,8 @@ def build_pack_document(whole_plan: PlanContent, pack: RolePack) -> Document:
 
 def _list_pack_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
     yield from first_page.list_parts(whole_plan, pack)
+    if whole_plan.is_staff:
+        yield from printing_parts.list_site_parts(pack.sites)
     if len(pack.cards) > 1 or any(len(card.steps) > first_page.MAX_STEPS for card in pack.cards):
         yield Part(_("Action cards"), blocks=tuple(printing_parts.build_card_block(card) for card in pack.cards))
     yield Part(_("What to do, in order"), blocks=tuple(_list_task_tables(pack)))
@@ -109,7 +111,8 @@ def _list_pack_parts(whole_plan: PlanContent, pack: RolePack) -> Iterator[Part]:
 
 def _list_contact_parts(pack: RolePack) -> Iterator[Part]:
     in_chain = {row.entry.pk for link in pack.chain for row in link.rows}
-    others = [row for row in (*pack.people, *pack.other_people) if row.entry.pk not in in_chain]
+    rows = {row.entry.pk: row for row in (*pack.services, *pack.people, *pack.other_people)}
+    others = [row for pk, row in rows.items() if pk not in in_chain]
     if pack.chain or others:
         chain = printing_parts.build_call_chain_block(pack.chain).chain
         yield Part(_("Directory"), blocks=(blocks.Directory(chain, printing_parts.build_people_block(others).others),))
@@ -158,6 +161,7 @@ def build_directory_document(whole_plan: PlanContent) -> Document:
         for numbered in lists
         if numbered.entry_list
     )
+    parts += tuple(printing_parts.list_site_parts(calls.list_sites(whole_plan)))
     lede = _("Test the numbers twice a year: they change often.")
     return Document(title=_("Directory"), parts=parts, lede=lede, **_get_plan_metadata(whole_plan))
 

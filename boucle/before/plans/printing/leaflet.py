@@ -8,12 +8,13 @@ from django.conf import settings
 from django.urls import reverse
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
+from boucle.before.plans import blanks, hazards
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.enums import Content, Hazard
-from boucle.before.plans.hazards import ADVICE, GENERAL
 from boucle.before.plans.models import HazardZone, Plan, Refuge, Risk
-from boucle.before.plans.printing import annexes, parts
+from boucle.before.plans.printing import annexes, calls, parts
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.zones import drawing
 from boucle.foundation.core import clock, formatting
@@ -21,6 +22,23 @@ from boucle.foundation.documents.blocks import Block, Card, Document, Drawing, M
 
 OWN_ADVICE = re.compile(r"(?m)^\*\*([^*\n]+)\.\*\* (.+)$")  # "**Inondation.** Montez à l’étage. …"
 PLAN_ADVICE = "Consignes à la population"  # the paragraph of a hazard's section that is addressed to residents
+KIT = (
+    gettext_lazy("Six litres of water per person"),
+    gettext_lazy("Food that needs no cooking"),
+    gettext_lazy("Medicines and a first aid kit"),
+    gettext_lazy("A radio, a torch and batteries"),
+    gettext_lazy("A phone charger"),
+    gettext_lazy("Warm clothes and a blanket"),
+    gettext_lazy("Copies of your papers, keys and cash"),
+)
+HOUSEHOLD_PLAN = (
+    gettext_lazy("Where we take shelter"),
+    gettext_lazy("Where we meet"),
+    gettext_lazy("Relative to inform"),
+    gettext_lazy("Neighbour to help"),
+    gettext_lazy("Where to turn off gas, water and power"),
+    gettext_lazy("Insurer and policy number"),
+)
 WAVE = "q5-22 10 0t10 0 10 0 10 0 10 0 10 0 10 0 10 0"
 SIREN = (
     '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 280 30" fill="none" stroke="#b3261e" stroke-width="2.5">'
@@ -78,6 +96,7 @@ def build_document(whole_plan: PlanContent) -> Document:
             Part("", blocks=leaflet.panels, begins_page=True),
             *([annexes.build_map_part(drawn)] if drawn and (zones or drawn.has_streets) else []),
             *leaflet.texts,
+            *_list_keepsake_parts(whole_plan),
         ],
         layout="leaflet",
         place=plan.territory.name,
@@ -89,19 +108,30 @@ def build_document(whole_plan: PlanContent) -> Document:
     )
 
 
+def _list_keepsake_parts(whole_plan: PlanContent) -> Iterator[Part]:
+    """Yield what makes a household keep the leaflet: numbers to call, a kit to tick off and its own plan to fill in."""
+    numbers = Table("", ("", ""), calls.load_model(whole_plan)["numbers"], (False, True), has_row_headers=False)
+    yield Part(_("Emergency numbers"), blocks=[numbers], is_unbroken=True)
+    kit = Table("", ("",), [(str(each),) for each in KIT], is_ticked=True, widths=(1,), has_row_headers=False)
+    yield Part(_("Your kit for three days"), blocks=[kit], is_unbroken=True)
+    rows = [(str(each), "") for each in HOUSEHOLD_PLAN]
+    household = Table("", ("", ""), rows, widths=(2, 3), has_row_headers=False, row_height_mm=14)
+    yield Part(_("Your household’s plan"), blocks=[household], is_unbroken=True)
+
+
 def _build_panel(risks: Sequence[Risk], own: dict[str, str]) -> Card:
     first = risks[0]
-    advice, others = (
-        ADVICE.get(first.hazard, GENERAL),
-        {each.label: None for each in risks if each.label != first.label},
-    )
-    steps = re.split(r"(?<=\w\w[.!]) (?=[A-ZÀ-Ý])", own[first.label]) if first.label in own else advice.steps
+    advice = hazards.get_advice(first.hazard, first.label)
+    others = {each.label: None for each in risks if each.label != first.label}
+    own_text = blanks.strip_blanks(own.get(first.label, ""))
+    steps = re.split(r"(?<=\w\w[.!]) (?=[A-ZÀ-Ý])", own_text) if own_text else advice.steps
     detail = " ".join(filter(None, [first.consequence, " · ".join(others)]))
     return Card(capfirst(first.label), detail, "", [Markdown(str(step)) for step in steps], advice.icon)
 
 
 def _iter_blocks(numbered: NumberedSection, panel_titles: set[str]) -> Iterator[Block]:
     text = OWN_ADVICE.sub(lambda it: "" if it[1] in panel_titles else it[0], numbered.section.contribution.text)
+    text = blanks.strip_blanks(text)
     if text.strip():
         yield Prose(Markdown(text))
     listed = numbered.entry_list

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.enums import Content, Discipline
 from boucle.before.plans.models import Card, Entry, Means, Measure, Person
+from boucle.before.plans.printing import calls
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
@@ -33,6 +34,8 @@ class RolePack:
     tasks: Sequence[PackTask]
     cards: Sequence[Card]
     messages: Sequence[entries_queries.EntryRow]
+    services: Sequence[entries_queries.EntryRow]  # the outside services that it calls
+    sites: Sequence[entries_queries.EntryRow]  # the schools, campsites and other sites that it warns
     people: Sequence[entries_queries.EntryRow]  # the people named in the role's instructions, then the role's holders
     chain: Sequence[entries_queries.CallChainLink]  # the plan's call chain, in case nobody answers
     other_people: Sequence[entries_queries.EntryRow]
@@ -41,7 +44,8 @@ class RolePack:
 
     @property
     def contacts(self) -> list[Contact]:
-        rows = [*self.people, *self.other_people, *(row for link in self.chain for row in link.rows)]
+        rows = [*self.services, *self.sites, *self.people, *self.other_people]
+        rows += [row for link in self.chain for row in link.rows]
         contacts = [row.contact for row in rows if row.contact]
         contacts += [contact for numbered in self.lists for contact in numbered.contacts]
         return list({contact.pk: contact for contact in contacts}.values())
@@ -72,14 +76,17 @@ def build_pack(whole_plan: PlanContent, role: str) -> RolePack | None:
     text = _build_instruction_text(tasks, cards)
     people = _list_people_to_call(whole_plan, wanted, disciplines, text)
     chain = whole_plan.chain
+    own_calls = calls.list_calls(whole_plan, name, disciplines)
     return RolePack(
         role=name or str(Discipline(discipline).label),
         tasks=sorted(tasks, key=_get_task_order),
         cards=cards,
         messages=_list_messages(whole_plan, sections, disciplines),
+        services=own_calls.services,
+        sites=own_calls.sites,
         people=people,
         chain=chain,
-        other_people=_list_other_people(whole_plan, people, chain),
+        other_people=_list_other_people(whole_plan, [*own_calls.services, *people], chain),
         lists=_list_resource_sections(whole_plan, sections, disciplines, f"{wanted} {text}"),
         sections=sections,
     )
@@ -150,14 +157,9 @@ def _list_other_people(
 
 
 def _is_person_named(entry: Person, text: str) -> bool:
-    """Return whether the text mentions the person's organisation or job title, in full or by its first word.
-
-    For example, “call the firefighters” matches “Firefighters of the Rhône”.
-    """
-    return any(
-        name and (name in text or _is_first_word_in(name, text))
-        for name in map(fold, (entry.organisation, entry.function))
-    )
+    """Return whether the text mentions the person's organisation or job title in full."""
+    names = filter(None, (fold(entry.organisation), fold(entry.function)))
+    return any(re.search(rf"(?<!\w){re.escape(name)}(?!\w)", text) for name in names)
 
 
 def _is_first_word_in(name: str, text: str) -> bool:

@@ -130,6 +130,20 @@ def _format_contact(row: EntryRow) -> str:
     return "\n".join(filter(None, (contact.name, contact.phone, contact.email))) if contact else ""
 
 
+def list_site_parts(rows: Sequence[EntryRow]) -> Iterator[Part]:
+    """Yield the list of the sites to warn, with a box to tick for each call."""
+    if rows:
+        head = (pgettext("entry", "Name"), _("Address"), _("Contact person"))
+        table = blocks.Table("", head, [_build_site_row(row) for row in rows], is_ticked=True, widths=(1, 1, 1))
+        yield Part(_("Sites to warn"), blocks=(table,))
+
+
+def _build_site_row(row: EntryRow) -> tuple[str, str, str]:
+    kind = capfirst(entries_queries.format_value(row.entry, "variety"))
+    address = entries_queries.format_value(row.entry, "address")
+    return f"{row.entry}\n{kind}", address, _format_contact(row) or _("No phone number")
+
+
 def build_card_block(card: Card) -> blocks.Card:
     role = " · ".join(filter(None, (card.role, card.get_discipline_display())))
     return blocks.Card(card.title, role, card.trigger, tuple(Markdown(str(step)) for step in card.steps))

@@ -11,11 +11,12 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.before.plans import queries
-from boucle.before.plans.enums import Mark
-from boucle.before.plans.models import Plan, Section, StaffText
+from boucle.before.plans.enums import Mark, MilestoneType
+from boucle.before.plans.models import Milestone, Plan, Section, StaffText
 from boucle.before.plans.notes import queries as notes_queries
+from boucle.before.plans.sections import changes
 from boucle.before.plans.sections.tree import PlanTree, SectionNode
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, formatting
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import LinkType, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Transition
@@ -76,7 +77,7 @@ def _format_status_count(mark: Mark, number: int) -> str:
     if mark == Mark.SOON:
         return _("%(count)s to review soon") % params
     if mark == Mark.LATE:
-        return _("%(count)s late") % params
+        return _("%(count)s to review") % params
     if mark == Mark.MODEL:
         return ngettext("%(count)s model text to review", "%(count)s model texts to review", number) % params
     return ngettext("%(count)s draft", "%(count)s drafts", number) % params
@@ -87,6 +88,20 @@ def _format_last_change(last: ChangedSection | None) -> str:
         return ""
     day = date_format(last.transition.at, "j F")
     return _("Section %(number)s changed on %(day)s.") % {"number": last.node.number, "day": day}
+
+
+def format_adoption(adoption: Milestone) -> str:
+    message = _("Adopted on %(day)s") if adoption.type == MilestoneType.ADOPTED else _("Revised on %(day)s")
+    return message % {"day": formatting.format_date(adoption.on)}
+
+
+def format_changes(baseline: changes.Baseline, count: int) -> str:
+    """Edits of measures and zones are not dated, so a count of zero does not prove that nothing changed."""
+    if baseline.key == "adoption":
+        message = ngettext("%(count)d change since its adoption", "%(count)d changes since its adoption", count)
+    else:
+        message = ngettext("%(count)d change since its printing", "%(count)d changes since its printing", count)
+    return message % {"count": count} if count else ""
 
 
 def list_recently_changed_sections(plan: Plan, tree: PlanTree) -> list[ChangedSection]:

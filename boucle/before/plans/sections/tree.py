@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 
-from boucle.before.plans import queries
+from boucle.before.plans import blanks, queries
 from boucle.before.plans.enums import Mark
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.notes.engine import plain_text
@@ -146,9 +146,10 @@ def find_last_change(section_versions: Sequence[Version]) -> VersionDiff | None:
 
 
 def diff_wording(before: Version, after: Version) -> VersionDiff:
-    """Compare two versions as their readers see them, without Markdown."""
-    old, new = (
-        replace(each, content={**each.content, "text": plain_text.strip_markup(each.content.get("text", ""))})
-        for each in (before, after)
-    )
+    """Compare two versions as their readers see them, without Markdown or blanks."""
+    old, new = (replace(each, content={**each.content, "text": _get_wording(each)}) for each in (before, after))
     return diff_versions(old, new)
+
+
+def _get_wording(version: Version) -> str:
+    return plain_text.strip_markup(blanks.strip_blanks(version.content.get("text", "")))

@@ -19,6 +19,7 @@ patterns: list[URLPattern] = [
     path(f"{SECTION}cards/<int:number>.pdf", documents.download_card, name="card_pdf"),
     path(f"{PLAN}staff/plan.pdf", member_view("GET")(documents.download_plan), STAFF, name="staff_plan_pdf"),
     path(f"{PLAN}staff/role.pdf", member_view("GET")(documents.download_pack), STAFF, name="staff_role_pdf"),
+    path(f"{PLAN}staff/adopted/<int:number>.pdf", documents.download_adopted_copy, name="adopted_pdf"),
     path(f"{PLAN}staff/leaflet.pdf", documents.download_leaflet, name="leaflet_pdf"),
     path(f"{PLAN}staff/directory.pdf", documents.download_directory, name="directory_pdf"),
     path(f"{SECTION}staff/sheet.pdf", member_view("GET")(documents.download_section), STAFF, name="staff_sheet_pdf"),

@@ -9,6 +9,7 @@ from boucle.before.plans.sections.views import public as sections_public
 patterns: list[URLPattern] = [
     path("t/<slug:slug>/plans/", sections_public.plan_list, name="list"),
     path("plans/<slug:slug>/", sections_public.plan_detail, name="plan"),
+    path("plans/<slug:slug>/changes/", sections_public.change_list, name="changes"),
     path("s/<str:reference>/", sections_public.section_detail, name="section"),
     path("s/<str:reference>/versions/", sections_public.version_list, name="versions"),
     path("s/<str:reference>/annotate/", public.annotate_section, name="annotate"),

@@ -8,7 +8,7 @@ from html import escape
 from boucle.foundation.core.text import NOT_XML
 from boucle.foundation.documents.blocks import Document
 from boucle.foundation.documents.office import flow
-from boucle.foundation.documents.office.flow import Grid, Picture, Span, Text
+from boucle.foundation.documents.office.flow import Contents, Grid, Picture, Span, Text
 
 CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 SCHEMAS = "http://schemas.openxmlformats.org"
@@ -32,10 +32,8 @@ def render_docx(paper: Document) -> bytes:
     pictures: list[Picture] = []
     width, height = (round(side * TWIPS_PER_CM) for side in flow.get_page_size_cm(paper))
     text_width = width - 2 * flow.MARGIN_CM * TWIPS_PER_CM
-    body = "".join(
-        _format_table(item, text_width) if isinstance(item, Grid) else _format_paragraph(item, pictures)
-        for item in flow.list_items(paper)
-    ) + _format_page(width, height)
+    body = "".join(_format_item(item, text_width, pictures) for item in flow.list_items(paper))
+    body += _format_page(width, height)
     header = _format_paragraph(flow.build_header(paper), [])
     files = {f"image{number}.{each.extension}": each.data for number, each in enumerate(pictures, 1)}
     relations = [(name, name, f"{name}.xml") for name in RELATED_PARTS]
@@ -78,6 +76,23 @@ def _format_page(width: int, height: int) -> str:
 def _obfuscate_font(data: bytes) -> bytes:
     """Mask the first 32 bytes with the reversed key, as Word requires of an embedded font."""
     return bytes(byte ^ mask for byte, mask in zip(data, FONT_KEY.bytes[::-1] * 2, strict=False)) + data[32:]
+
+
+def _format_item(item: Text | Grid | Contents, width: int, pictures: list[Picture]) -> str:
+    if isinstance(item, Grid):
+        return _format_table(item, width)
+    if isinstance(item, Contents):
+        return _format_contents(item)
+    return _format_paragraph(item, pictures)
+
+
+def _format_contents(contents: Contents) -> str:
+    """Write a TOC field whose stored result is the list of headings."""
+    begin, separate, end = (f'<w:r><w:fldChar w:fldCharType="{mark}"/></w:r>' for mark in ("begin", "separate", "end"))
+    code = f'<w:r><w:instrText xml:space="preserve">TOC \\o "1-{flow.MAX_CONTENTS_LEVEL}" \\h</w:instrText></w:r>'
+    lines = "".join(_format_paragraph(line, []) for line in contents.lines)
+    opened = lines.replace("</w:pPr>", f"</w:pPr>{begin}{code}{separate}", 1)
+    return f"{opened.removesuffix('</w:p>')}{end}</w:p>"
 
 
 def _format_paragraph(text: Text, pictures: list[Picture]) -> str:
@@ -137,9 +152,10 @@ def _format_styles(language: str) -> str:
     styles = [f"<w:docDefaults><w:rPrDefault><w:rPr>{defaults}</w:rPr></w:rPrDefault></w:docDefaults>"]
     for name, style in flow.STYLES.items():
         outline = f'<w:outlineLvl w:val="{int(name[-1]) - 1}"/>' if name.startswith("Heading") else ""
+        builtin_name = name.replace("Heading", " heading ").replace("TOC", "toc ")
         styles.append(
             f'<w:style w:type="paragraph" w:default="{int(name == "Normal")}" w:styleId="{name}">'
-            f'<w:name w:val="{name.replace("Heading", "heading ")}"/>'
+            f'<w:name w:val="{" ".join(builtin_name.split())}"/>'
             f"<w:qFormat/><w:pPr>{'<w:keepNext/>' * style.keeps_with_next}"
             f'<w:spacing w:before="{280 * style.is_bold}" w:after="{style.space_after * 20}"/>'
             f'<w:ind w:left="{style.indent * 20}"/><w:jc w:val="{style.align}"/>{outline}</w:pPr>'

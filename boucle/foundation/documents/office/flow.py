@@ -15,6 +15,7 @@ from boucle.foundation.documents import pdf as documents_pdf
 from boucle.foundation.documents.blocks import Document
 
 MAX_HEADING_LEVEL = 6
+MAX_CONTENTS_LEVEL = 3
 MARGIN_CM, DRAWING_WIDTH_CM, QR_WIDTH_CM, ICON_WIDTH_CM, LOGO_HEIGHT_CM = 2, 16, 2.6, 0.8, 1.5
 LINE_HEIGHT_MM = 9
 MAX_ROW_LINES = 30
@@ -87,6 +88,13 @@ class Grid:
             )
 
 
+@dataclass(frozen=True)
+class Contents:
+    """A table of contents. Only a word processor knows the page numbers: it adds them when it updates the table."""
+
+    lines: Sequence[Text]
+
+
 class Style(NamedTuple):
     size: int = 10  # points, like the indent
     is_bold: bool = False
@@ -101,6 +109,9 @@ Item = Text | Grid
 STYLES = {
     "Normal": Style(),
     "Title": Style(22, is_bold=True, colour=BRAND, keeps_with_next=True),
+    "CoverSpace": Style(space_after=180),
+    "TOCHeading": Style(15, is_bold=True, colour=BRAND, keeps_with_next=True),
+    **{f"TOC{level}": Style(indent=14 * (level - 1), space_after=3) for level in range(1, MAX_CONTENTS_LEVEL + 1)},
     "Item": Style(indent=18),
     "Subitem": Style(indent=36),
     "Cell": Style(9, space_after=0),
@@ -132,9 +143,14 @@ def build_header(paper: Document) -> Text:
     return Text([Span(_join(paper.header, paper.audience))], "Note")
 
 
-def list_items(paper: Document) -> Iterator[Item]:
+def list_items(paper: Document) -> Iterator[Item | Contents]:
+    has_cover = paper.layout == "plan"
+    if has_cover:
+        yield Text([], "CoverSpace")
     yield from _list_opening(paper)
-    is_page_ended = False
+    if has_cover:
+        yield from _list_contents(paper)
+    is_page_ended = has_cover
     for part in paper.parts:
         items = list(_convert_part(part, has_headings=paper.layout == "booklet"))
         if is_page_ended or part.begins_page:
@@ -161,6 +177,13 @@ def _list_opening(paper: Document) -> Iterator[Text]:
         label = paper.qr_label or _("The live page, always up to date:")
         yield Text([Span(f"{label} {paper.address}")], "Note")
         yield Text([_draw(documents_engine.render_qr_svg(paper.qr_address or paper.address), label, QR_WIDTH_CM)])
+
+
+def _list_contents(paper: Document) -> Iterator[Text | Contents]:
+    listed = [part for part in paper.parts if part.title and part.depth <= MAX_CONTENTS_LEVEL]
+    if listed:
+        yield Text([Span(_("Contents"))], "TOCHeading", begins_page=True)
+        yield Contents([Text([Span(f"{part.number} {part.title}".strip())], f"TOC{part.depth}") for part in listed])
 
 
 def _draw(svg: str, description: str, width_cm: float) -> Picture:

@@ -8,7 +8,7 @@ from html import escape
 from boucle.foundation.core.text import NOT_XML
 from boucle.foundation.documents.blocks import Document
 from boucle.foundation.documents.office import flow
-from boucle.foundation.documents.office.flow import Grid, Picture, Span, Text
+from boucle.foundation.documents.office.flow import Contents, Grid, Picture, Span, Text
 
 CONTENT_TYPE = "application/vnd.oasis.opendocument.text"
 URN = "urn:oasis:names:tc:opendocument:xmlns"
@@ -32,6 +32,8 @@ def render_odt(paper: Document) -> bytes:
         if isinstance(item, Grid):
             styles += _list_table_styles(item, f"Table{number}", width - 2 * flow.MARGIN_CM)
             body.append(_format_table(item, f"Table{number}"))
+        elif isinstance(item, Contents):
+            body.append(_format_contents(item))
         else:
             body.append(_format_paragraph(item, files))
     parts = {
@@ -108,6 +110,21 @@ def _format_paragraph(text: Text, files: dict[str, bytes]) -> str:
     if text.style.startswith("Heading"):
         return f'<text:h text:style-name="{style}" text:outline-level="{text.style[-1]}">{content}</text:h>'
     return f'<text:p text:style-name="{style}">{content}</text:p>'
+
+
+def _format_contents(contents: Contents) -> str:
+    templates = "".join(
+        f'<text:table-of-content-entry-template text:outline-level="{level}" text:style-name="TOC{level}">'
+        '<text:index-entry-text/><text:index-entry-tab-stop style:type="right" style:leader-char="."/>'
+        "<text:index-entry-page-number/></text:table-of-content-entry-template>"
+        for level in range(1, flow.MAX_CONTENTS_LEVEL + 1)
+    )
+    lines = "".join(_format_paragraph(line, {}) for line in contents.lines)
+    return (
+        '<text:table-of-content text:name="Contents">'
+        f'<text:table-of-content-source text:outline-level="{flow.MAX_CONTENTS_LEVEL}">{templates}'
+        f"</text:table-of-content-source><text:index-body>{lines}</text:index-body></text:table-of-content>"
+    )
 
 
 def _format_span(span: Span) -> str:

@@ -13,13 +13,13 @@ from boucle.before.plans import queries, rules, views
 from boucle.before.plans.activation import board
 from boucle.before.plans.activation import rules as activation_rules
 from boucle.before.plans.entries.views import detail
-from boucle.before.plans.models import Plan
-from boucle.before.plans.printing import content, documents, leaflet, packs
+from boucle.before.plans.models import AdoptedCopy, Plan
+from boucle.before.plans.printing import actions, calls, content, documents, leaflet, packs
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import downloads, page_cache
 from boucle.foundation.core.shortcuts import LOOPBACK_HOSTS, or_404
 from boucle.foundation.documents.blocks import Document
 from boucle.foundation.documents.responses import send_document
@@ -52,7 +52,20 @@ def download_plan(request: HttpRequest, slug: str, is_staff: bool = False, exten
     whole_plan = load_readable_plan(request, detail.get_plan_or_404(slug), is_staff=is_staff)
     build = leaflet.build_document if leaflet.is_dicrim(whole_plan.plan) else documents.build_plan_document
     document = build(whole_plan)
-    return _send_document(request, whole_plan, document, "plan", whole_plan.contacts, extension)
+    response = _send_document(request, whole_plan, document, "plan", whole_plan.contacts, extension)
+    if is_staff:
+        actions.record_printing(whole_plan.plan)
+    return response
+
+
+@member_view("GET")
+def download_adopted_copy(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
+    """Download the PDF that was frozen when the plan's adoption or revision was recorded."""
+    plan = detail.get_plan_or_404(slug)
+    rules.check_download(plan, request.user)
+    copy = or_404(AdoptedCopy.objects.filter(milestone=number, milestone__plan=plan).first())
+    response = HttpResponse(bytes(copy.content), content_type="application/pdf")
+    return page_cache.mark_private(downloads.as_file(response, f"{plan.slug}-{copy.milestone.on}.pdf", inline=True))
 
 
 @member_view("GET")
@@ -95,7 +108,8 @@ def download_directory(request: MemberRequest, slug: str) -> HttpResponseBase:
     if not whole_plan.has_directory:
         raise Http404
     document = documents.build_directory_document(whole_plan)
-    return _send_document(request, whole_plan, document, "annuaire", whole_plan.directory_contacts)
+    contacts = [row.contact for row in (*whole_plan.people, *calls.list_sites(whole_plan)) if row.contact]
+    return _send_document(request, whole_plan, document, "annuaire", contacts)
 
 
 @member_view("GET")

@@ -90,13 +90,15 @@ def _get_plan_initial(plan: Plan) -> dict[str, Any]:
 def open_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Open a plan to the public, and publish the reviewed drafts that the user ticked."""
     plan, user = views.get_managed_plan(request, slug)
-    reviewed = queries.list_sections().filter(plan=plan, contribution__state=State.PROPOSED).exclude(reviewed_on=None)
+    approved = queries.list_sections().filter(plan=plan, contribution__state=State.PROPOSED).exclude(reviewed_on=None)
+    reviewed = [section for section in approved.order_by("pk") if not section.has_blanks]
     if request.method != "POST":
         published = queries.list_sections().published().filter(plan=plan).order_by("contribution__title")
-        context = {"plan": plan, "published": published, "reviewed": reviewed.order_by("pk")}
+        context = {"plan": plan, "published": published, "reviewed": reviewed}
+        context["unfinished"] = [section for section in approved.order_by("pk") if section.has_blanks]
         return views.render_plan_page(request, "plans/work/open.html", context)
     ticked = set(OpeningForm.parse(request)["section"])
-    chosen = [section for section in reviewed.order_by("pk") if section.contribution.reference in ticked]
+    chosen = [section for section in reviewed if section.contribution.reference in ticked]
     sections_actions.open_plan_with_sections(plan=plan, user=user, sections=chosen)
     messages.success(request, _("The plan is public: everyone can see each section you publish."))
     return redirect("plans:plan", plan.slug)

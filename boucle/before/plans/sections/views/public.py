@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.db.models import F
 from django.http import HttpRequest, HttpResponseBase
 from django.urls import reverse
 from django.views.decorators.http import require_safe
@@ -14,9 +15,10 @@ from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.notes import queries as notes_queries
 from boucle.before.plans.printing import leaflet
 from boucle.before.plans.printing.content import load_plan_content
-from boucle.before.plans.sections import summary, tree
+from boucle.before.plans.sections import changes, state, summary, tree
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.enums import State
@@ -52,8 +54,46 @@ def plan_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
         "lede": summary.format_plan_summary(context["tree"], changed),
         "hazards": context["tree"].list_hazard_nodes(),
     }
+    if context["is_staff"]:
+        context |= _build_state_context(plan, context["tree"])
     response = views.render_plan_page(request, "plans/plan.html", context)
     return page_cache.mark_public_if_anonymous(request, response, plan.territory)
+
+
+def _build_state_context(plan: Plan, plan_tree: tree.PlanTree) -> dict[str, Any]:
+    context: dict[str, Any] = {
+        "states": state.list_section_states(plan, plan_tree),
+        "scenarios": state.list_scenarios(plan),
+    }
+    adoption = changes.list_adoptions(plan).first()
+    if adoption:
+        context["adoption"] = summary.format_adoption(adoption)
+    if baselines := changes.list_baselines(plan, adoption):
+        context["changes"] = summary.format_changes(baselines[0], changes.count_changes(plan, baselines[0].at))
+    return context
+
+
+@member_view("GET")
+def change_list(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """List a plan's adopted copies, and what changed since its adoption or last printing: `?since=adoption`."""
+    plan = views.get_readable_plan(request, slug)
+    rules.check_staff(plan, request.user)
+    adoptions = list(changes.list_adoptions(plan).annotate(copy_id=F("copy")))
+    baselines = changes.list_baselines(plan, adoptions[0] if adoptions else None)
+    asked = [each for each in baselines if each.key == request.GET.get("since")]
+    baseline = next(iter(asked + baselines), None)
+    since = baseline.at if baseline else plan.created_at
+    context = {
+        "plan": plan,
+        "is_staff": True,
+        "can_manage": rules.can_manage(plan, request.user),
+        "adoptions": [(each, summary.format_adoption(each)) for each in adoptions],
+        "baselines": baselines,
+        "baseline": baseline,
+        "changes": changes.list_changes(plan, since),
+        "total": changes.count_changes(plan, since),
+    }
+    return views.render_plan_page(request, "plans/changes.html", context)
 
 
 def _build_plan_context(request: HttpRequest, plan: Plan) -> dict[str, Any]:
@@ -70,6 +110,8 @@ def section_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     if not rules.can_see(section, request.user):
         return _render_gone(request, section)
     context = _build_plan_context(request, section.plan)
+    if not context["is_staff"]:
+        section.hide_blanks()
     node = context["tree"].find_node(section) or tree.SectionNode(section, "", 1, tree.get_review_status(section))
     previous, following = context["tree"].get_neighbours(section)
     context |= {"section": section, "node": node, "previous": previous, "following": following}

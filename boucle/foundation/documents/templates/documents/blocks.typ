@@ -138,9 +138,10 @@
 
 #let boxes(item, words) = keep-together(above: 1em, for (at, row) in item.rows.enumerate() {
   if at > 0 { block(width: 100%, spacing: 5pt, align(center, polygon(fill: brand, (0pt, 0pt), (14pt, 0pt), (7pt, 8pt)))) }
+  let across = if row.len() in (5, 6) { 3 } else { calc.min(row.len(), 4) } // no box alone on its line
   let width = if row.len() == 1 and item.rows.len() > 1 { 60% } else { 1fr }
   block(width: 100%, spacing: 0pt, align(center, std.grid(
-    columns: (width,) * calc.min(row.len(), 4), gutter: 6pt, inset: 8pt, fill: (x, y) => if 4 * y + x < row.len() { tint },
+    columns: (width,) * across, gutter: 6pt, inset: 8pt, fill: (x, y) => if across * y + x < row.len() { tint },
     ..row.map(((title, body)) => [#text(fill: brand, strong(title))#if body != "" [ \ #cell(body)]]),
   )))
 })

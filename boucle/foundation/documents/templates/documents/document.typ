@@ -160,7 +160,10 @@
   logo(1.3cm)
   banner(21pt, paper.lede)
   here(2.6cm)
-  for part in paper.parts { if part.begins_page { colbreak(weak: true) }; part-body(part) }
+  for part in paper.parts {
+    if part.begins_page { colbreak(weak: true) }
+    if part.is_unbroken { block(above: 1.6em, breakable: false, part-body(part)) } else { part-body(part) }
+  }
 } else if paper.layout == "card" {
   for part in paper.parts { one-page(part) }
 } else if is-brief {

@@ -1,0 +1,57 @@
+"""Which services and sites each role calls, as the country's model plan declares it."""
+
+import re
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from boucle.before.plans.entries.queries import EntryRow
+from boucle.before.plans.enums import StakeType
+from boucle.before.plans.interview import model_text
+from boucle.before.plans.models import Person, Stake
+from boucle.before.plans.printing.content import PlanContent
+from boucle.foundation.core.text import fold
+
+# People who are vulnerable at home have a confidential register, which is not handed out with every pack.
+SITE_TYPES = tuple(code for code in StakeType.values if code != StakeType.VULNERABLE)
+
+
+@dataclass(frozen=True)
+class Calls:
+    services: Sequence[EntryRow]  # rows of the directory
+    sites: Sequence[EntryRow]
+
+
+def list_calls(whole_plan: PlanContent, role: str, disciplines: Collection[str]) -> Calls:
+    """A role that the model knows neither by name nor by discipline gets every service and every site."""
+    model = load_model(whole_plan)
+    known = [each for each in model["roles"].values() if fold(each["name"]) == fold(role)]
+    known = known or [each for each in model["roles"].values() if each.get("discipline") in disciplines]
+    known = known or [{"services": model["services"], "sites": SITE_TYPES}]
+    services = [key for each in known for key in each["services"]]
+    site_types = [code for each in known for code in each["sites"]]
+    return Calls(list_services(whole_plan, services), list_sites(whole_plan, site_types))
+
+
+def load_model(whole_plan: PlanContent) -> dict[str, Any]:
+    country = whole_plan.plan.territory.country
+    return model_text.load(country if country in model_text.COUNTRIES else model_text.COUNTRIES[0])
+
+
+def list_services(whole_plan: PlanContent, keys: Sequence[str]) -> list[EntryRow]:
+    """Return the directory rows of these services, in the order of `keys`, without the national emergency numbers."""
+    model = load_model(whole_plan)
+    national = {name for name, _number in model["numbers"]}
+    named = [
+        (row, fold(f"{row.entry.function} {row.entry.organisation}"))
+        for row in whole_plan.people
+        if isinstance(row.entry, Person) and row.entry.function not in national
+    ]
+    rows = [row for key in keys for row, name in named if re.search(model["service_patterns"][key], name)]
+    return list({row.entry.pk: row for row in rows}.values())
+
+
+def list_sites(whole_plan: PlanContent, site_types: Collection[str] = SITE_TYPES) -> list[EntryRow]:
+    rows = (row for each in whole_plan.sections if each.entry_list for row in each.entry_list.rows)
+    sites = {row.entry.pk: row for row in rows if isinstance(row.entry, Stake) and row.entry.variety in site_types}
+    return list(sites.values())

@@ -1,0 +1,98 @@
+"""What changed in a plan, and since when: its adoption or its last printing."""
+
+from dataclasses import dataclass
+from datetime import datetime, time
+from typing import Any
+
+from django.db.models import Q, QuerySet
+from django.utils import timezone
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
+
+from boucle.before.plans import queries
+from boucle.before.plans.enums import ADOPTIONS, EntryVerb
+from boucle.before.plans.models import EntryChange, Milestone, Plan, StaffText
+from boucle.foundation.lifecycle.enums import State, Verb
+from boucle.foundation.lifecycle.models import Transition
+
+MAX_CHANGES = 200
+SECTION_EVENTS = {
+    Verb.PROPOSE: gettext_lazy("Section added"),
+    Verb.WITHDRAW: gettext_lazy("Section removed"),
+    Verb.ARCHIVE: gettext_lazy("Section removed"),
+    Verb.RESTORE: gettext_lazy("Section restored"),
+}
+
+
+@dataclass(frozen=True)
+class Baseline:
+    """A moment from which changes are counted."""
+
+    key: str  # "adoption" or "printing"
+    at: datetime
+
+
+@dataclass(frozen=True)
+class Change:
+    at: datetime
+    title: str  # of the section
+    url: str
+    what: str
+
+
+def list_adoptions(plan: Plan) -> QuerySet[Milestone]:
+    """Return the adoptions and full revisions, latest first."""
+    return plan.milestones.filter(type__in=ADOPTIONS, is_confirmed=True)
+
+
+def list_baselines(plan: Plan, adoption: Milestone | None) -> list[Baseline]:
+    """Return the latest first."""
+    baselines = []
+    if adoption:
+        baselines.append(Baseline("adoption", _get_adoption_time(plan, adoption)))
+    if plan.printed_at:
+        baselines.append(Baseline("printing", plan.printed_at))
+    return sorted(baselines, key=lambda each: each.at, reverse=True)
+
+
+def _get_adoption_time(plan: Plan, adoption: Milestone) -> datetime:
+    end_of_day = timezone.make_aware(datetime.combine(adoption.on, time.max))
+    if end_of_day < plan.created_at:
+        return adoption.written_at  # entering a plan that was adopted on paper does not change it
+    return min(end_of_day, adoption.written_at)
+
+
+def count_changes(plan: Plan, since: datetime) -> int:
+    first, *others = (rows.order_by().values("pk") for rows in _select_changes(plan, since))
+    return first.union(*others, all=True).count()
+
+
+def list_changes(plan: Plan, since: datetime) -> list[Change]:
+    """Return the latest `MAX_CHANGES`, latest first."""
+    transitions, entries, texts = _select_changes(plan, since)
+    found: list[tuple[datetime, int, str]] = []
+    for row in transitions.order_by("-at")[:MAX_CHANGES]:
+        found.append((row.at, row.contribution_id, str(SECTION_EVENTS.get(row.verb, _("Text changed")))))
+    for row in entries.order_by("-at")[:MAX_CHANGES]:
+        found.append((row.at, row.section_id, f"{row.name or _('Confidential row')} ({row.get_verb_display()})"))
+    for row in texts.order_by("-written_at")[:MAX_CHANGES]:
+        found.append((row.written_at, row.section_id, _("Staff-only text changed")))
+    sections = {section.pk: section.contribution for section in plan.sections.select_related("contribution")}
+    return [
+        Change(at, sections[pk].title, queries.build_section_url(sections[pk].reference), what)
+        for at, pk, what in sorted(found, reverse=True)[:MAX_CHANGES]
+    ]
+
+
+def _select_changes(plan: Plan, since: datetime) -> list[QuerySet[Any]]:
+    """Confirming that a section or a row is still right changes nothing on paper, and is left out."""
+    sections = plan.sections.order_by().values("pk")
+    # A draft changes when it is revised, and a published section only when its revision is published.
+    is_draft_edit = Q(verb=Verb.REVISE) & ~Q(source=State.PUBLISHED)
+    is_published_edit = Q(verb=Verb.PUBLISH, source=State.PUBLISHED)
+    is_change = Q(verb__in=SECTION_EVENTS) | is_draft_edit | is_published_edit
+    return [
+        Transition.objects.filter(is_change, contribution__in=sections, at__gt=since),
+        EntryChange.objects.filter(section__in=sections, at__gt=since).exclude(verb=EntryVerb.CHECKED),
+        StaffText.objects.filter(section__in=sections, written_at__gt=since),
+    ]
