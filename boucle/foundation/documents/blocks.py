@@ -156,6 +156,7 @@ class Part:
     begins_page: bool = False
     ends_page: bool = False
     is_unbroken: bool = False  # only for a part that is always shorter than a page
+    is_optional: bool = False  # a "leaflet" leaves it out rather than start a second sheet
 
 
 @dataclass(frozen=True)

@@ -136,7 +136,7 @@ def test_the_header_counts_changes_since_the_adoption_then_since_the_printing(pc
         assert "1 changement depuis la dernière impression" in get(pcs).text
     for query, count in (("", 1), ("?since=adoption", 3)):
         lines = read_main(get(pcs, f"changes/{query}")).get("region", "Changements").names("listitem")
-        assert len(lines) == count and lines[0].startswith("Barrières et panneaux (modif")
+        assert len(lines) == count and lines[0].startswith("Barrières et panneaux (ligne modifiée)")
     assert plan_pages.client_for(accounts.stranger()).get(f"/plans/{pcs.slug}/changes/").status_code == 404
 
 
@@ -196,18 +196,18 @@ def test_a_role_unknown_to_the_model_gets_every_service_and_site(pcs: Plan) -> N
 def test_a_belgian_mayor_first_calls_the_rescue_zone_and_does_not_begin_by_ending_the_crisis(pgui: Plan) -> None:
     first = read_pdf(get(pgui, "staff/role.pdf?role=Bourgmestre"))[0]
     assert "Zone de secours" in first and "Antipoisons" not in first
-    assert first.index("Ensuite, selon les besoins") < first.index("levée du dispositif")
+    assert first.index("Pendant toute la crise") < first.index("levée du dispositif")
 
 
 def test_the_belgian_chart_has_the_five_disciplines(pgui: Plan) -> None:
     parts = documents.build_plan_document(content.load_plan_content(pgui, is_staff=True)).parts
     chart: Any = next(part for part in parts if part.title == "Organigramme de crise").blocks[0]
-    assert [(title[:2], text.split("\n")[0]) for title, text in chart.rows[-1]] == [
-        ("D1", "Zone de secours"),
-        ("D2", "Coordinateur psychosocial local"),
-        ("D3", "Zone de police"),
-        ("D4", "Logistique"),
-        ("D5", "Information"),
+    assert [(title.partition(",")[0], text.split("\n")[0]) for title, text in chart.rows[-1]] == [
+        ("Discipline 1", "Zone de secours"),
+        ("Discipline 2", "Coordinateur psychosocial local"),
+        ("Discipline 3", "Zone de police"),
+        ("Discipline 4", "Logistique"),
+        ("Discipline 5", "Information"),
     ]
 
 

@@ -12,8 +12,8 @@ from boucle.before.plans.entries import types
 from boucle.before.plans.entries.actions import contacts as entries_contacts
 from boucle.before.plans.entries.actions import editing as entries_editing
 from boucle.before.plans.entries.actions.leaflet_copies import SHELTER_FIELDS
-from boucle.before.plans.enums import Content, WarningLevel
-from boucle.before.plans.interview import model_text, queries
+from boucle.before.plans.enums import Content, Hazard, WarningLevel
+from boucle.before.plans.interview import queries
 from boucle.before.plans.interview.draft import Draft
 from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.before.plans.law import checklists
@@ -174,7 +174,7 @@ def _add_scenarios(draft: Draft, parent: Section, user: User) -> None:
     taken = set(plan.scenarios.values_list("name", flat=True))
     templates = {template.slug: template for template in Template.objects.all()}
     for code, hazard in draft.hazards.items():
-        fields: dict[str, Any] = {"hazard": code if code in model_text.list_hazard_codes() else ""}
+        fields: dict[str, Any] = {"hazard": "" if code == Hazard.OTHER else hazard.get("code", code)}
         text = f"**Déclenchement.** {hazard['trigger']}"
         text += f"\n\n**Consignes à la population.** {hazard['advice']}" if "advice" in hazard else ""
         is_described = draft.imported.find_section(hazard.get("topic", ""))

@@ -66,7 +66,7 @@ def _build_discipline_box(
     if key := model["discipline_services"].get(discipline):
         listed = calls.list_services(whole_plan, [key])
         lines.append(str(listed[0].entry) if listed else model["services"][key])
-    return str(discipline.label), "\n".join(filter(None, lines))
+    return capfirst(str(discipline.label)), "\n".join(filter(None, lines))
 
 
 def list_map_parts(whole_plan: PlanContent, entries: Iterable[Entry]) -> Iterator[Part]:

@@ -39,7 +39,7 @@ def _list_first_steps(pack: RolePack) -> Iterator[Block]:
     first = [Markdown(str(each)) for each in steps[:MAX_STEPS]]
     yield Card(_("First things to do"), card.title if card else "", card.trigger if card else "", first)
     if later:
-        yield Prose(Markdown(f"**{_('Then, as needed:')}** {' · '.join(later)}"))
+        yield Prose(Markdown(f"**{_('Throughout the crisis:')}** {' · '.join(later)}"))
 
 
 def _split_steps(steps: list[str]) -> tuple[list[str], list[str]]:

@@ -111,12 +111,12 @@ def build_document(whole_plan: PlanContent) -> Document:
 def _list_keepsake_parts(whole_plan: PlanContent) -> Iterator[Part]:
     """Yield what makes a household keep the leaflet: numbers to call, a kit to tick off and its own plan to fill in."""
     numbers = Table("", ("", ""), calls.load_model(whole_plan)["numbers"], (False, True), has_row_headers=False)
-    yield Part(_("Emergency numbers"), blocks=[numbers], is_unbroken=True)
+    yield Part(_("Emergency numbers"), blocks=[numbers], is_optional=True)
     kit = Table("", ("",), [(str(each),) for each in KIT], is_ticked=True, widths=(1,), has_row_headers=False)
-    yield Part(_("Your kit for three days"), blocks=[kit], is_unbroken=True)
+    yield Part(_("Your kit for three days"), blocks=[kit], is_optional=True)
     rows = [(str(each), "") for each in HOUSEHOLD_PLAN]
-    household = Table("", ("", ""), rows, widths=(2, 3), has_row_headers=False, row_height_mm=14)
-    yield Part(_("Your household’s plan"), blocks=[household], is_unbroken=True)
+    household = Table("", ("", ""), rows, widths=(2, 3), has_row_headers=False, row_height_mm=24)
+    yield Part(_("Your household’s plan"), blocks=[household], is_optional=True)
 
 
 def _build_panel(risks: Sequence[Risk], own: dict[str, str]) -> Card:

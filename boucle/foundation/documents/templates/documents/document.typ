@@ -160,9 +160,15 @@
   logo(1.3cm)
   banner(21pt, paper.lede)
   here(2.6cm)
-  for part in paper.parts {
-    if part.begins_page { colbreak(weak: true) }
-    if part.is_unbroken { block(above: 1.6em, breakable: false, part-body(part)) } else { part-body(part) }
+  let drawn(part) = if part.is_optional { block(above: 1.6em, breakable: false, part-body(part)) } else { part-body(part) }
+  context {
+    // After the cover, five columns hold 940 mm; the rest is left for the column breaks.
+    let room = 830mm
+    for part in paper.parts {
+      if part.begins_page { colbreak(weak: true); room = 830mm }
+      let height = measure(drawn(part), width: 83mm).height
+      if height < room or not part.is_optional { drawn(part); room -= height }
+    }
   }
 } else if paper.layout == "card" {
   for part in paper.parts { one-page(part) }
