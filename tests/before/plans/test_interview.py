@@ -154,7 +154,8 @@ def test_coverage_figures_agree_and_add_up_in_the_headline_the_table_and_each_ch
     assert all(found.counts.values())
     labels = [*(chapter.label for chapter in found.chapters), found.figure.headline]
     for label, (_title, *cells) in zip(labels, found.figure.table.rows, strict=True):
-        assert read(label) == ([each for each in cells if each], sum(cells))
+        covered, partial, late, *others = cells
+        assert read(label) == ([each for each in (covered + late, late, partial, *others) if each], sum(cells))
 
 
 def test_an_approved_private_section_dates_the_print_and_falls_due_for_review(pcs: Plan) -> None:
@@ -266,11 +267,11 @@ def test_the_interview_completes_an_imported_plan_without_asking_twice() -> None
 
 
 def test_opening_a_plan_publishes_only_the_reviewed_sections_that_are_ticked(pcs: Plan) -> None:
-    ticked, unticked, unreviewed = pcs.sections.order_by("pk")[:3]
-    pcs.sections.filter(pk__in=[ticked.pk, unticked.pk]).update(reviewed_on=clock.today())
+    ticked, with_blanks, _directory, unticked, _references, unreviewed = pcs.sections.order_by("pk")[:6]
+    pcs.sections.filter(pk__in=[ticked.pk, with_blanks.pk, unticked.pk]).update(reviewed_on=clock.today())
     client, url = plan_pages.client_for(pcs.created_by), f"/plans/{pcs.slug}/open/"
     assert client.get(url).text.count('name="section"') == 2
-    client.post(url, {"section": [each.contribution.reference for each in (ticked, unreviewed)]})
+    client.post(url, {"section": [each.contribution.reference for each in (ticked, with_blanks, unreviewed)]})
     assert list(pcs.sections.filter(contribution__state="published")) == [ticked]
 
 

@@ -52,7 +52,7 @@ def part(review_on: date | None = FRESH) -> Answer:
         ([part()], Verdict.PARTIAL),
         ([part(), part()], Verdict.PARTIAL),
         ([whole(PAST)], Verdict.LATE),
-        ([part(PAST)], Verdict.LATE),
+        ([part(PAST)], Verdict.PARTIAL),
         ([whole(PAST), whole()], Verdict.COVERED),
         ([part(PAST), part()], Verdict.PARTIAL),
         ([part(), whole(PAST)], Verdict.LATE),

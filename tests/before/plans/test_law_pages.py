@@ -72,11 +72,11 @@ def test_everybody_reads_what_an_open_plan_covers(plan: Plan) -> None:
     )
     late(plan_law_factories.tagged(plans_factories.section(plan, title="Risques inventés"), "risks-overview"))
     page = read(plan)
-    assert "1 point sur 31 est couvert, 1 en partie, 1 à revoir, 28 manquants" in page
+    assert "2 points sur 31 sont couverts, dont 1 à revoir, 1 en partie, 28 manquants" in page
     assert "Annuaire inventé" in page and "Contacts des services de terrain" in page
-    assert "1 sur 9, 1 en partie, 7 manquants" in page and "0 sur 4, 1 à revoir, 3 manquants" in page
+    assert "1 sur 9, 1 en partie, 7 manquants" in page and "1 sur 4, dont 1 à revoir, 3 manquants" in page
     english = read(plan, language="en")
-    assert "1 of 31 points is covered, 1 in part, 1 overdue for review, 28 missing" in english
+    assert "2 of 31 points are covered, 1 of them to review, 1 in part, 28 missing" in english
     assert "Contacts of the services in the field" in english
 
 

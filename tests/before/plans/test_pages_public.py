@@ -101,10 +101,10 @@ def test_the_plan_summarises_its_figures_in_a_sentence() -> None:
     plans.draft(plan, title="Foyers sous appareil")
     water = plans.section(plan, title="Eau potable", parent=late)
     html = plan_pages.page(plan_pages.client_for(), f"/plans/{plan.slug}/")
-    assert "4 sections. 2 à jour, 1 à revoir bientôt, 1 en retard." in html
+    assert "4 sections. 2 à jour, 1 à revoir bientôt, 1 à revoir." in html
     sections_actions.revise_section(section=water, user=plans.manager(plan), content={"text": plan_pages.OTHER_TEXT})
     staff = plan_pages.page(plan_pages.client_for(plan_pages.staff(plan)), f"/plans/{plan.slug}/")
-    assert "5 sections. 2 à jour, 1 à revoir bientôt, 1 en retard, 1 brouillon." in staff
+    assert "5 sections. 2 à jour, 1 à revoir bientôt, 1 à revoir, 1 brouillon." in staff
     assert "La section 1.1 a changé le" in staff
 
 

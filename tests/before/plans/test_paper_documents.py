@@ -120,10 +120,10 @@ def test_one_access_is_logged_per_person_whose_details_are_printed(client: Clien
     of_plan = ContactReading.objects.filter(reader=keeper).count()
     assert of_plan == 6  # four of the directory, a stake, means
     client.get(f"/plans/{plan.slug}/staff/directory.pdf")
-    assert ContactReading.objects.filter(reader=keeper).count() == of_plan + 4
+    assert ContactReading.objects.filter(reader=keeper).count() == of_plan + 5  # with the site to warn
     client.get(get_document_urls(plan)["plan"])
     client.get(get_document_urls(plan, "staff/")["card"])
-    assert ContactReading.objects.filter(reader=keeper).count() == of_plan + 4
+    assert ContactReading.objects.filter(reader=keeper).count() == of_plan + 5
 
 
 def test_user_input_is_never_executed(client: Client, plan: Plan) -> None:

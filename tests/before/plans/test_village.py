@@ -167,7 +167,7 @@ def test_the_legal_score_stays_when_a_review_is_due(pcs: Plan) -> None:
     with clock.freeze(clock.now() + timedelta(days=395)):
         later = coverage.list_coverage(pcs)[0]
     assert later.covered_count == later.late_count == covered > 10
-    assert later.figure is not None and f"dont {covered} à relire" in later.figure.headline
+    assert later.figure is not None and f"dont {covered} à revoir" in later.figure.headline
 
 
 def test_a_pack_lists_the_services_and_sites_of_its_role(pcs: Plan) -> None:
