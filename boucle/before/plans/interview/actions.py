@@ -79,7 +79,7 @@ def add_official_risks(*, territory: Territory, user: User) -> None:
     """Record the national register's risks that the town lacks. A drafted plan also gets their tasks and alerts."""
     accounts_rules.check_coordinate(user, territory.pk)
     plan = imported.list_drafted_plans(territory).first()
-    hazards = [risk.hazard for risk in list_new_risks(territory) if risk.hazard in model_text.load("hazards")]
+    hazards = [risk.hazard for risk in list_new_risks(territory) if risk.hazard in model_text.list_hazard_codes()]
     answers = {"risks": {"plan": plan.slug if plan else "", "hazards": list(dict.fromkeys(hazards))}}
     _update_plan(Draft(territory, answers), user, (Content.RISKS,))
 
@@ -97,7 +97,13 @@ def _update_plan(draft: Draft, user: User, contents: tuple[Content, ...]) -> Non
     planned = {Hazard.OTHER, *plan.scenarios.values_list("hazard", flat=True)}
     parent = next((each.parent for each in reversed(draft.imported.sections) if each.hazard and each.parent), None)
     own_ids = list(plan.sections.values_list("pk", flat=True))
-    _add_scenarios(draft, plan, parent, [code for code in draft.hazards if code not in planned], user)
+    _add_scenarios(
+        draft,
+        plan,
+        parent,
+        [code for code, each in draft.hazards.items() if each.get("code", code) not in planned],
+        user,
+    )
     plan.sections.exclude(pk__in=own_ids).update(is_model=True)
 
 
@@ -220,7 +226,7 @@ def _add_scenarios(draft: Draft, plan: Plan, parent: Section | None, codes: list
     templates = {template.slug: template for template in Template.objects.all()}
     for code in codes:
         hazard = draft.hazards[code]
-        fields: dict[str, Any] = {"hazard": "" if code == Hazard.OTHER else code}
+        fields: dict[str, Any] = {"hazard": "" if code == Hazard.OTHER else hazard.get("code", code)}
         text = f"**Déclenchement.** {hazard['trigger']}"
         text += f"\n\n**Consignes à la population.** {hazard['advice']}" if "advice" in hazard else ""
         is_described = draft.imported.find_section(hazard.get("topic", ""))

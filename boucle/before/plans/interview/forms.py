@@ -101,7 +101,7 @@ class RisksForm(StepForm):
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
         known = queries.list_known_risks(self.territory)
-        codes = [code for code in model_text.load("hazards") if code != Hazard.OTHER]
+        codes = model_text.list_hazard_codes()
         hint = _("The national register lists these, which the plan will include: %(risks)s.")
         drafted = imported.list_drafted_plans(self.territory).first()
         plans = [(plan.slug, plan.name) for plan in (*imported.list_plans(self.territory), drafted) if plan]

@@ -19,8 +19,8 @@ from boucle.before.plans.models import Card, Measure, Plan, Section, StaffText
 from boucle.before.plans.queries import REMOVED_STATES
 from boucle.before.plans.sections import engine as sections_engine
 from boucle.before.plans.sections.command_posts import CommandPost, find_command_posts
-from boucle.before.town.enums import Content
-from boucle.before.town.models import Entry, Person
+from boucle.before.town.enums import StakeType
+from boucle.before.town.models import Entry, Person, Stake
 from boucle.before.town.records.types import EntryType
 from boucle.foundation.core import phones
 from boucle.foundation.core.text import fold
@@ -92,11 +92,6 @@ class PlanContent:
     def has_directory(self) -> bool:
         return any(isinstance(entry, Person) for entry in self.iter_entries())
 
-    @property
-    def directory_contacts(self) -> list[Contact]:
-        lists = (numbered for numbered in self.sections if numbered.section.content == Content.DIRECTORY)
-        return [contact for numbered in lists for contact in numbered.contacts]
-
     def iter_entries(self) -> Iterable[Entry]:
         return dict.fromkeys(row.entry for each in self.sections if each.entry_list for row in each.entry_list.rows)
 
@@ -105,6 +100,9 @@ def load_plan_content(plan: Plan, *, is_staff: bool) -> PlanContent:
     """Load the plan's sections and entries for printing. The public gets only published sections and public entries."""
     sections = _list_sections(plan)
     visible = [section for section in sections if is_staff or (plan.is_public and section.contribution.is_public)]
+    if not is_staff:
+        for section in visible:
+            section.hide_blanks()
     lists = _load_entry_lists(plan, visible, is_staff=is_staff)
     measures = _group_measures_by_section(visible)
     texts = _get_latest_staff_texts(visible) if is_staff else {}
@@ -216,6 +214,10 @@ def _strip_section_contacts(numbered: NumberedSection) -> NumberedSection:
         return numbered
     if numbered.entry_list.type.is_never_public:
         return replace(numbered, entry_list=None)
-    entries = (row.entry for row in numbered.entry_list.rows)
+    entries = (row.entry for row in numbered.entry_list.rows if not _is_about_vulnerable_people(row.entry))
     shown = entries_queries.build_entry_list(numbered.entry_list.type, entries, is_staff=False)
     return replace(numbered, entry_list=shown)
+
+
+def _is_about_vulnerable_people(entry: Entry) -> bool:
+    return isinstance(entry, Stake) and entry.variety == StakeType.VULNERABLE
