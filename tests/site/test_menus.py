@@ -18,7 +18,7 @@ from tests.factories import accounts, contributions, mutual_aid, plans, rooms, s
 from tests.roles import read_main, read_page
 
 pytestmark = pytest.mark.django_db
-SHORT_MENU = ["Home", "Emergency plan", "Crises and exercises", "Lessons", "Other tools", "Settings"]
+SHORT_MENU = ["Home", "My commune", "Emergency plan", "Crises and exercises", "Lessons", "Other tools", "Settings"]
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ from django.db import transaction
 from boucle.before.plans.models import Recipient
 from boucle.before.town.models import Person
 from boucle.before.town.records import types
-from boucle.before.town.records.actions import editing
+from boucle.before.town.records.actions import contacts, editing
 from boucle.before.town.records.sets import TownEntries
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import queries as accounts_queries
@@ -17,6 +17,7 @@ from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.models import Entrusted
 from boucle.foundation.territories.models import Territory
 from boucle.site.departures import queries, rules
 
@@ -33,16 +34,26 @@ def end_access(
     _hand_over(user, places, by, successor or by)
     for task in queries.select_role_tasks(user, places):
         tasks_actions.assign_task(task=task, by=by, to=successor or by)
-    for entry in queries.select_directory_entries(user, places) if leaves_directory else ():
-        Recipient.objects.filter(contact__in=[entry.contact_id], activation__ended_at=None).delete()
-        directory = TownEntries(entry.town, types.BY_MODEL[Person])
-        editing.update_entry(entry_set=directory, entry=entry, user=by, fields={}, contact=ContactDetails())  # vacant
+    if leaves_directory:
+        _vacate_roles(user, places, by)
     for row, column in queries.list_shared_links(places) if renews_links else ():
         setattr(row, column, ids.generate_secret())
         row.save(update_fields=[column])
     if by.is_staff:
         accounts_actions.set_administrator(user=user, is_administrator=False)
     _revoke(user, places, by)
+
+
+def _vacate_roles(user: User, places: queries.Places, by: User) -> None:
+    """The contact goes at once, with the task links that were sent to it."""
+    roles = list(queries.select_directory_entries(user, places))
+    contact_ids = [role.contact_id for role in roles]
+    Recipient.objects.filter(contact__in=contact_ids, activation__ended_at=None).delete()
+    Entrusted.objects.filter(contact__in=contact_ids).delete()
+    for role in roles:
+        directory = TownEntries(role.town, types.BY_MODEL[Person])
+        editing.update_entry(entry_set=directory, entry=role, user=by, fields={}, contact=ContactDetails())
+    Contact.objects.filter(pk__in=contacts.release(contact_ids)).delete()
 
 
 def release_scope(*, scope: Scope, by: User, **kwargs: Any) -> None:

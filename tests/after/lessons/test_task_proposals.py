@@ -79,7 +79,9 @@ def test_a_lesson_becomes_a_task_of_the_next_crisis_and_of_its_roles_pack(plan):
 
 def test_the_public_learns_that_a_task_was_added_but_not_which(plan):
     url = create_lesson(plan)
-    sections_actions.open_plan_with_sections(plan=plan, user=plan.created_by, sections=list(plan.sections.all()))
+    sections_actions.open_plan_with_sections(
+        plan=plan, user=plan.created_by, sections=[each for each in plan.sections.all() if not each.has_blanks]
+    )
     send = open_form(plan.created_by, f"{url}plan/?task=new&plan={plan.slug}")
     send(title=CAMPING, role="Maire", scenarios=get_ids(plan, "flood"), accept="1")
     page = Client().get(url).text

@@ -79,7 +79,8 @@ def test_a_pack_contains_the_contacts_and_resources_of_its_role() -> None:
     whole = content.load_plan_content(plan, is_staff=True)
     packed = [made for role in ("Maire", "Logistique") if (made := packs.build_pack(whole, role))]
     mayor, logistics = packed
-    assert [str(row.entry) for row in mayor.people] == ["Officier de garde", "Fontainier d’astreinte"]
+    assert [str(row.entry) for row in mayor.people] == ["Officier de garde"]
+    assert "Fontainier d’astreinte" in [str(row.entry) for row in (*mayor.services, *mayor.other_people)]
     assert [str(link.row.entry) for link in mayor.chain] == ["Officier de garde", "Logistique"]
     assert {contact.email for contact in mayor.contacts} == {"garde@example.org", "travaux@example.org"}
     lists = [placed.entry_list for placed in logistics.lists if placed.entry_list]

@@ -6,6 +6,7 @@ import pytest
 from django.db import IntegrityError, transaction
 
 from boucle.before.plans.entries import types
+from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.models import EntryChange, Return
 from boucle.before.town.enums import NEVER_OPEN_STAKES, Content, Ownership
 from boucle.before.town.models import Person
@@ -16,9 +17,10 @@ from tests.factories import plan_entries
 def insert(content: Content, **fields: Any) -> None:
     """Insert a row directly, bypassing forms and actions."""
     section = plan_entries.section(content)
-    model = types.BY_CONTENT[content].model
     with transaction.atomic():
-        model._default_manager.create(section=section, **{**plan_entries.SAMPLES[content], **fields})
+        types.BY_CONTENT[content].objects.create(
+            **SectionEntries(section).owner_fields, **{**plan_entries.SAMPLES[content], **fields}
+        )
 
 
 @pytest.mark.parametrize(

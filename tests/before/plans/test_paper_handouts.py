@@ -11,11 +11,10 @@ from boucle.before.plans.models import Plan
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections.command_posts import find_command_posts
 from boucle.before.town.models import Refuge
-from boucle.before.town.records.actions import editing
 from boucle.foundation.server.models import StoredSetting
 from tests import scenes
 from tests.before.plans.test_interview import draft_plan
-from tests.factories import plan_entries, plan_pages
+from tests.factories import plan_pages
 from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
@@ -82,20 +81,6 @@ def test_a_belgian_leaflet_has_no_siren_and_none_of_the_plans_text(pgui):
 @pytest.mark.parametrize("line", ["- **Lieu de réunion** : Mairie", "**Poste de commandement :** Mairie"])
 def test_the_command_post_is_read_in_the_text(line):
     assert [each.place for each in find_command_posts([line, "Lieu de repli: École"])] == ["Mairie", "École"]
-
-
-def test_the_dicrims_shelter_follows_the_plans(pcs):
-    own = Refuge.objects.filter(section__plan=pcs).first()
-    copies = Refuge.objects.filter(section__plan__regimes__code="dicrim", name=own.name, is_open=True)
-    editing.update_entry(
-        entry_set=plan_entries.find_set(own),
-        entry=own,
-        user=pcs.created_by,
-        fields={"address": "9 rue Haute", "access": "Code 12"},
-    )
-    assert list(copies.values_list("address", "access")) == [("9 rue Haute", "")]
-    editing.remove_entry(entry_set=plan_entries.find_set(own), entry=own, user=pcs.created_by)
-    assert not copies.exists()
 
 
 def test_without_a_dicrim_the_leaflet_gives_the_plans_instructions_to_residents(pgui):

@@ -9,7 +9,7 @@ from django.urls import reverse
 
 from boucle.before.plans.models import Plan
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.models import ContactReading
+from boucle.foundation.lifecycle.models import Contact, ContactReading
 from tests import scenes
 from tests.factories import accounts, plan_entries, plan_paper, plans
 
@@ -69,10 +69,10 @@ def test_each_download_logs_one_access_per_person(client: Client, plan: Plan) ->
     client.get(plan_url(plan, "offline_copy"))
     readings = ContactReading.objects.filter(reader=plans.manager(plan))
     assert sorted(readings.values_list("contact", flat=True)) == sorted(set(readings.values_list("contact", flat=True)))
-    assert readings.count() == 6
+    assert readings.count() == Contact.objects.count() > 0
     client.get(plan_url(plan, "offline_lasting"))
     client.get(plan_url(plan, "offline"))
-    assert readings.count() == 6
+    assert readings.count() == Contact.objects.count() > 0
 
 
 def test_signing_out_clears_the_device_storage(client: Client, plan: Plan) -> None:

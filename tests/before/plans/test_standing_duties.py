@@ -21,7 +21,7 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks import actions as tasks_actions
 from tests import scenes
 from tests.before.plans.test_interview import draft_plan
-from tests.factories import plan_pages
+from tests.factories import plan_entries, plan_pages
 from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
@@ -42,7 +42,9 @@ def start_flood(plan):
 
 def set_steps(plan, role, steps):
     card = Card.objects.get(role=role)
-    return editing.update_entry(entry=card, user=plan.created_by, fields={"steps": steps})
+    return editing.update_entry(
+        entry_set=plan_entries.find_set(card), entry=card, user=plan.created_by, fields={"steps": steps}
+    )
 
 
 @pytest.mark.parametrize(

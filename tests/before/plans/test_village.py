@@ -14,6 +14,7 @@ from django.test.utils import CaptureQueriesContext
 
 from boucle.before.plans import actions, blanks
 from boucle.before.plans.activation import instructions
+from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.law import coverage
 from boucle.before.plans.models import AdoptedCopy, Message, Plan, Section
 from boucle.before.plans.printing import content, documents, leaflet, packs
@@ -26,7 +27,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import KnownRisk
 from tests import scenes
 from tests.before.plans.test_interview import answer, open_town
-from tests.factories import accounts, plan_pages
+from tests.factories import accounts, plan_entries, plan_pages
 from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
@@ -83,7 +84,12 @@ def adopt(plan: Plan) -> None:
 
 
 def change_barriers(plan: Plan, quantity: int) -> None:
-    editing.update_entry(entry=Means.objects.get(), user=plan.created_by, fields={"quantity": quantity})
+    editing.update_entry(
+        entry_set=plan_entries.find_set(Means.objects.get()),
+        entry=Means.objects.get(),
+        user=plan.created_by,
+        fields={"quantity": quantity},
+    )
 
 
 def read_section_line(plan: Plan, title: str) -> str:
@@ -93,9 +99,9 @@ def read_section_line(plan: Plan, title: str) -> str:
 
 def test_each_section_says_what_it_holds_and_lacks(pcs: Plan) -> None:
     gaps = "5 rôles sans suppléant · 1 passage à compléter · 19 contacts"
-    assert read_section_line(pcs, "Annuaire de crise").endswith(
-        f"10 contacts sans numéro · 9 numéros à confirmer · {gaps}"
-    )
+    assert read_section_line(pcs, "Annuaire de crise").endswith(f"10 contacts sans numéro · {gaps}")
+    with clock.freeze(clock.now() + timedelta(days=370)):
+        assert "9 numéros à confirmer" in read_section_line(pcs, "Annuaire de crise")
     Person.objects.update(checked_on=clock.today())
     Person.objects.filter(function="Maire").update(checked_on=clock.today() - timedelta(days=367))
     assert read_section_line(pcs, "Annuaire de crise").endswith(f"1 numéro à confirmer · {gaps}")
@@ -116,7 +122,7 @@ def test_the_plan_page_makes_no_more_queries_as_the_plan_grows(pcs: Plan) -> Non
     for title in ("Engins", "Outils"):
         section = sections_actions.add_section(plan=pcs, user=pcs.created_by, title=title, content="means")
         editing.add_entry(
-            section=section, user=pcs.created_by, model=Means, fields={"name": title, "variety": "machine"}
+            entry_set=SectionEntries(section), user=pcs.created_by, fields={"name": title, "variety": "machine"}
         )
     assert count_queries() == before
 
@@ -152,7 +158,12 @@ def test_a_published_revision_is_a_change(pcs: Plan) -> None:
 
 def test_adopting_freezes_a_copy_without_personal_data_for_staff_only(pcs: Plan) -> None:
     adopt(pcs)
-    editing.update_entry(entry=Means.objects.get(), user=pcs.created_by, fields={"name": "Ganivelles"})
+    editing.update_entry(
+        entry_set=plan_entries.find_set(Means.objects.get()),
+        entry=Means.objects.get(),
+        user=pcs.created_by,
+        fields={"name": "Ganivelles"},
+    )
     adopt(pcs)
     path = f"staff/adopted/{AdoptedCopy.objects.get().milestone_id}.pdf"
     assert path in get(pcs, "changes/").text

@@ -10,6 +10,7 @@ from boucle.before.plans.models import Plan
 from boucle.before.town.models import Holder, Person
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.models import Territory
+from tests import scenes
 from tests.factories import accounts, contributions
 
 ANSWERS = {
@@ -84,7 +85,16 @@ def empty_village(client: Client, db: None) -> Village:
     return Village(place, user, client)
 
 
+@scenes.scene
+def answered() -> tuple[Territory, User]:
+    place, client = contributions.commune(), Client()
+    user = accounts.coordinator(place)
+    client.force_login(user)
+    Village(place, user, client).answer(ANSWERS)
+    return place, user
+
+
 @pytest.fixture
-def village(empty_village: Village) -> Village:
-    empty_village.answer(ANSWERS)
-    return empty_village
+def village(answered, client: Client, db: None) -> Village:
+    client.force_login(answered[1])
+    return Village(*answered, client)

@@ -88,12 +88,15 @@ def test_removing_a_record_says_where_it_is_used_and_asks(village) -> None:
     assert not Refuge.objects.exists()
 
 
-def test_reopening_the_questionnaire_updates_the_plan(village) -> None:
+def test_reopening_the_questionnaire_without_a_change_adds_nothing(village) -> None:
     before = (Plan.objects.count(), Person.objects.count(), Stake.objects.count(), Message.objects.count())
     village.answer({})
     assert (Plan.objects.count(), Person.objects.count(), Stake.objects.count(), Message.objects.count()) == before
     assert (Risk.objects.count(), list_numbers(village, INES)) == (1, ["06 39 98 00 02"] * 3)
 
+
+def test_reopening_the_questionnaire_updates_the_plan(village) -> None:
+    before = (Plan.objects.count(), Person.objects.count())
     village.answer(
         {
             "risks": {"hazards": ["flood", "heat"]},
@@ -103,7 +106,7 @@ def test_reopening_the_questionnaire_updates_the_plan(village) -> None:
             "contacts": {"authority": "04 65 71 00 10"},
         }
     )
-    assert (Plan.objects.count(), Person.objects.count()) == before[:2]
+    assert (Plan.objects.count(), Person.objects.count()) == before
     assert village.role("Maire").contact.name == "Luc Roy"
     assert village.role("Préfecture").public_phone == "04 65 71 00 10"
     assert list_shelters(village.dicrim) == ["Salle des fêtes", "Gymnase"]
@@ -151,7 +154,7 @@ def test_lookalikes_stay_apart_until_somebody_decides(village) -> None:
 
 def test_another_commune_s_staff_see_none_of_it(village) -> None:
     hall, holder = Refuge.objects.get(), village.holder(INES)
-    other = contributions.commune("Villeurbanne")
+    other = contributions.commune("Oullins")
     village.client.force_login(accounts.coordinator(other))
     for url in (village.url("overview"), village.url("list", "directory"), village.url("check")):
         assert village.client.get(url).status_code == 403

@@ -192,11 +192,10 @@ def test_a_note_from_the_overview_that_suggests_danger_asks_its_author(crew, may
 
 def test_a_shelter_listed_in_two_plans_is_offered_and_opened_once(crew):
     place = crew.room.situation.territory
-    first, second, renamed = (
+    first, second = (
         plan_entries.entry(plan_entries.section(Content.REFUGES, plans.plan(place)), None, name=name)
-        for name in ("Gymnase", "gymnase", "Ancien gymnase")
+        for name in ("Gymnase", "gymnase")
     )
-    renamed.section.plan.regimes.create(code="dicrim", version=clock.today())
     assert len(list_unopened_refuges(crew.room)) == 1
     opened = [opening.open_refuge(room=crew.room, user=crew.mayor, refuge=each) for each in (first, second)]
     assert [is_new for _shelter, is_new in opened] == [True, False] and not list_unopened_refuges(crew.room)

@@ -1,6 +1,7 @@
 """One person in every role of the inventory, and a search for their traces that does not use the inventory."""
 
 import re
+from dataclasses import replace
 from datetime import timedelta
 from uuid import uuid4
 
@@ -8,6 +9,7 @@ from django.db import connection
 
 from boucle.before.plans.models import Activation, Recipient, Scenario
 from boucle.before.town.enums import Content
+from boucle.before.town.records.actions import editing
 from boucle.during.crisis.closure.actions import situation as closure
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Household, Signal
@@ -133,6 +135,8 @@ def take_part_in_town_life(crew):
     plan = plans.plan(here, user=user)
     for content in (Content.STAKES, Content.MEANS, Content.REFUGES, Content.RESERVE, Content.DIRECTORY):
         entry = plan_entries.entry(plan_entries.section(content, plan), DETAILS)
+    former = plan_entries.entry(entry.sections.get(), replace(DETAILS, email=""), function="Adjointe")
+    editing.remove_entry(entry_set=plan_entries.find_set(former), entry=former, user=user)
     scenario = Scenario.objects.create(plan=plan, name="Crue")
     activation = Activation.objects.create(
         scenario=scenario, situation=crew.room.situation, started_at=now, ended_at=now

@@ -6,15 +6,19 @@ import pytest
 from django.db import DatabaseError, transaction
 from django.urls import reverse
 
+from boucle.before.town.models import Holder
+from boucle.before.town.records.actions import editing
+from boucle.before.town.records.queries import list_roles
 from boucle.commons.search.indexing.actions import rebuild, update
 from boucle.during.crisis.models import LogEntry, Signal
 from boucle.during.crisis.shelters.queries import count_received
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
+from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.personal_data import queries, registry
 from tests import scenes
-from tests.factories import contributions, mutual_aid, rooms
+from tests.factories import contributions, mutual_aid, plan_entries, rooms
 from tests.factories.lesson_pages import client_for
 from tests.foundation.personal_data import canary
 
@@ -74,6 +78,10 @@ def test_the_archives_still_open_after_an_erasure(crew, erased):
 
 def test_ten_years_later_only_dates_and_counts_remain(crew):
     lines = LogEntry.objects.count()
+    for role in list_roles(Holder.objects.values("contact")):  # whoever holds a role is kept
+        editing.update_entry(
+            entry_set=plan_entries.find_set(role), entry=role, user=crew.mayor, fields={}, contact=ContactDetails()
+        )
     with clock.freeze(clock.now() + timedelta(days=3653)):
         for purge in registry.PURGES.values():
             purge.run()

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.before.plans.enums import ADOPTIONS
-from boucle.before.plans.models import EntryChange, StaffText
+from boucle.before.plans.models import Card, EntryChange, Measure, StaffText
 from boucle.before.plans.printing import calls, parts
 from boucle.before.plans.printing.content import PlanContent
 from boucle.before.plans.zones import drawing
@@ -62,7 +62,8 @@ def _build_discipline_box(
 ) -> tuple[str, str]:
     """Name the discipline's roles, which are taken out of `role_boxes`, and the service that leads it."""
     model = calls.load_model(whole_plan)
-    tasks = (*whole_plan.cards, *(measure for each in whole_plan.sections for measure in each.measures))
+    tasks: list[Card | Measure] = [*whole_plan.cards]
+    tasks += [measure for each in whole_plan.sections for measure in each.measures]
     roles = dict.fromkeys(fold(task.role.strip()) for task in tasks if task.discipline == discipline)
     lines = [line for role in roles if role in role_boxes for line in role_boxes.pop(role)]
     if key := model["discipline_services"].get(discipline):

@@ -161,7 +161,10 @@ class MeansForm(EntryForm):
 
 class RefugeForm(EntryForm):
     required_errors = {"name": gettext_lazy("Enter the name of the place.")}
-    help_texts = {"hours_without_power": gettext_lazy("With its own generator or stove; 0 if it depends on the grid.")}
+    help_texts = {
+        "hours_without_power": gettext_lazy("With its own generator or stove; 0 if it depends on the grid."),
+        "access": gettext_lazy("Residents may read this: give no door code."),
+    }
     rows = {"access": 2}
 
     class Meta:

@@ -131,14 +131,21 @@ def list_unopened_refuges(room: Room) -> list[Refuge]:
     """Return the town's shelters that have not been opened for this room. Each is annotated with `is_public`."""
     refuges = presets.select_usable_entries(Refuge, room.situation.territory)
     candidates = list(refuges.annotate(is_public=ExpressionWrapper(presets.match_public(Refuge), BooleanField())))
-    shelters = list(select_shelters(room)) if candidates else []
-    return [refuge for refuge in candidates if not any(is_same_place(shelter, refuge) for shelter in shelters)]
+    shelters = list(select_shelters(room).select_related("refuge")) if candidates else []
+    # A place that was entered twice is offered once, until somebody merges its records.
+    first = {_build_place_key(each): each for each in reversed(candidates)}
+    unique = [each for each in candidates if first[_build_place_key(each)] == each]
+    return [refuge for refuge in unique if not any(is_same_place(shelter, refuge) for shelter in shelters)]
+
+
+def _build_place_key(refuge: Refuge) -> tuple[int, str, str]:
+    return refuge.town_id, build_name_key(refuge.name), text.fold(refuge.address)
 
 
 def is_same_place(shelter: Shelter, refuge: Refuge) -> bool:
     """A shelter that was typed in during the crisis refers to no place, so it is compared by name."""
-    if shelter.refuge_id is not None:
-        return shelter.refuge_id == refuge.pk
+    if shelter.refuge is not None:
+        return _build_place_key(shelter.refuge) == _build_place_key(refuge)
     return shelter.territory_id == refuge.town_id and build_name_key(shelter.name) == build_name_key(refuge.name)
 
 
