@@ -68,7 +68,7 @@ def add_lines(keeper: Reader, *lines: dict[str, str]) -> None:
 
 def test_a_blank_plan_becomes_packs_that_hold_the_numbers_and_the_means_of_each_role(plan: Plan) -> None:
     keeper = Reader(plans.manager(plan))
-    keeper.open(f"/plans/{plan.slug}/").go(_("Pack of the role %(role)s") % {"role": "Maire"})
+    keeper.open(f"/plans/{plan.slug}/").go(_("Print")).go(_("Pack of the role %(role)s") % {"role": "Maire"})
     whole = printing_content.load_plan_content(plan, is_staff=True)
     mayor, logistics = packs.build_pack(whole, "Maire"), packs.build_pack(whole, "Logistique")
     assert mayor is not None and logistics is not None

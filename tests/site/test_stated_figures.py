@@ -40,10 +40,6 @@ STATED: dict[str, tuple[Any, Any]] = {
         90 * DAY,
         contact.RETENTION_AFTER_SITUATION,
     ),
-    "Crisis team only; every access is logged. This data is deleted with the row, or 400 days after its last check.": (
-        400 * DAY,
-        contact.RETENTION_WITHOUT_SITUATION,
-    ),
     "Otherwise, ignore this email: unless you confirm, you will receive nothing and this address will be deleted in a"
     " week.": (
         7 * DAY,

@@ -36,7 +36,7 @@ def test_a_number_is_changed_once_for_three_roles_and_a_successor_takes_one_role
         ["06 39 98 00 05"],
     )
 
-    village.edit("directory", village.role("Maire"), contact_name="luc roy", contact_phone="")
+    village.edit("directory", village.role("Maire"), contact_name="luc roy")
     assert village.role("Maire").contact == village.holder("Luc Roy").contact
 
 
@@ -163,3 +163,25 @@ def test_another_commune_s_staff_see_none_of_it(village) -> None:
         reverse("town:holder", args=[other.slug, holder.pk]),
     ):
         assert village.client.get(url).status_code == 404
+
+
+def test_a_successor_inherits_neither_the_details_nor_the_check_of_the_predecessor(village) -> None:
+    role = Person.objects.filter(contact__name=INES).first()
+    village.client.post(village.url("holder", village.holder(INES).pk), {"confirm": "1"})
+    role.refresh_from_db()
+    page = village.edit("directory", role, contact_name="Luc Roy", contact_phone="06 39 98 00 05")
+    assert list(page.context["form"].errors) == ["contact_email"] and "keeps_details" in page.text
+    village.edit("directory", role, contact_name="Paul Gache")
+    role.refresh_from_db()
+    assert (role.contact, role.checked_on) == (village.holder("Paul Gache").contact, None)
+
+
+def test_somebody_without_a_role_is_kept(village) -> None:
+    village.answer({"team": {"person1_name": "Eva Blanc", "person1_phone": "06 39 98 00 06"}})
+    assert list_numbers(village, "Eva Blanc") == ["06 39 98 00 06"]
+
+
+def test_an_official_risk_that_has_another_name_in_the_model_is_added_once(village) -> None:
+    KnownRisk.objects.create(territory=village.place, code="22", label="Nucléaire", hazard="nuclear")
+    village.client.post(reverse("plans:official_risks", args=[village.place.slug]))
+    assert Risk.objects.get(hazard="nuclear").code == "22"

@@ -70,7 +70,8 @@ def test_a_holder_corrects_their_own_details_and_the_secretary_calls_the_others(
         assert link in OutgoingEmail.objects.get(contact=ines.contact).once["text"]
         shown = visitor.get(link)
         assert "06 39 98 00 02" in shown.text and "Odile" not in shown.text and "no-store" in shown["Cache-Control"]
-        visitor.post(link, shown.context["form"].initial | {"phone": "06 39 98 00 22"})
+        thanks = visitor.post(link, shown.context["form"].initial | {"phone": "06 39 98 00 22"}, follow=True)
+        assert "Vos coordonnées sont confirmées" in thanks.text
         roles = Person.objects.filter(contact=ines.contact)
         assert {(each.contact.phone, each.checked_on) for each in roles} == {("06 39 98 00 22", clock.today())}
 
@@ -91,7 +92,7 @@ def test_a_holder_corrects_their_own_details_and_the_secretary_calls_the_others(
 def test_a_link_expires_and_dies_with_a_correction_or_the_role(village) -> None:
     visitor = Client()
     odile, ines, paul = (build_link(village.holder(name)) for name in ("Odile Ferrand", "Inès Morel", "Paul Gache"))
-    village.edit("directory", village.role("Maire"), contact_name="Luc Roy")
+    village.edit("directory", village.role("Maire"), contact_name="Luc Roy", contact_phone="")
     village.submit(village.url("holder", village.holder("Inès Morel").pk), phone="06 39 98 00 22")
     assert [visitor.get(link).status_code for link in (odile, ines, paul)] == [404, 404, 200]
     with later(31):

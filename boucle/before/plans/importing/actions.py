@@ -21,6 +21,7 @@ from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.team.actions import defer_phone_copies
 from boucle.before.town.enums import Content
 from boucle.before.town.importing import importer
+from boucle.before.town.models import Person
 from boucle.before.town.records.actions import editing as entries_editing
 from boucle.commons.imports.report import Outcome
 from boucle.foundation.accounts.models import User
@@ -113,17 +114,22 @@ class _PlanBuilder:
 
     def add_exported_entries(self, section: Section, rows: Sequence[dict[str, Any]]) -> None:
         communes = Territory.objects.filter(outward__outside=section.plan.territory)
+        drafts, principals = [], {}
         principal, last_contact = None, None
-        for row in rows:
+        for index, row in enumerate(rows):
             fields = row | {"is_open": False}
             contact, is_deputy = ContactDetails(**fields.pop("contact", {})), fields.pop("is_deputy", False)
-            fields |= {"stands_in_for": principal} if is_deputy else {}
             fields |= {"territory": communes.filter(name=row["territory"]).first()} if "territory" in row else {}
-            entry = entries_editing.add_entry(
-                entry_set=SectionEntries(section), user=self.user, fields=fields, contact=contact
-            )
-            if not is_deputy and (not contact or contact != last_contact):  # a deputy follows a person's first role
-                principal, last_contact = entry, contact
+            drafts.append(entries_editing.EntryDraft(fields, contact))
+            if is_deputy and principal is not None:
+                principals[index] = principal
+            elif not contact or contact != last_contact:  # a deputy follows a person's first role
+                principal, last_contact = index, contact
+        if drafts:
+            entry_set = SectionEntries(section)
+            added = entries_editing.add_entries(entry_set=entry_set, user=self.user, drafts=drafts, validates=True)
+            for deputy, holder in principals.items():
+                Person.objects.filter(pk=added[deputy].pk, stands_in_for=None).update(stands_in_for=added[holder].pk)
         self.result.entries += len(rows)
 
     def add_chapter(self, chapter: Chapter, parent: Section | None, *, holds_card: bool = False) -> Section:

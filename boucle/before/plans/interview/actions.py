@@ -26,6 +26,7 @@ from boucle.before.town.review.queries import list_new_risks
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Template
@@ -192,6 +193,17 @@ def _save_team(draft: Draft, plan: Plan, user: User) -> None:
         else:
             saved = entries_editing.add_entry(entry_set=directory, user=user, fields=fields, contact=contact)
         mayor = saved if key == "director" else mayor
+    _keep_spare_people(draft, directory, team, user)
+
+
+@site_language()
+def _keep_spare_people(draft: Draft, directory: EntrySet, team: dict[str, ContactDetails], user: User) -> None:
+    """Somebody who was typed in but given no role is still a contact."""
+    spare = (
+        key for key in team if key.startswith(queries.PERSON_PREFIX) and key not in draft.answers["roles"].values()
+    )
+    drafts = [entries_editing.EntryDraft({"function": _("Member of the crisis team")}, team[key]) for key in spare]
+    entries_editing.add_entries(entry_set=directory, user=user, drafts=drafts)
 
 
 def _correct_contacts(draft: Draft, directory: EntrySet, user: User) -> dict[str, ContactDetails]:

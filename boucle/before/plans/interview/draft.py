@@ -11,6 +11,7 @@ from boucle.before.plans.hazards import ADVICE
 from boucle.before.plans.interview import model_text, queries
 from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.before.town.enums import Content, StakeType
+from boucle.before.town.review import queries as review_queries
 from boucle.foundation.core import sms
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
@@ -106,20 +107,23 @@ class Draft:
             for code, hazard in self._named_hazards.items()
         ]
         by_label = {row["label"].casefold(): row for row in rows}
+        single = review_queries.find_single_hazards(self.known_risks)
+        by_hazard = {row["hazard"]: row for row in rows if row["hazard"] in single}
         for risk in self.known_risks:
-            row = by_label.pop(risk.label.casefold(), None)
+            row = by_label.pop(risk.label.casefold(), None) or by_hazard.get(risk.hazard)
             if row is None:
                 rows.append(row := {"hazard": risk.hazard or Hazard.OTHER, "label": risk.label[:160]})
             row |= {"code": risk.code, "source": source}
         return [row | {"territory": self.territory} for row in rows if not self._is_recorded(row)]
 
     def _is_recorded(self, risk: Row) -> bool:
-        """An official risk is known by its code or its name, and any other by its hazard."""
         if "code" in risk:
-            return any(
-                each.code == risk["code"] or each.label.casefold() == risk["label"].casefold() for each in self._risks
-            )
+            return risk["code"] not in self._new_codes
         return any(each.hazard == risk["hazard"] for each in self._risks)
+
+    @cached_property
+    def _new_codes(self) -> set[str]:
+        return {risk.code for risk in review_queries.list_new_risks(self.territory)}
 
     @cached_property
     def _risks(self) -> Sequence[Any]:

@@ -86,9 +86,12 @@ def confirm_holder(
     _report_completion(holder.town)
 
 
+@transaction.atomic
 def report_departure(*, holder: Holder) -> None:
     """A holder says that they have left. They are still called until staff name a successor."""
     Holder.objects.filter(pk=holder.pk).update(has_left=True)
+    for model in (Person, Reserve):
+        model.objects.filter(contact=holder.contact_id).update(checked_on=None)
 
 
 @transaction.atomic

@@ -18,7 +18,7 @@ from boucle.before.town.records import types
 from boucle.before.town.records.actions.locking import StaleEntryError
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import clock, page_cache
 from boucle.foundation.core.fields import ListField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
@@ -124,12 +124,15 @@ def check_own_details(request: HttpRequest, token: str) -> HttpResponse:
     layout.set_page_territory(request, holder.town)
     if "left" in request.POST:
         actions.report_departure(holder=holder)
-        messages.success(request, _("Thank you. The town hall will see that you must be replaced."))
-        return redirect(request.path)
+        return redirect(f"{request.path}?done")
     form = HolderForm(form_actions.get_post_data(request), holder=holder)
     if _save(form, holder, None):
-        messages.success(request, _("Thank you. Your details are confirmed."))
-        return redirect(request.path)
-    context = {"holder": holder, "form": form, "roles": records_queries.list_roles([holder.contact_id])}
+        return redirect(f"{request.path}?done")
+    context = {
+        "holder": holder,
+        "form": form,
+        "roles": records_queries.list_roles([holder.contact_id]),
+        "is_done": "done" in request.GET and (holder.has_left or holder.checked_on == clock.today()),
+    }
     response = render(request, "town/own_check.html", context, status=form_actions.get_form_status(form))
     return page_cache.mark_private(response)

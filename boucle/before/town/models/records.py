@@ -10,9 +10,12 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
 from boucle.before.town.enums import NEVER_OPEN_STAKES, Discipline, MeansType, Ownership, StakeType
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import Hazard
 from boucle.foundation.territories.models import Territory
+
+DAYS_IN_YEAR = 365
 
 
 class Entry(models.Model):
@@ -26,6 +29,10 @@ class Entry(models.Model):
     class Meta:
         abstract = True
         ordering = ["position", "id"]
+
+    @property
+    def is_recently_checked(self) -> bool:
+        return self.checked_on is not None and (clock.today() - self.checked_on).days <= DAYS_IN_YEAR
 
 
 class Record(Entry):

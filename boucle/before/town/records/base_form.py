@@ -12,6 +12,7 @@ from django.utils.translation import gettext_lazy, pgettext
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Entry
 from boucle.before.town.records import queries, types
+from boucle.before.town.records.actions.contacts import is_same_person
 from boucle.before.town.records.sets import EntrySet
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
@@ -118,7 +119,26 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
             address = self.geocode_address(name, data[name], self.entry_set.town, self.data.get("spot", ""))
             if address is not None:
                 data["point"] = address.lat, address.lon
+        if self.is_typed and not self.errors and self.type.has_contact:
+            self.question_inherited_details()
         return data
+
+    def question_inherited_details(self) -> None:
+        """A successor must not get the predecessor's number or mailbox because the form showed it."""
+        old, name = self.instance.contact, self.cleaned_data["contact_name"]
+        if old is None or not old.name or is_same_person(old.name, name):
+            return
+        fields = {"contact_phone": old.phone, "contact_email": old.email}
+        inherited = [field for field, value in fields.items() if value and field not in self.changed_data]
+        if queries.find_contact_by_name(self.entry_set.town, name, old.pk):
+            self.cleaned_data |= dict.fromkeys(inherited, "")
+        elif inherited and "keeps_details" not in self.data:
+            label = _("Keep them: I corrected the name, or they go with the role")
+            self.fields["keeps_details"] = forms.BooleanField(label=label, required=False)
+            for field in inherited:
+                self.add_error(
+                    field, _("This was %(name)s’s. Change it, empty it, or tick the box below.") % {"name": old.name}
+                )
 
     def entry_fields(self) -> list[forms.BoundField]:
         return [self[name] for name in self.type.labels if name in self.fields] + (
@@ -126,7 +146,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         )
 
     def contact_fields(self) -> list[forms.BoundField]:
-        return [self[name] for name in ("member", *CONTACT_FIELDS) if name in self.fields]
+        return [self[name] for name in ("member", *CONTACT_FIELDS, "keeps_details") if name in self.fields]
 
     def get_entry_values(self) -> dict[str, Any]:
         data = self.cleaned_data
@@ -143,8 +163,8 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         if member := self.cleaned_data.get("member"):
             name, phone, email = name or member.name[:80], phone or member.phone, email or member.email
         if self.is_typed and name and not (phone or email):
-            known = queries.find_contact_by_name(self.entry_set.town, name)
-            if known and known.pk != self.instance.contact_id:
+            known = queries.find_contact_by_name(self.entry_set.town, name, self.instance.contact_id)
+            if known is not None:
                 name, phone, email = known.name, known.phone, known.email
         return ContactDetails(name=name, phone=phone, email=email)
 

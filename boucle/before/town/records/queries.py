@@ -42,9 +42,10 @@ def index_contacts(town: Territory) -> dict[PersonKey, Contact]:
     return {build_person_key(each.name, each.phone, each.email): each for each in contacts}
 
 
-def find_contact_by_name(town: Territory, name: str) -> Contact | None:
-    """Return the only holder of a role who has exactly this name."""
-    found = list(select_current_holders(town).filter(contact__name__iexact=name).select_related("contact")[:2])
+def find_contact_by_name(town: Territory, name: str, except_id: int | None) -> Contact | None:
+    """Return the only other holder of a role who has exactly this name."""
+    holders = select_current_holders(town).filter(contact__name__iexact=name).exclude(contact=except_id or 0)
+    found = list(holders.select_related("contact")[:2]) if name else []
     return found[0].contact if len(found) == 1 else None
 
 

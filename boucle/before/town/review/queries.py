@@ -1,6 +1,6 @@
 """Find possible duplicates, places that are not on the map, and official risks that the town lacks."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any
@@ -11,6 +11,7 @@ from boucle.before.town.enums import Content, StakeType
 from boucle.before.town.models import Refuge, Risk, Stake
 from boucle.before.town.records import queries, types
 from boucle.foundation.core import text
+from boucle.foundation.situations.enums import Hazard
 from boucle.foundation.territories.models import KnownRisk, Territory
 
 PEOPLE = "people"  # the kind of a doubt about holders; other kinds are values of `Content`
@@ -61,7 +62,18 @@ def select_unlocated(model: type[Stake | Refuge]) -> QuerySet[Any]:
 
 
 def list_new_risks(town: Territory) -> list[KnownRisk]:
-    recorded = list(queries.select_records(Risk, town).values_list("code", "label"))
-    codes, labels = {code for code, _label in recorded}, {label.casefold() for _code, label in recorded}
-    official = KnownRisk.objects.filter(territory=town).order_by("code")
-    return [risk for risk in official if risk.code not in codes and risk.label.casefold() not in labels]
+    """A town has an official risk if it has its code, its name, or a hazard that the register lists only once."""
+    recorded = list(queries.select_records(Risk, town))
+    codes, labels = {each.code for each in recorded}, {each.label.casefold() for each in recorded}
+    official = list(KnownRisk.objects.filter(territory=town).order_by("code"))
+    hazards = {each.hazard for each in recorded} & find_single_hazards(official)
+    return [
+        risk
+        for risk in official
+        if not (risk.code in codes or risk.label.casefold() in labels or risk.hazard in hazards)
+    ]
+
+
+def find_single_hazards(official: Iterable[KnownRisk]) -> set[str]:
+    counts = Counter(risk.hazard for risk in official)
+    return {hazard for hazard, count in counts.items() if count == 1} - {"", Hazard.OTHER}

@@ -33,10 +33,12 @@ def overview(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Show what a town must check in its records."""
     town = views.get_town(request, slug)
     pending, tabs = checks_queries.count_pending(town), views.build_tabs(town)
+    leavers = records_queries.select_current_holders(town).filter(has_left=True)
     context = {
         "holder_count": pending.pop(checks_queries.PEOPLE),
         "record_count": sum(pending.values()),
         "started_on": checks_queries.find_start(town),
+        "leavers": records_queries.list_roles(leavers.values("contact")),
         "doubts": list(islice(queries.list_doubts(town), MAX_SHOWN)),
         "new_risks": queries.list_new_risks(town),
         "vacant": records_queries.select_records(Person, town).filter(contact=None, public_phone="", rank__gt=0)[

@@ -11,7 +11,7 @@ from django.db import transaction
 
 from boucle.before.town import events
 from boucle.before.town.enums import EntryVerb
-from boucle.before.town.models import Entry, Held, Person, Record
+from boucle.before.town.models import Entry, Held, Person, Record, Reserve
 from boucle.before.town.records import queries
 from boucle.before.town.records.actions import contacts, locking, ordering
 from boucle.before.town.records.sets import EntrySet
@@ -50,9 +50,16 @@ def add_entry(
 
 
 @transaction.atomic
-def add_entries(*, entry_set: EntrySet, user: User | None, drafts: Sequence[EntryDraft]) -> list[Entry]:
-    """Bulk-append entries in order, and return one for each draft. The caller removes the set's duplicates."""
+def add_entries(
+    *, entry_set: EntrySet, user: User | None, drafts: Sequence[EntryDraft], validates: bool = False
+) -> list[Entry]:
+    """Bulk-append entries in order, and return one for each draft. The caller removes the set's duplicates.
+
+    Pass `validates` unless the drafts come from the entries' own form.
+    """
     locking.lock_for_edit(entry_set, user)
+    for draft in drafts if validates else ():
+        _validate(_build_entry(entry_set, draft, 1))
     return _add_drafts(entry_set, user, drafts) if drafts else []
 
 
@@ -87,6 +94,7 @@ def _build_entry(entry_set: EntrySet, draft: EntryDraft, position: int) -> Entry
 def _is_repeated(record: Entry, draft: EntryDraft, entry_set: EntrySet) -> bool:
     """Return whether the draft says nothing that the record does not."""
     given = {name: value for name in entry_set.type.fields if (value := draft.fields.get(name)) not in (None, "")}
+    given.pop("rank", None)  # a printed call order is numbered afresh
     if any(getattr(record, name) != value for name, value in given.items()):
         return False
     if not draft.contact:
@@ -123,6 +131,8 @@ def update_entry(
         changed["contact"] = []
     if not changed:
         return entry
+    if isinstance(entry, Person | Reserve) and entry.contact_id != old_contact_id:
+        entry.checked_on = entry.contact.holder.checked_on if entry.contact else None  # it vouched for somebody else
     entry.version += 1
     _validate(entry)
     entry.save()
