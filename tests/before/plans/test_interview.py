@@ -239,9 +239,14 @@ def import_old_plan(place: Territory, user: User) -> Plan:
     ).plan
 
 
-def test_the_interview_completes_an_imported_plan_without_asking_twice() -> None:
-    place, user = open_town("FR")
-    plan, client, now = import_old_plan(place, user), plan_pages.client_for(user), clock.now()
+@scenes.scene
+def old_plan() -> Plan:
+    return import_old_plan(*open_town("FR"))
+
+
+def test_the_interview_completes_an_imported_plan_without_asking_twice(old_plan: Plan) -> None:
+    plan, place, user = old_plan, old_plan.territory, old_plan.created_by
+    client, now = plan_pages.client_for(user), clock.now()
     dates = {"invited_at": now, "expires_at": now + timedelta(days=1)}
     Invitation.objects.create(territory=place, email="luc@exemple.fr", phone="0639980002", invited_by=user, **dates)
     assert "Compléter le plan" in client.get(f"/plans/{plan.slug}/").text

@@ -103,7 +103,7 @@ def test_each_section_says_what_it_holds_and_lacks(pcs: Plan) -> None:
     with clock.freeze(clock.now() + timedelta(days=370)):
         assert "9 numéros à confirmer" in read_section_line(pcs, "Annuaire de crise")
     Person.objects.update(checked_on=clock.today())
-    Person.objects.filter(function="Maire").update(checked_on=clock.today() - timedelta(days=367))
+    Person.objects.filter(public_phone="112").update(checked_on=clock.today() - timedelta(days=367))
     assert read_section_line(pcs, "Annuaire de crise").endswith(f"1 numéro à confirmer · {gaps}")
     sections_actions.approve_section(section=pcs.sections.get(content="means"), user=pcs.created_by)
     assert read_section_line(pcs, "Moyens matériels") == "1 moyen"

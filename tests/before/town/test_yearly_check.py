@@ -84,7 +84,8 @@ def test_a_holder_corrects_their_own_details_and_the_secretary_calls_the_others(
             village.client.post(village.url("holder", holder.pk), {"confirm": "1"})
         assert not village.plan.milestones.filter(type=MilestoneType.CONTACTS).exists()
         for name, _title, _count, rows in village.client.get(village.url("check")).context["lists"]:
-            village.client.post(village.url("confirm", name), {"record": [row.record.pk for row in rows]})
+            village.client.post(village.url("confirm", name), {"record": [row.record.pk for row in rows[:1]]})
+            village.client.post(village.url("confirm", name), {"all": "1", "shown": [row.record.pk for row in rows]})
         assert not any(queries.count_pending(village.place).values())
         assert village.plan.milestones.get(type=MilestoneType.CONTACTS).on == clock.today()
 

@@ -18,7 +18,9 @@ from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.before.plans.law import checklists
 from boucle.before.plans.models import Inject, Interview, Measure, Plan, Point, Scenario, Section, Trigger
 from boucle.before.plans.sections import actions as sections_actions
+from boucle.before.plans.team.actions import defer_phone_copies
 from boucle.before.town.enums import Content
+from boucle.before.town.importing.directory_import import get_details
 from boucle.before.town.models import Person
 from boucle.before.town.records.actions import editing as entries_editing
 from boucle.before.town.records.sets import EntrySet, TownEntries
@@ -53,6 +55,7 @@ def purge_abandoned() -> int:
 
 
 @transaction.atomic
+@defer_phone_copies()
 def create_plans(*, territory: Territory, user: User) -> Plan:
     """Save a finished interview in the town's records, and create, complete or update its plan. Then delete it.
 
@@ -219,7 +222,8 @@ def _correct_contacts(draft: Draft, directory: EntrySet, user: User) -> dict[str
                 for part in ("phone", "email")
             )
             team[key] = ContactDetails(name=draft.team[key]["name"], phone=phone, email=email)
-            entries_editing.update_entry(entry_set=directory, entry=entry, user=user, fields={}, contact=team[key])
+            if team[key] != get_details(entry):
+                entries_editing.update_entry(entry_set=directory, entry=entry, user=user, fields={}, contact=team[key])
     return team
 
 

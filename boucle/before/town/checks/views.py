@@ -31,7 +31,8 @@ MAX_SHOWN = 40  # of each list; the next ones appear as these are confirmed
 
 
 class ConfirmationForm(ButtonForm):
-    record = ListField()
+    record = ListField()  # the ticked rows
+    shown = ListField()
 
 
 @member_view("GET", "POST")
@@ -75,11 +76,8 @@ def _list_rows(town: Territory, content: str) -> list[views.Row]:
 def confirm_records(request: MemberRequest, slug: str, content: str) -> HttpResponseBase:
     """Confirm the ticked places, equipment or service numbers."""
     entry_set = views.get_entries(request, slug, content)
-    ids = [
-        each
-        for each in ConfirmationForm.parse(request)["record"]
-        if each.isascii() and each.isdigit() and len(each) < 12
-    ]
+    chosen = ConfirmationForm.parse(request)["shown" if "all" in request.POST else "record"]
+    ids = [each for each in chosen if each.isascii() and each.isdigit() and len(each) < 12]
     actions.confirm_records(town=entry_set.town, user=request.user, content=content, ids=ids)
     return redirect("town:check", slug)
 

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from django.db.models import Manager
+from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
@@ -32,8 +32,8 @@ class EntryType:
     groups: str = ""  # the field by which the list is grouped
 
     @property
-    def objects(self) -> Manager[Any]:
-        return self.model._default_manager
+    def objects(self) -> QuerySet[Any]:
+        return self.model._default_manager.all()
 
     @property
     def form_fields(self) -> tuple[str, ...]:

@@ -93,6 +93,10 @@ def accept_note(request: MemberRequest, reference: str) -> HttpResponseBase:
         return record_views.decision_page(request, note)
     if note.task is not None:
         return task_views.decision_page(request, note)
+    return _revise_section(request, note, user)
+
+
+def _revise_section(request: MemberRequest, note: Note, user: User) -> HttpResponseBase:
     targets = _list_writable_sections(note, user)
     into = _get_target_section(request, note, targets)
     initial = _get_revision_initial(note, into)

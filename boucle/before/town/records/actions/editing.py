@@ -42,7 +42,8 @@ def add_entry(
     `user` is None from the command line. Raises if the user cannot edit the set, or a constraint fails.
     """
     locking.lock_for_edit(entry_set, user)
-    if form_key and (created := entry_set.type.objects.filter(form_key=form_key).first()):
+    created: Entry | None = entry_set.type.objects.filter(form_key=form_key).first() if form_key else None
+    if created is not None:
         return created
     draft = EntryDraft({**fields, "form_key": form_key}, contact)
     _validate(_build_entry(entry_set, draft, 1))
