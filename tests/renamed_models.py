@@ -6,14 +6,20 @@ from django.apps import apps
 from django.db.migrations.loader import MigrationLoader
 from django.db.models import Model
 
-CURRENT_NAMES = {("library", "Sheet"): "Article", ("outgoing", "Letter"): "OutgoingEmail"}
+CURRENT_NAMES = {
+    "library.Sheet": "library.Article",
+    "outgoing.Letter": "outgoing.OutgoingEmail",
+    "plans.Person": "town.Person",
+    "plans.Reserve": "town.Reserve",
+}
 
 
 class FormerApps:
     """The part of Django's app registry that data migrations use."""
 
     def get_model(self, app_label: str, model_name: str) -> type[Model]:
-        return apps.get_model(app_label, CURRENT_NAMES.get((app_label, model_name), model_name))
+        name = f"{app_label}.{model_name}"
+        return apps.get_model(CURRENT_NAMES.get(name, name))
 
 
 @cache

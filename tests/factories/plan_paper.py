@@ -1,5 +1,8 @@
 """A plan as a mayor would carry it: sections of every content, measures for several roles, people, staff texts."""
 
+from dataclasses import replace
+from string import ascii_uppercase
+
 from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.town.enums import Content
@@ -59,13 +62,16 @@ def filled(plan: Plan, content: Content, parent: Section) -> Section:
         content, of=plan, title=f"Liste : {content.label}", parent=parent, holder="Service des travaux", discipline="d4"
     )
     has_people = content in (Content.DIRECTORY, Content.STAKES, Content.MEANS)
-    contact = plan_entries.SOMEBODY if has_people else None
+    somebody = plan_entries.SOMEBODY
+    people = (replace(somebody, name=f"{somebody.name} {each}") if has_people else None for each in ascii_uppercase)
     fields = {"steps": STEPS, "trigger": "Coupure annoncée"} if content == Content.CARDS else {}
     if content != Content.DIRECTORY:
-        plan_entries.entry(section, contact, is_open=True, **fields)
+        plan_entries.entry(section, next(people), is_open=True, **fields)
         return section
-    boss = plan_entries.entry(section, contact, rank=1, discipline="command")
-    plan_entries.entry(section, contact, function="Échevine de permanence", stands_in_for=boss, discipline="command")
-    plan_entries.entry(section, contact, function="Chef des travaux", rank=2, discipline="d4")
-    plan_entries.entry(section, contact, function="Imprimerie communale", discipline="d5")
+    boss = plan_entries.entry(section, next(people), rank=1, discipline="command")
+    plan_entries.entry(
+        section, next(people), function="Échevine de permanence", stands_in_for=boss, discipline="command"
+    )
+    plan_entries.entry(section, next(people), function="Chef des travaux", rank=2, discipline="d4")
+    plan_entries.entry(section, next(people), function="Imprimerie communale", discipline="d5")
     return section

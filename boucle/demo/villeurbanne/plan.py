@@ -18,7 +18,7 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
-from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.models import KnownRisk, Territory
 
 ADOPTED_DAYS_AGO, EXERCISE_DAYS_AGO = 90, 45
 EXERCISE_NAME = "Orage sur les Buers"
@@ -36,6 +36,10 @@ def seed_plan(town: Territory, mayor: User) -> Scenario:
             for section in each.sections.select_related("contribution").order_by("pk"):
                 sections_actions.publish_section(section=section, user=mayor)
         printing_actions.record_milestone(plan=plan, user=mayor, type=MilestoneType.ADOPTED, on=clock.today())
+    # An official risk that arrived after the plan was written, for "My commune" to offer.
+    KnownRisk.objects.create(
+        territory=town, code="24", label="Transport de marchandises dangereuses", hazard=Hazard.TRANSPORT
+    )
     return get_flood_scenario()
 
 

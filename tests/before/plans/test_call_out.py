@@ -37,13 +37,18 @@ PAST = "01/01/2020 - 02/01/2020"
 def activate(*, holder_periods="", nature=Nature.REAL, **fields):
     plan = plans.plan()
     directory = plan_entries.section(Content.DIRECTORY, of=plan)
+    if not directory.persons.exists():  # a second plan lists the same people
+        fill_directory(directory, holder_periods)
+    return plan_active.activation(plan_active.scenario(plan), nature=nature, name="Crue", **fields)
+
+
+def fill_directory(directory, holder_periods):
     details = ContactDetails(phone="06 39 98 00 01, 04 65 71 00 01 (nuit) / 0639980002")
     holder = plan_entries.entry(directory, details, function="Logistique", rank=1, on_call=holder_periods)
     for number, name, email in ((DEPUTY, "Adjointe", "adjointe@example.org"), (THIRD, "Chef d’atelier", "")):
         plan_entries.entry(
             directory, ContactDetails(phone=number, email=email), function=name, rank=None, stands_in_for=holder
         )
-    return plan_active.activation(plan_active.scenario(plan), nature=nature, name="Crue", **fields)
 
 
 def work(gateway, minutes=0):

@@ -66,7 +66,8 @@ def test_legal_coverage_and_planning_approaches_show_realistic_progress(plan: Pl
 
 
 def test_notes_cover_every_outcome(plan: Plan) -> None:
-    states = Note.objects.values_list("contribution__state", "resolution")
+    notes = Note.objects.filter(section__plan=plan)
+    states = notes.values_list("contribution__state", "resolution")
     assert Counter(states) == Counter(
         [
             (State.PROPOSED, NoteResolution.WAITING),
@@ -76,7 +77,7 @@ def test_notes_cover_every_outcome(plan: Plan) -> None:
             (State.PUBLISHED, NoteResolution.DECLINED),
         ]
     )
-    assert Note.objects.get(resolution=NoteResolution.TAKEN).taken_into == section(plan, liege_basin.WATER_SECTION)
+    assert notes.get(resolution=NoteResolution.TAKEN).taken_into == section(plan, liege_basin.WATER_SECTION)
 
 
 def test_a_run_with_computed_measures_and_a_consultation_are_joined_to_sections(plan: Plan) -> None:
