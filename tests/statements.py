@@ -17,7 +17,7 @@ MORE: dict[str, int] = {
     "tests/foundation/server/test_backups.py::test_the_commands_report_what_they_did": 1900,
     # full demo seeds and reports, and crawls of every page
     "tests/after/library/test_whole_report.py::test_a_full_report_becomes_linked_articles_and_is_imported_once": 18500,
-    "tests/journeys/test_links.py::test_no_link_and_no_button_is_dead": 9900,
+    "tests/journeys/test_links.py::test_no_link_and_no_button_is_dead": 10500,
     "tests/during/crisis/test_nothing_is_lost.py::test_every_request_stays_visible_and_every_emergency_notifies": 16000,
     "tests/town/test_town.py::test_the_town_holds_its_checks": 20000,
     "tests/site/test_access.py::test_no_staff_route_opens_without_a_right": 6000,

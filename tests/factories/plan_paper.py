@@ -63,7 +63,10 @@ def filled(plan: Plan, content: Content, parent: Section) -> Section:
     )
     has_people = content in (Content.DIRECTORY, Content.STAKES, Content.MEANS)
     somebody = plan_entries.SOMEBODY
-    people = (replace(somebody, name=f"{somebody.name} {each}") if has_people else None for each in ascii_uppercase)
+    people = (
+        replace(somebody, name=f"{somebody.name} {content.value} {each}") if has_people else None
+        for each in ascii_uppercase
+    )
     fields = {"steps": STEPS, "trigger": "Coupure annoncée"} if content == Content.CARDS else {}
     if content != Content.DIRECTORY:
         plan_entries.entry(section, next(people), is_open=True, **fields)
