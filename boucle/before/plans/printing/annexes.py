@@ -16,6 +16,7 @@ from boucle.before.plans.printing.content import PlanContent
 from boucle.before.plans.zones import drawing
 from boucle.before.town.enums import Discipline
 from boucle.before.town.models import Entry
+from boucle.commons.maps.queries.drawing import PlanMap
 from boucle.foundation.core import formatting
 from boucle.foundation.core.text import fold
 from boucle.foundation.documents.blocks import Boxes, Drawing, Part, Person, Table
@@ -78,11 +79,11 @@ def list_map_parts(whole_plan: PlanContent, entries: Iterable[Entry]) -> Iterato
         yield build_map_part(drawn)
 
 
-def build_map_part(drawn: drawing.PlanMap) -> Part:
+def build_map_part(drawn: PlanMap) -> Part:
     image = Drawing(drawn.svg, _("Map of the zones and places listed in the legend"))
     rows = [(f"{mark} · {name}", capfirst(kind)) for mark, name, kind in drawn.legend]
     legend = Table("", (_("Map legend"), pgettext("entry", "Kind")), rows)
-    return Part(_("Map and hazard zones"), blocks=(image, legend))
+    return Part(_("Map and hazard zones"), blocks=(image, legend) if rows else (image,))
 
 
 def list_form_parts(whole_plan: PlanContent) -> Iterator[Part]:

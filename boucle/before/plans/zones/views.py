@@ -9,6 +9,7 @@ from boucle.before.plans.models import HazardZone, Plan
 from boucle.before.plans.printing import content
 from boucle.before.plans.zones import actions, drawing
 from boucle.before.plans.zones.forms import ZoneForm
+from boucle.commons.maps.queries.drawing import PlanMap
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
@@ -64,7 +65,7 @@ def change_zone(request: MemberRequest, slug: str, number: int) -> HttpResponseB
     return redirect("plans:map", plan.slug)
 
 
-def _load_map(request: HttpRequest, plan: Plan) -> tuple[list[HazardZone], drawing.PlanMap | None]:
+def _load_map(request: HttpRequest, plan: Plan) -> tuple[list[HazardZone], PlanMap | None]:
     is_staff = rules.is_staff(plan, request.user)
     zones = drawing.list_zones(plan, is_staff=is_staff)
     whole_plan = content.load_plan_content(plan, is_staff=is_staff)

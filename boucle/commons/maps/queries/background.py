@@ -1,8 +1,9 @@
 """Build a map's background of commune borders and names, and project degrees to SVG drawing units."""
 
 import math
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from typing import Any
 
 import numpy as np
 
@@ -17,6 +18,7 @@ from boucle.foundation.territories.models import Territory
 MAX_TOWN_LABELS = 9
 MAX_BORDERS = 80
 MIN_SPAN_DEGREES = 0.004  # so that the map of a single point still shows its street
+MIN_REACH_DEGREES = 0.03
 MAX_PATHS_LENGTH = 11_000  # characters, for all borders
 MARGIN = 0.06
 VIEWBOX_SIZE = 1000
@@ -32,12 +34,41 @@ class TownLabel:
     y: float
 
 
-def compute_padded_box(points: Sequence[Point]) -> tiles.Box:
+def compute_padded_box(points: Sequence[Point], *, margin: float = MARGIN) -> tiles.Box:
     lats, lons = [lat for lat, _ in points], [lon for _, lon in points]
-    half_height = max((max(lats) - min(lats)) * (1 + 4 * MARGIN), MIN_SPAN_DEGREES) / 2
-    half_width = max((max(lons) - min(lons)) * (1 + 4 * MARGIN), MIN_SPAN_DEGREES) / 2
+    half_height = max((max(lats) - min(lats)) * (1 + 4 * margin), MIN_SPAN_DEGREES) / 2
+    half_width = max((max(lons) - min(lons)) * (1 + 4 * margin), MIN_SPAN_DEGREES) / 2
     lat, lon = (max(lats) + min(lats)) / 2, (max(lons) + min(lons)) / 2
     return tiles.Box(lat - half_height, lon - half_width, lat + half_height, lon + half_width)
+
+
+def choose_box(
+    territory: Territory, points: Sequence[Point], geometries: Sequence[Mapping[str, Any]] = (), *, radius: int = 0
+) -> tiles.Box | None:
+    """Frame points and areas with `radius` metres around them, or the territory if there are none.
+
+    A river basin or a distant supplier must not shrink the town to a dot: what is far larger than the territory is
+    framed by the territory, and what lies far from it is left out unless there is nothing else.
+    """
+    home = clusters.find_territory_box(territory)
+    boxes = [outlines.compute_box(geometry) for geometry in geometries]
+    boxes += [tiles.Box(lat, lon, lat, lon) for lat, lon in points]
+    if home is not None:
+        reach = max(home.north - home.south, home.east - home.west, MIN_REACH_DEGREES)
+        boxes = [home if max(box.north - box.south, box.east - box.west) > 2 * reach else box for box in boxes]
+        boxes = [box for box in boxes if _measure_gap(box, home) <= reach] or boxes
+    if not boxes:
+        return home and compute_padded_box(_list_corners(home), margin=MARGIN / 4)
+    boxes += [tiles.box_around((box.south + box.north) / 2, (box.west + box.east) / 2, radius) for box in boxes]
+    return compute_padded_box([corner for box in boxes for corner in _list_corners(box)], margin=MARGIN / 1.5)
+
+
+def _measure_gap(box: tiles.Box, other: tiles.Box) -> float:
+    return max(box.south - other.north, other.south - box.north, box.west - other.east, other.west - box.east)
+
+
+def _list_corners(box: tiles.Box) -> list[Point]:
+    return [(box.south, box.west), (box.north, box.east)]
 
 
 def project_points(view: outlines.Viewport, points: Sequence[Point]) -> list[Point]:

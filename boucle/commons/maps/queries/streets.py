@@ -17,7 +17,7 @@ class StreetTile:
     side: float
 
 
-def place_tiles(view: outlines.Viewport) -> list[StreetTile]:
+def place_tiles(view: outlines.Viewport, min_size: int = MIN_TILE_SIZE) -> list[StreetTile]:
     """Return the street tiles that cover the view, with their positions in drawing units.
 
     Return [] if this server has no basemap of its own, because tiles are never loaded from another server.
@@ -27,7 +27,7 @@ def place_tiles(view: outlines.Viewport) -> list[StreetTile]:
         return []
     world = 2 * math.pi * view.scale  # the Earth's circumference in drawing units
     zooms = [int(zoom) for zoom in str(config["zooms"]).split()]
-    zoom = max([zoom for zoom in zooms if world / 2**zoom >= MIN_TILE_SIZE] or zooms[:1])
+    zoom = max([zoom for zoom in zooms if world / 2**zoom >= min_size] or zooms[:1])
     side = world / 2**zoom
     left = (view.middle[0] + math.pi) * view.scale - view.width / 2
     top = (math.pi - view.middle[1]) * view.scale - view.height / 2

@@ -7,7 +7,7 @@ from datetime import datetime
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.printing import annexes
-from boucle.before.plans.zones import drawing
+from boucle.commons.maps.queries import drawing
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Room, Shelter, Zone
 from boucle.during.crisis.queries import is_exercise
@@ -40,6 +40,6 @@ def list_parts(room: Room, zones: Iterable[Zone], shelters: Iterable[Shelter]) -
             places.append((shelter.name, _("Shelter"), (shelter.lat, shelter.lon)))
         else:
             missing.append(shelter.name)
-    drawn = drawing.draw_map(room.situation.territory, areas, places)
+    drawn = drawing.draw_map(room.situation.territory, areas, places) if areas or places else None
     note = _("Not on the map: %(names)s") % {"names": " · ".join(missing)} if missing else ""
     return [replace(annexes.build_map_part(drawn), title=_("Zones and shelters"), facts=note)] if drawn else []

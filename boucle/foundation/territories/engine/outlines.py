@@ -111,6 +111,9 @@ class Viewport:
         moved = (_to_mercator(points) - self.middle) * self.scale
         return moved * [1, -1] + [self.width / 2, self.height / 2]
 
+    def contains(self, x: float, y: float) -> bool:
+        return 0 <= x <= self.width and 0 <= y <= self.height
+
 
 def fit_viewport(area: tiles.Box, width: float, height: float) -> Viewport:
     corners = _to_mercator(np.array([[area.west, area.south], [area.east, area.north]]))
@@ -145,10 +148,10 @@ def _build_svg_path(shape: base.BaseGeometry) -> str:
     parts = sorted(shapely.get_parts(shape), key=lambda part: -part.area)
     rings = [ring for part in parts for ring in (part.exterior, *part.interiors)]
     visible = [ring for number, ring in enumerate(rings) if number == 0 or shapely.Polygon(ring).area >= 2]
-    return "".join(_build_ring_path(np.rint(shapely.get_coordinates(ring)).astype(int)) for ring in visible)
+    return "".join(build_ring_path(np.rint(shapely.get_coordinates(ring)).astype(int)) for ring in visible)
 
 
-def _build_ring_path(points: np.ndarray[Any, Any]) -> str:
+def build_ring_path(points: np.ndarray[Any, Any]) -> str:
     steps = np.diff(points, axis=0)[:-1]
     moves = [f"{x} {y}" if y >= 0 else f"{x}{y}" for x, y in steps.tolist() if x or y]
     start = points[0].tolist()

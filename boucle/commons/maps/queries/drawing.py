@@ -1,0 +1,149 @@
+"""Draw a map, for paper or an image, as one self-contained SVG: streets, borders, hazard zones and numbered places."""
+
+import gzip
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from html import escape
+from string import ascii_uppercase
+from typing import Any, NamedTuple
+
+from django.utils.translation import gettext as _
+
+from boucle.commons.maps import engine
+from boucle.commons.maps.queries import background, streets
+from boucle.foundation.core import tiles
+from boucle.foundation.territories.basemap import stylesheet, tilefile
+from boucle.foundation.territories.basemap.kinds import TILE_SIZE
+from boucle.foundation.territories.engine import outlines
+from boucle.foundation.territories.models import Territory
+
+WIDTH, HEIGHT = 720, 540
+MIN_RADIUS_METRES = 400
+MAX_ZONE_LENGTH = 60_000  # characters
+MARK_SIZE, SMALL_MARK_SIZE = 26, 20
+MANY_MARKS = 25
+MIN_TILE_SIZE = 80  # paper is sharp enough for the small streets of a whole town
+INK = "#1d2129"
+COLOURS = ("#1f5fa8", "#b3401c", "#6b3fa0", "#1c7a4a", "#8a6400")
+STREETS_CREDIT = "© OpenStreetMap contributors"
+TEXT_STYLE = (
+    "font-family:Public Sans,sans-serif;font-weight:700;text-anchor:middle;dominant-baseline:central;stroke:none"
+)
+
+
+class Area(NamedTuple):
+    name: str
+    kind: str
+    geometry: dict[str, Any]  # GeoJSON: polygons, lines or points
+
+
+class Mark(NamedTuple):
+    text: str
+    point: background.Point
+    colour: str
+    rounding: int
+
+
+@dataclass(frozen=True)
+class PlanMap:
+    svg: str
+    legend: Sequence[tuple[str, str, str]]  # mark, name, type
+
+    @property
+    def has_streets(self) -> bool:
+        return STREETS_CREDIT in self.svg
+
+
+def draw_map(
+    territory: Territory, zones: Sequence[Area], places: Sequence[tuple[str, str, background.Point]]
+) -> PlanMap | None:
+    """Draw lettered zones and numbered (name, kind, point) places, or else the territory. None if it would be blank."""
+    points = [point for _name, _kind, point in places]
+    box = background.choose_box(territory, points, [zone.geometry for zone in zones], radius=MIN_RADIUS_METRES)
+    if box is None:
+        return None
+    view = outlines.fit_viewport(box, WIDTH, HEIGHT)
+    ground = background.build_background(territory, box, WIDTH, HEIGHT)
+    street_tiles = "".join(_inline_tiles(view))
+    if not (zones or places or ground.borders or street_tiles):
+        return None
+    shapes = [*_draw_background(ground, street_tiles)]
+    legend, marks = [], []
+    for index, zone in enumerate(zones):
+        mark, colour = ascii_uppercase[index % 26] + str(index // 26 or ""), COLOURS[index % len(COLOURS)]
+        shape = engine.project_area(zone.geometry, view)
+        style = f"fill:{colour};fill-opacity:.22;fill-rule:evenodd;stroke:{colour};stroke-width:1.5"
+        shapes.append(f'<path d="{engine.format_area(shape, MAX_ZONE_LENGTH)}" style="{style}"/>')
+        legend.append((mark, zone.name, zone.kind))
+        if not shape.is_empty:
+            marks.append(Mark(mark, shape.representative_point().coords[0], colour, 2))
+    for number, (place, point) in enumerate(zip(places, background.project_points(view, points), strict=True), 1):
+        if view.contains(*point):
+            marks.append(Mark(str(number), point, INK, MARK_SIZE))
+            legend.append((str(number), *place[:2]))
+        else:
+            legend.append((str(number), _("%(name)s (beyond the map)") % {"name": place[0]}, place[1]))
+    shapes += [*_draw_marks(marks), *_draw_scale(box, view)]
+    size = f'viewBox="0 0 {WIDTH} {HEIGHT}" width="{WIDTH}" height="{HEIGHT}"'
+    return PlanMap(f'<svg xmlns="http://www.w3.org/2000/svg" {size}>{"".join(shapes)}</svg>', legend)
+
+
+def _draw_background(ground: background.Background, street_tiles: str) -> Iterator[str]:
+    yield f'<rect width="{WIDTH}" height="{HEIGHT}" fill="#f6f4ee"/>'
+    yield street_tiles
+    for path in ground.borders:
+        yield f'<path d="{path}" style="fill:none;stroke:#535a66;stroke-width:1.5;stroke-dasharray:6 4"/>'
+    if street_tiles:
+        yield _draw_text(WIDTH - 100, HEIGHT - 10, STREETS_CREDIT, "#535a66", 11)
+    else:
+        yield from (_draw_text(town.x, town.y, town.name, "#535a66", 16) for town in ground.towns)
+
+
+def _draw_scale(box: tiles.Box, view: outlines.Viewport) -> Iterator[str]:
+    lat = (box.south + box.north) / 2
+    (left, _y), (right, _y) = background.project_points(view, [(lat, box.west), (lat, box.east)])
+    metres_per_unit = tiles.distance_metres(lat, box.west, lat, box.east) / (right - left)
+    metres = round(100 * metres_per_unit, 1 - len(str(int(100 * metres_per_unit))))
+    bar = f"M16 {HEIGHT - 22}v6h{metres / metres_per_unit:.0f}v-6"
+    yield f'<path d="{bar}" style="fill:none;stroke:#1d2129;stroke-width:2"/>'
+    yield _draw_text(16 + metres / metres_per_unit / 2, HEIGHT - 30, _("%(metres)d m") % {"metres": metres}, INK, 14)
+
+
+def _inline_tiles(view: outlines.Viewport) -> Iterator[str]:
+    """Embed the street tiles, without the CSS variables and media queries that Typst cannot read."""
+    basemap = tilefile.get_basemap()
+    for index, tile in enumerate(streets.place_tiles(view, MIN_TILE_SIZE)):
+        zoom, column, row = map(int, tile.address.removesuffix(".svg").split("/")[-3:])
+        if basemap is None or (stored := basemap.get_tile(zoom, column, row)) is None:
+            continue
+        svg = re.sub(r"@media[^{]*\{(?:[^{}]*\{[^}]*\})*\}", "", gzip.decompress(stored.gzipped).decode())
+        svg = re.sub(r"var\(--(\w+)\)", lambda match: stylesheet.LIGHT_COLOURS[match[1]], svg)
+        if tile.side < streets.MIN_TILE_SIZE:  # street names would overlap
+            svg = re.sub(r"<g>.*?</g>", "", svg)
+        svg = re.sub(r'(id="|href="#)r', rf"\g<1>t{index}r", svg)
+        svg = re.sub(r"text\{font:[^;]*;", "text{font-family:Public Sans,sans-serif;", svg)
+        # Labels keep their size when the tile is enlarged.
+        svg = re.sub(r"(?<=svg\{font-size:)[\d.]+", f"{stylesheet.FONT_SIZE * TILE_SIZE / tile.side:.1f}", svg)
+        svg = svg.replace("display:none", "display:inline") if tile.side > 4 * 256 else svg
+        yield svg.replace("<svg ", f'<svg x="{tile.x}" y="{tile.y}" width="{tile.side}" height="{tile.side}" ', 1)
+
+
+def _draw_marks(marks: Sequence[Mark]) -> Iterator[str]:
+    """Draw each mark on its point or, if that spot is taken, nearby with a line to the point."""
+    size = MARK_SIZE if len(marks) <= MANY_MARKS else SMALL_MARK_SIZE
+    spots = engine.spread([mark.point for mark in marks], size + 1, WIDTH, HEIGHT)
+    for mark, (x, y) in zip(marks, spots, strict=True):
+        if (x, y) != mark.point:
+            start = f"M{mark.point[0]:.1f} {mark.point[1]:.1f}"
+            style = f"stroke:{mark.colour};stroke-linecap:round"
+            yield f'<path d="{start}L{x:.1f} {y:.1f}" style="{style}"/>'
+            yield f'<path d="{start}h.1" style="{style};stroke-width:5"/>'
+    for mark, (x, y) in zip(marks, spots, strict=True):
+        box = f'x="{x - size / 2:.1f}" y="{y - size / 2:.1f}" width="{size}" height="{size}" rx="{mark.rounding}"'
+        yield f'<rect {box} fill="{mark.colour}" stroke="#fff" stroke-width="1.5"/>'
+        yield _draw_text(x, y, mark.text, "#fff", round(size * (0.6 if len(mark.text) < 3 else 0.45)))
+
+
+def _draw_text(x: float, y: float, text: str, colour: str, size: int) -> str:
+    return f'<text x="{x:.1f}" y="{y:.1f}" style="{TEXT_STYLE};font-size:{size}px;fill:{colour}">{escape(text)}</text>'
