@@ -61,7 +61,6 @@ declare_impersonal(
     Inject="title text role expected",
     Activation="revisions",
     Exercise="title",
-    HazardZone="name geometry",
     Placement="model participant_hash",
     Recipient="roles",
     Trigger="station station_name",

@@ -55,6 +55,9 @@ declare(
 )
 declare_impersonal(
     "town",
+    Disaster="label",
+    Finding="dataset key source reference facts geometry answered",
+    HazardZone="name geometry source",
     Risk="source code label consequence",
     Stake="source",
     Person="source",

@@ -74,3 +74,19 @@ class Ownership(models.TextChoices):
     OWN = "own", _("municipal resources")
     PRIVATE = "private", _("private, by agreement")
     POOLED = "pooled", _("pooled with neighbours")
+
+
+class FindingKind(models.TextChoices):
+    FLOOD_ZONE = "flood_zone", _("flood zone")
+    TOWN_HALL = "town_hall", _("town hall")
+    POLICE = "police", _("police or gendarmerie")
+    FIRE = "fire", _("fire station")
+    PREFECTURE = "prefecture", _("prefecture")
+    SCHOOL = "school", _("school")
+    NURSERY = "nursery", _("nursery")
+    CARE = "care", _("care home")
+    HOSPITAL = "hospital", _("hospital, clinic")
+    CAMP = "camp", _("campsite")
+    WATER = "water", _("water works")
+    POWER = "power", _("electrical substation")
+    HALL = "hall", _("hall or gymnasium")

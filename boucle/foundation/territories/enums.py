@@ -20,10 +20,16 @@ class Dataset(models.TextChoices):
     RISKS = "risks", _("Known risks")
     ADDRESSES = "addresses", _("Addresses")
     STREETS = "streets", _("Street map")
+    DISASTERS = "disasters", _("Recognised disasters")
+    FLOODS = "floods", _("Flood zones")
+    SERVICES = "services", _("Town hall and emergency services")
+    SCHOOLS = "schools", _("Schools")
+    PLACES = "places", _("Nurseries, care homes, halls and networks")
 
 
 class LoadStatus(models.TextChoices):
     QUEUED = "queued", _("waiting to start")
     RUNNING = "running", _("loading")
     DONE = "done", _("loaded")
+    EMPTY = "empty", _("nothing found")
     FAILED = "failed", _("loading failed")

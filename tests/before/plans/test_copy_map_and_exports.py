@@ -15,7 +15,7 @@ from boucle.before.plans.printing import content, documents, packs
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.zones import engine
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Refuge
+from boucle.before.town.models import HazardZone, Refuge
 from boucle.foundation.core.errors import TranslatableError
 from tests.factories import accounts, contributions, plan_entries, plans
 
@@ -66,7 +66,7 @@ def test_a_zone_is_private_until_it_is_published(client: Client, plan: Plan) -> 
     client.post(url, {**form, "drawing": json.dumps(BOW_TIE)})
     file = SimpleUploadedFile("zone.geojson", json.dumps({"type": "Feature", "geometry": BOW_TIE}).encode())
     assert "Crue centennale" in client.post(url, {**form, "file": file}, follow=True).text
-    zone = plan.hazard_zones.get()
+    zone = HazardZone.objects.get()
     assert len(zone.geometry["coordinates"]) == 2
     assert "Crue centennale" not in Client().get(url).text
     assert ">A</text>" in client.get(image).text
@@ -75,7 +75,7 @@ def test_a_zone_is_private_until_it_is_published(client: Client, plan: Plan) -> 
     assert "Crue centennale" in Client().get(url).text
     assert Client().get(reverse("plans:plan_pdf", args=[plan.slug])).content.startswith(b"%PDF")
     client.post(reverse("plans:zone", args=[plan.slug, zone.pk]), {"delete": "1"})
-    assert not plan.hazard_zones.exists()
+    assert not HazardZone.objects.exists()
 
 
 @pytest.mark.parametrize(

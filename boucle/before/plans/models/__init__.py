@@ -4,7 +4,6 @@ from boucle.before.plans.models.attachment import Attachment
 from boucle.before.plans.models.change import EntryChange
 from boucle.before.plans.models.entries import Card, Message, Return
 from boucle.before.plans.models.exercise import Exercise
-from boucle.before.plans.models.hazard_zone import HazardZone
 from boucle.before.plans.models.interview import Interview
 from boucle.before.plans.models.note import Note
 from boucle.before.plans.models.placement import Placement
@@ -22,7 +21,6 @@ __all__ = [
     "Debrief",
     "EntryChange",
     "Exercise",
-    "HazardZone",
     "Inject",
     "Interview",
     "Measure",

@@ -13,7 +13,7 @@ from django.utils.translation import gettext_lazy
 from boucle.before.plans import blanks, hazards
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.enums import Hazard
-from boucle.before.plans.models import HazardZone, Plan
+from boucle.before.plans.models import Plan
 from boucle.before.plans.printing import annexes, calls, parts
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.zones import drawing
@@ -86,8 +86,8 @@ def build_leaflet(whole_plan: PlanContent) -> Leaflet:
 
 def build_document(whole_plan: PlanContent) -> Document:
     plan, leaflet = whole_plan.plan, build_leaflet(whole_plan)
-    zones = HazardZone.objects.filter(plan__territory=plan.territory, is_public=True)
-    drawn = drawing.build_map(plan, list(zones), leaflet.shelters)
+    zones = drawing.list_zones(plan, is_staff=False)
+    drawn = drawing.build_map(plan, zones, leaflet.shelters)
     shelters = Table("", (_("Name of the building"), _("Address")), [(it.name, it.address) for it in leaflet.shelters])
     is_draft = is_dicrim(plan) and any(each.is_draft or each.section.has_blanks for each in whole_plan.sections)
     return Document(

@@ -8,7 +8,7 @@ from django.utils.safestring import SafeString, mark_safe
 from boucle.before.plans.attachments import pictures
 from boucle.before.plans.entries.queries import select_active_sections
 from boucle.before.plans.models import Plan
-from boucle.before.town.models import Refuge, Stake
+from boucle.before.town.models import HazardZone, Refuge, Stake
 from boucle.foundation.core.counts import exist_together
 from boucle.foundation.documents import engine
 from boucle.foundation.territories.models import Territory
@@ -30,6 +30,6 @@ def town_map(town: Territory) -> dict[str, Any]:
     for plan in Plan.objects.filter(territory=town).order_by("pk"):
         sections = select_active_sections(plan)
         places = (model.objects.filter(section__in=sections, lat__isnull=False) for model in (Stake, Refuge))
-        if any(exist_together([plan.hazard_zones.all(), *places])):
+        if any(exist_together([HazardZone.objects.filter(town=town), *places])):
             return {"plan": plan}
     return {}

@@ -12,9 +12,10 @@ import shapely
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import types
-from boucle.before.plans.models import HazardZone, Plan
+from boucle.before.plans.models import Plan
 from boucle.before.plans.sections.command_posts import CommandPost
-from boucle.before.town.models import Entry, Means, Refuge, Stake
+from boucle.before.town.exposure import queries as exposure_queries
+from boucle.before.town.models import Entry, HazardZone, Means, Refuge, Stake
 from boucle.commons.maps.queries import background, streets
 from boucle.foundation.core import tiles
 from boucle.foundation.territories.basemap import stylesheet, tilefile
@@ -49,7 +50,7 @@ class PlanMap:
 
 
 def list_zones(plan: Plan, *, is_staff: bool) -> list[HazardZone]:
-    return list(plan.hazard_zones.all() if is_staff else plan.hazard_zones.filter(is_public=True))
+    return exposure_queries.list_zones(plan.territory, is_staff=is_staff)
 
 
 def build_map(

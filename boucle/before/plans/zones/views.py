@@ -5,10 +5,11 @@ from django.shortcuts import redirect
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.before.plans import rules, views
-from boucle.before.plans.models import HazardZone, Plan
+from boucle.before.plans.models import Plan
 from boucle.before.plans.printing import content
 from boucle.before.plans.zones import actions, drawing
 from boucle.before.plans.zones.forms import ZoneForm
+from boucle.before.town.models import HazardZone
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache

@@ -60,7 +60,7 @@ def list_states() -> list[DatasetState]:
     countries = set(communes.order_by().values_list("country", flat=True).distinct())
     tables = {Dataset.BORDERS: Outline, Dataset.RISKS: KnownRisk, Dataset.ADDRESSES: Street}
     states = []
-    for dataset in Dataset:
+    for dataset in UPLOAD_FORMATS:
         names = {name for (each, country), name in publishers.NAMES.items() if each == dataset and country in countries}
         if dataset in tables:
             is_present = tables[dataset]._default_manager.filter(territory__in=communes).exists()
