@@ -3,14 +3,15 @@
 from collections.abc import Iterable, Sequence
 
 from boucle.before.plans.entries import types
-from boucle.before.plans.models import HazardZone, Plan
+from boucle.before.plans.models import Plan
 from boucle.before.plans.sections.command_posts import CommandPost
-from boucle.before.town.models import Entry, Means, Refuge, Stake
+from boucle.before.town.exposure import queries as exposure_queries
+from boucle.before.town.models import Entry, HazardZone, Means, Refuge, Stake
 from boucle.commons.maps.queries.drawing import Area, PlanMap, draw_map
 
 
 def list_zones(plan: Plan, *, is_staff: bool) -> list[HazardZone]:
-    return list(plan.hazard_zones.all() if is_staff else plan.hazard_zones.filter(is_public=True))
+    return exposure_queries.list_zones(plan.territory, is_staff=is_staff)
 
 
 def build_map(
