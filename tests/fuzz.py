@@ -19,7 +19,7 @@ with atheris.instrument_imports(include=["boucle"]):
     from boucle.after.library.engine import formats, report_parser
     from boucle.before.plans.importing.engine import markdown, outline
     from boucle.before.plans.importing.engine import readers as plan_readers
-    from boucle.before.plans.zones import engine as zones_engine
+    from boucle.before.town.exposure import engine as zones_engine
     from boucle.foundation.core.errors import TranslatableError
     from boucle.foundation.files.engine import readers
     from boucle.foundation.files.engine.documents import plain_text

@@ -6,6 +6,7 @@ class SiteConfig(AppConfig):
     label = "site"
 
     def ready(self) -> None:
+        from boucle.before.town import events as town_events
         from boucle.foundation.accounts import events, registry
         from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
         from boucle.foundation.personal_data.actions import erasure
@@ -14,6 +15,7 @@ class SiteConfig(AppConfig):
         from boucle.site.setup.datasets.actions import queue
 
         register_periodic(PeriodicTask("map data", 3, queue.run_next_load, threads=1))
+        town_events.check_started.connect(queue.look_again)
         events.scope_reduced.connect(actions.release_scope)
         registry.OUTSIDER_PROVIDERS.append(queries.select_outsiders)
         register_periodic(PeriodicTask("pending erasures", 60, erasure.finish_pending))

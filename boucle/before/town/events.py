@@ -6,5 +6,6 @@ from django.dispatch import Signal
 # Additions and edits made through a set also give `entry_set`. A removal is sent before it happens, with the
 # `successor` that replaces the entry, if any.
 entries_changed = Signal()
+check_started = Signal()  # sent with `town` when a yearly check begins
 contacts_confirmed = Signal()  # sent with `town` when a yearly check leaves no contact to confirm
 phone_replaced = Signal()  # sent with `contact` and `old_phone`

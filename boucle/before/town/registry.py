@@ -1,9 +1,10 @@
-"""The packages above say where a record is used, so that nobody removes it unawares."""
+"""The packages above say where a record is used, so that nobody removes it unawares, and who is on the register."""
 
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
 from boucle.before.town.models import Entry
+from boucle.foundation.territories.models import Territory
 
 
 class Use(NamedTuple):
@@ -12,6 +13,8 @@ class Use(NamedTuple):
 
 
 USE_FINDERS: list[Callable[[Entry], Iterable[Use]]] = []
+# Each yields the id, the address and the commune of a territory's registered people.
+RESIDENT_FINDERS: list[Callable[[Territory], Iterable[tuple[int, str, Territory]]]] = []
 
 
 def list_uses(entry: Entry) -> list[Use]:

@@ -11,6 +11,7 @@ from boucle.before.plans.printing import actions as printing_actions
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.commons.moderation.actions import close
 from boucle.demo.plans.context import days_ago
+from boucle.demo.villeurbanne import public_data
 from boucle.demo.villeurbanne.context import CODE, load_data
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -18,7 +19,7 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
-from boucle.foundation.territories.models import KnownRisk, Territory
+from boucle.foundation.territories.models import Territory
 
 ADOPTED_DAYS_AGO, EXERCISE_DAYS_AGO = 90, 45
 EXERCISE_NAME = "Orage sur les Buers"
@@ -28,6 +29,7 @@ EXERCISE_DURATION = timedelta(hours=3)
 def seed_plan(town: Territory, mayor: User) -> Scenario:
     """Create and publish the plan and its DICRIM (the risk leaflet for residents). Return the flood scenario."""
     with clock.freeze(days_ago(ADOPTED_DAYS_AGO)):
+        public_data.seed_known_facts(town, mayor)
         for step, data in load_data("interview").items():
             interview_actions.save_step(territory=town, user=mayor, step=step, data=data)
         plan = interview_actions.create_plans(territory=town, user=mayor)
@@ -36,10 +38,7 @@ def seed_plan(town: Territory, mayor: User) -> Scenario:
             for section in each.sections.select_related("contribution").order_by("pk"):
                 sections_actions.publish_section(section=section, user=mayor)
         printing_actions.record_milestone(plan=plan, user=mayor, type=MilestoneType.ADOPTED, on=clock.today())
-    # An official risk that arrived after the plan was written, for "My commune" to offer.
-    KnownRisk.objects.create(
-        territory=town, code="24", label="Transport de marchandises dangereuses", hazard=Hazard.TRANSPORT
-    )
+    public_data.seed_news(town)
     return get_flood_scenario()
 
 

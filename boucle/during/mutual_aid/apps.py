@@ -16,11 +16,13 @@ class MutualAidConfig(AppConfig):
     label = "exchange"
 
     def ready(self) -> None:
+        from boucle.before.town import registry as town_registry
         from boucle.commons.moderation import registry as moderation_registry
         from boucle.during.mutual_aid.board import facts
         from boucle.during.mutual_aid.board import queries as board_queries
         from boucle.during.mutual_aid.calls import actions as calls_actions
         from boucle.during.mutual_aid.matching.actions import erasure, notifications, periodic, sms_replies, withdrawal
+        from boucle.during.mutual_aid.register import exposure
         from boucle.foundation.core import recompute_registry
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.lifecycle.enums import Verb
@@ -36,6 +38,7 @@ class MutualAidConfig(AppConfig):
         reply_received.connect(sms_replies.attach_reply)
         reply_received.connect(calls_actions.flag_sms_sender)
         registry.register_facts("mutual_aid", facts.list_facts)
+        town_registry.RESIDENT_FINDERS.append(exposure.iter_residents)
         moderation_registry.SHORTAGE_PROVIDERS.append(board_queries.list_shortages)
         registry.register_periodic(
             registry.PeriodicTask("neighbours", CHECK_INTERVAL_SECONDS, periodic.process_matches)

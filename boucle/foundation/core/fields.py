@@ -151,3 +151,13 @@ class ImageField(forms.FileField):
             return images.reencode(file, self.max_side)
         except images.ImageError as error:
             raise forms.ValidationError(_(error.message)) from error
+
+
+class DocumentField(forms.FileField):
+    MAX_MEGABYTES = 30
+
+    def validate(self, value: Any) -> None:
+        super().validate(value)
+        if value and value.size > self.MAX_MEGABYTES * 1_000_000:
+            message = _("This file is larger than %(limit)s MB. Compress its images, or split it.")
+            raise forms.ValidationError(message, "too_large", {"limit": self.MAX_MEGABYTES})

@@ -14,17 +14,17 @@ class Level(models.TextChoices):
 
 
 class Dataset(models.TextChoices):
-    """Reference data about a territory, in loading order. Borders come first, because they limit the street map."""
+    """Public data about a territory, in loading order: borders limit the others, and the slowest come last."""
 
     BORDERS = "borders", _("Commune borders")
     RISKS = "risks", _("Known risks")
-    ADDRESSES = "addresses", _("Addresses")
-    STREETS = "streets", _("Street map")
     DISASTERS = "disasters", _("Recognised disasters")
-    FLOODS = "floods", _("Flood zones")
     SERVICES = "services", _("Town hall and emergency services")
     SCHOOLS = "schools", _("Schools")
+    ADDRESSES = "addresses", _("Addresses")
+    FLOODS = "floods", _("Flood zones")
     PLACES = "places", _("Nurseries, care homes, halls and networks")
+    STREETS = "streets", _("Street map")
 
 
 class LoadStatus(models.TextChoices):

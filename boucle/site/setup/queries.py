@@ -7,6 +7,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.models import Interview, Plan
+from boucle.before.town.models import Finding
 from boucle.during.crisis.models import Source
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
@@ -57,12 +58,16 @@ def build_checklist(user: User) -> Checklist:
             "members": User.objects.filter(is_active=True).exclude(pk=user.pk),
             "invitations": Invitation.objects.all(),
             "sources": Source.objects.filter(is_on=True, neighbour_site=None),
+            "findings": Finding.objects.filter(town__in=[scope.territory_id] if scope else [0]),
+            "answers": Finding.objects.filter(answered__isnull=False),
             "plans": Plan.objects.all(),
             "interviews": Interview.objects.filter(territory__in=[scope.territory_id] if scope else [0]),
             "exercises": Situation.objects.filter(nature=Nature.EXERCISE),
         }
     )
-    steps = _list_site_steps(stored, counts) + (_list_territory_steps(scope.territory, counts) if scope else [])
+    steps = _list_site_steps(stored, counts)
+    if scope:
+        steps = [_build_data_step(scope.territory, counts), *steps, *_list_territory_steps(scope.territory, counts)]
     return Checklist(steps, {name.removeprefix(POSTPONED) for name in stored if name.startswith(POSTPONED)})
 
 
@@ -82,17 +87,20 @@ def _list_site_steps(stored: dict[str, str], counts: dict[str, int]) -> list[Ste
     return [Step(key, title, text, reverse("site:settings", args=[key]), is_done) for key, title, text, is_done in rows]
 
 
+def _build_data_step(territory: Territory, counts: dict[str, int]) -> Step:
+    title = _("Public data")
+    if counts["findings"] and not counts["answers"]:
+        url = reverse("town:suggestions", args=[territory.slug])
+        return Step("map", title, _("Tick what was found."), url, False, is_started=True)
+    help_text = _("Streets, risks, schools and the town hall’s number, without typing them.")
+    is_done = all(state.is_settled for state in datasets_queries.list_states())
+    return Step("map", title, help_text, reverse("site:datasets"), is_done)
+
+
 def _list_territory_steps(territory: Territory, counts: dict[str, int]) -> list[Step]:
     slug, has_colleagues = [territory.slug], bool(counts["members"] or counts["invitations"])
     return [
         Step("colleagues", _("Colleagues"), _("Invite the crisis team."), reverse("accounts:invite"), has_colleagues),
-        Step(
-            "map",
-            _("Map data"),
-            _("Borders, addresses, streets and known risks."),
-            reverse("site:datasets"),
-            all(state.is_present for state in datasets_queries.list_states()),
-        ),
         Step(
             "sources",
             _("Official sources"),

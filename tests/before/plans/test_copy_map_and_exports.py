@@ -13,8 +13,8 @@ from boucle.before.plans.importing import preview
 from boucle.before.plans.models import Card, Measure, Plan
 from boucle.before.plans.printing import content, documents, packs
 from boucle.before.plans.sections import actions as sections_actions
-from boucle.before.plans.zones import engine
 from boucle.before.town.enums import Content
+from boucle.before.town.exposure import engine
 from boucle.before.town.models import HazardZone, Refuge
 from boucle.foundation.core.errors import TranslatableError
 from tests.factories import accounts, contributions, plan_entries, plans

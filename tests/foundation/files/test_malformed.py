@@ -5,7 +5,7 @@ import io
 import pytest
 
 from boucle.after.library.engine import report_parser
-from boucle.before.plans.zones import engine as zones_engine
+from boucle.before.town.exposure import engine as zones_engine
 from boucle.foundation import files
 from boucle.foundation.core.errors import TranslatableError
 from boucle.foundation.files.cells import numbers

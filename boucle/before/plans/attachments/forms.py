@@ -1,19 +1,9 @@
 """The form that attaches a file to a plan."""
 
-from typing import Any
-
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-MAX_MEGABYTES = 30
-
-
-class DocumentField(forms.FileField):
-    def validate(self, value: Any) -> None:
-        super().validate(value)
-        if value and value.size > MAX_MEGABYTES * 1_000_000:
-            message = _("This file is larger than %(limit)s MB. Compress its images, or split it.")
-            raise forms.ValidationError(message, "too_large", {"limit": MAX_MEGABYTES})
+from boucle.foundation.core.fields import DocumentField
 
 
 class AttachmentForm(forms.Form):

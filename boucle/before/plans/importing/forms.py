@@ -6,10 +6,10 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from boucle.before.plans.attachments.forms import DocumentField
 from boucle.before.plans.forms import PlanForm
 from boucle.before.plans.importing.engine import tables
 from boucle.before.plans.importing.preview import Preview
+from boucle.foundation.core.fields import DocumentField
 
 SAMPLE_ROWS = 3
 CONTENTS = (

@@ -1,7 +1,8 @@
 """The pages of a printed plan that nobody writes: charts, map, table of updates and blank forms."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from datetime import date
 
 from django.utils import timezone
@@ -15,11 +16,13 @@ from boucle.before.plans.printing import calls, parts
 from boucle.before.plans.printing.content import PlanContent
 from boucle.before.plans.zones import drawing
 from boucle.before.town.enums import Discipline
-from boucle.before.town.models import Entry
+from boucle.before.town.exposure import census
+from boucle.before.town.exposure import queries as exposure_queries
+from boucle.before.town.models import Entry, HazardZone
 from boucle.commons.maps.queries.drawing import PlanMap
 from boucle.foundation.core import formatting
 from boucle.foundation.core.text import fold
-from boucle.foundation.documents.blocks import Boxes, Drawing, Part, Person, Table
+from boucle.foundation.documents.blocks import Boxes, Drawing, Markdown, Part, Person, Prose, Table
 from boucle.foundation.lifecycle.models import Revision
 
 MAX_CHARTED = 12
@@ -76,7 +79,22 @@ def _build_discipline_box(
 def list_map_parts(whole_plan: PlanContent, entries: Iterable[Entry]) -> Iterator[Part]:
     zones = drawing.list_zones(whole_plan.plan, is_staff=whole_plan.is_staff)
     if drawn := drawing.build_map(whole_plan.plan, zones, entries, whole_plan.command_posts):
-        yield build_map_part(drawn)
+        part = build_map_part(drawn)
+        yield replace(part, blocks=(*part.blocks, *_iter_exposure(whole_plan, zones)))
+
+
+def _iter_exposure(whole_plan: PlanContent, zones: Sequence[HazardZone]) -> Iterator[Table | Prose]:
+    """Say what is not mapped and, for the staff, who is in each zone. The register is only counted."""
+    town = whole_plan.plan.territory
+    if warning := exposure_queries.describe_unmapped(town, zones):
+        yield Prose(Markdown(warning))
+    for each in census.list_exposures(town, zones) if whole_plan.is_staff else ():
+        rows = [
+            (capfirst(each.describe_addresses()), ", ".join(each.list_streets())),
+            (capfirst(each.describe_places()), ", ".join(map(str, each.places))),
+            (capfirst(each.describe_residents()), ""),
+        ]
+        yield Table(each.zone.name, (_("Exposed"), _("Details")), rows, widths=(1, 2))
 
 
 def build_map_part(drawn: PlanMap) -> Part:

@@ -40,6 +40,7 @@ def ask_holders(*, town: Territory, user: User) -> tuple[int, int]:
     if queries.find_start(town) is None or not any(queries.count_pending(town).values()):
         register.check_started_on = clock.today()
         register.save(update_fields=["check_started_on"])
+        events.check_started.send(Territory, town=town)
     holders = list(queries.select_pending_holders(town).filter(has_left=False).select_related("contact"))
     with translation.override(settings.LANGUAGE_CODE):
         asked = [holder.pk for holder in holders if _send_link(holder, town)]

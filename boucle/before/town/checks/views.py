@@ -12,6 +12,7 @@ from django.views.decorators.http import require_http_methods
 from boucle.before.town import views
 from boucle.before.town.checks import actions, queries
 from boucle.before.town.checks.forms import HolderForm
+from boucle.before.town.findings import queries as findings_queries
 from boucle.before.town.models import Held, Holder
 from boucle.before.town.records import queries as records_queries
 from boucle.before.town.records import types
@@ -57,6 +58,7 @@ def yearly_check(request: MemberRequest, slug: str) -> HttpResponseBase:
         "started_on": queries.find_start(town),
         "holder_count": counts[queries.PEOPLE],
         "is_pending": any(counts.values()),
+        "suggestions": findings_queries.list_pending(town),
         "holders": [(each, roles[each.contact_id]) for each in holders],
         "lists": [
             (content, views.TITLES[content], counts[content], _list_rows(town, content))

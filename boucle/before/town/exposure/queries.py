@@ -1,9 +1,26 @@
 """List a territory's hazard zones and past disasters."""
 
-from django.db.models import Q, QuerySet
+from collections.abc import Sequence
 
-from boucle.before.town.models import Disaster, HazardZone
-from boucle.foundation.territories.models import Territory, Within
+from django.db.models import Q, QuerySet
+from django.utils.translation import gettext as _
+
+from boucle.before.town.models import Disaster, HazardZone, Risk
+from boucle.before.town.records.queries import select_records
+from boucle.foundation.situations.enums import Hazard
+from boucle.foundation.territories.models import KnownRisk, Territory, Within
+
+# The others strike a whole commune alike.
+LOCAL_HAZARDS = (
+    Hazard.FLOOD,
+    Hazard.COAST,
+    Hazard.DAM,
+    Hazard.FIRE,
+    Hazard.GROUND,
+    Hazard.AVALANCHE,
+    Hazard.INDUSTRY,
+    Hazard.TRANSPORT,
+)
 
 
 def select_zones(territory: Territory, *, is_staff: bool) -> QuerySet[HazardZone]:
@@ -16,6 +33,16 @@ def select_zones(territory: Territory, *, is_staff: bool) -> QuerySet[HazardZone
 
 def list_zones(territory: Territory, *, is_staff: bool) -> list[HazardZone]:
     return list(select_zones(territory, is_staff=is_staff))
+
+
+def describe_unmapped(town: Territory, zones: Sequence[HazardZone]) -> str:
+    """Name the town's hazards that have no zone. Nobody may read a blank map as a safe one."""
+    recorded = set(select_records(Risk, town).values_list("hazard", flat=True))
+    official = set(KnownRisk.objects.filter(territory=town).values_list("hazard", flat=True))
+    unmapped = (recorded | official) - {zone.hazard for zone in zones}
+    if names := ", ".join(str(hazard.label) for hazard in LOCAL_HAZARDS if hazard in unmapped):
+        return _("Not mapped: %(hazards)s. Any address may be exposed.") % {"hazards": names}
+    return "" if zones else _("No hazard zone is mapped. Any address may be exposed.")
 
 
 def list_disasters(town: Territory) -> list[Disaster]:

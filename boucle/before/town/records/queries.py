@@ -7,15 +7,16 @@ from typing import Any, TypeVar
 from django.db.models import Model, QuerySet
 from django.utils import formats
 
+from boucle.before.town.enums import FindingKind
+from boucle.before.town.findings.engine import find_service
 from boucle.before.town.models import HELD_MODELS, Entry, Held, Holder, Person
 from boucle.before.town.records.types import EntryType
-from boucle.foundation.core import phones, text
+from boucle.foundation.core import phones
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.models import Territory
 
 E = TypeVar("E", bound=Model)
 NUMBER_END = 9  # digits that "06…" and "+33 6…" share
-TOWN_HALL = re.compile(r"(standard )?(de la )?(mairie|hotel de ville|(maison|administration) communale|town hall)\b")
 PersonKey = tuple[str, frozenset[str], str]
 
 
@@ -26,7 +27,7 @@ def select_records(model: type[E], town: Territory) -> QuerySet[E]:
 def find_town_hall(town: Territory) -> Person | None:
     """Return the first line of the directory that gives the town hall's own number."""
     services = select_records(Person, town).exclude(public_phone="").order_by("pk")
-    return next((each for each in services if TOWN_HALL.match(" ".join(text.tokenize(each.function)))), None)
+    return next((each for each in services if find_service(each.function) == FindingKind.TOWN_HALL), None)
 
 
 def list_roles(contacts: Iterable[int] | QuerySet[Any]) -> list[Held]:

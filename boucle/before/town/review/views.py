@@ -10,16 +10,20 @@ from django.utils.translation import gettext as _
 
 from boucle.before.town import registry, views
 from boucle.before.town.checks import queries as checks_queries
+from boucle.before.town.exposure import census
+from boucle.before.town.exposure import queries as exposure_queries
+from boucle.before.town.findings import queries as findings_queries
 from boucle.before.town.models import Holder, Person, Refuge, Stake
 from boucle.before.town.records import queries as records_queries
 from boucle.before.town.records import types
 from boucle.before.town.review import actions, queries
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.counts import exist_together
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import actions as lifecycle_actions
-from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.models import DatasetLoad, Outline, Territory
 
 MAX_SHOWN = 8  # of each kind; the next ones appear as these are settled
 
@@ -48,10 +52,25 @@ def overview(request: MemberRequest, slug: str) -> HttpResponseBase:
         == {False},
         "unlocated": _list_unlocated(town),
         "retired": _list_retired(town),
+        "suggestions": findings_queries.list_pending(town),
     }
     is_empty = not any(count for _label, _content, count, _is_current in tabs["tabs"])
     has_work = any(value for name, value in context.items() if name != "started_on")
-    return render(request, "town/overview.html", context | tabs | {"has_work": has_work, "is_empty": is_empty})
+    context |= tabs | _describe_exposure(town) | {"has_work": has_work, "is_empty": is_empty}
+    return render(request, "town/overview.html", context)
+
+
+def _describe_exposure(town: Territory) -> dict[str, Any]:
+    zones = exposure_queries.list_zones(town, is_staff=True)
+    located = (model.objects.filter(town=town, is_retired=False, lat__isnull=False) for model in (Stake, Refuge))
+    is_fetched, *drawn = exist_together([DatasetLoad.objects.all(), Outline.objects.filter(territory=town), *located])
+    return {
+        "exposures": census.list_exposures(town, zones[:MAX_SHOWN]),
+        "unmapped": exposure_queries.describe_unmapped(town, zones),
+        "has_map": bool(zones) or any(drawn),
+        "is_fetched": is_fetched,
+        "disasters": exposure_queries.list_disasters(town),
+    }
 
 
 def _list_unlocated(town: Territory) -> list[views.Row]:

@@ -226,9 +226,9 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
 
 def list_places(alert: PublicAlert, language: str) -> list[str]:
     circle = areas.parse_circle(alert.circle)
-    return (
-        [phrases.format_circle(alert.centre, circle.kilometres, language)] if circle and alert.centre else alert.streets
-    )
+    if circle and alert.centre:
+        return [phrases.format_circle(alert.centre, circle.kilometres, language)]
+    return [alert.centre] if alert.polygon and alert.centre else list(alert.streets)
 
 
 def _list_exclusions(alert: PublicAlert, language: str) -> list[str]:

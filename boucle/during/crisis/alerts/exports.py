@@ -78,7 +78,7 @@ def _build_area(alert: PublicAlert) -> cap_xml.Area:
     if alert.circle:
         return cap_xml.Area(description, circles=[alert.circle])
     if alert.polygon:
-        return cap_xml.Area(description, polygons=[alert.polygon])
+        return cap_xml.Area(description, polygons=areas.split_rings(alert.polygon))
     territory = alert.room.situation.territory
     communes = list(alert.communes.all())
     covered = communes or list(territories_queries.list_communes(territory))

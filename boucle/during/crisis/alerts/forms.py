@@ -15,7 +15,8 @@ from boucle.during.crisis.alerts.engine import phrases, responses
 from boucle.during.crisis.alerts.evacuations import Exclusion
 from boucle.during.crisis.enums import CapCertainty, CapSeverity, CapUrgency
 from boucle.during.crisis.maps import queries as maps_queries
-from boucle.during.crisis.maps.engine import areas
+from boucle.during.crisis.maps.engine import areas, shapes
+from boucle.during.crisis.maps.fields import add_hazard_zone_field
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.core.fields import DateTimeField, LineField, TextField
 from boucle.foundation.core.params import parse_int
@@ -27,7 +28,12 @@ from boucle.foundation.territories.models import Territory
 MAX_STEPS = 8
 MAX_COMMUNE_CHECKBOXES = 80  # beyond this, names are entered as text
 MAX_RADIUS_KM = 100
-AREA_FIELDS = {"streets": "streets", "circle": "point", "polygon": "polygon"}  # by value of the field `to`
+AREA_FIELDS = {
+    "hazard": "hazard_zone",
+    "streets": "streets",
+    "circle": "point",
+    "polygon": "polygon",
+}  # by value of the field `to`
 BULLET = re.compile(r"^(?:[-–•*]|\d{1,2}[.)])\s*")
 UNNAMED_AREA = re.compile(
     r"\b(?:secteur|zone|quartier|périmètre)s? (?:indiqué|concerné)e?s?\b(?!\s*[:(])", re.IGNORECASE
@@ -149,13 +155,18 @@ class AlertForm(forms.Form):
 
     def set_area_choices(self) -> None:
         whole = _("Whole communes") if "communes" in self.fields else _("The whole commune")
-        self.set_choices(
-            "to",
-            [("all", whole), ("streets", _("Some streets")), ("circle", _("A circle")), ("polygon", _("A drawn area"))],
-        )
-        given = (choice for choice, name in AREA_FIELDS.items() if self[name].value())
+        add_hazard_zone_field(self, self.place)
+        labels = {
+            "hazard": _("A hazard zone"),
+            "streets": _("Some streets"),
+            "circle": _("A circle"),
+            "polygon": _("A drawn area"),
+        }
+        offered = {choice: name for choice, name in AREA_FIELDS.items() if name in self.fields}
+        self.set_choices("to", [("all", whole), *((choice, labels[choice]) for choice in offered)])
+        given = (choice for choice, name in offered.items() if self[name].value())
         self.fields["to"].initial = next(given, "streets" if self.find_unnamed_area() else "all")
-        for name in AREA_FIELDS.values():
+        for name in offered.values():
             self.fields[name].is_conditional = True  # type: ignore[attr-defined]  # hides “optional”
         self.set_choices("without", [(key, each["name"]) for key, each in self.evacuated.items()])
         self.fields["without"].initial = self.list_initial_exclusions()
@@ -244,13 +255,15 @@ class AlertForm(forms.Form):
                 self.add_error(name, _("Enter the area to alert."))
         if data["to"] != "circle":
             self.errors.pop("radius", None)
-        if data["to"] in ("circle", "polygon"):
+        if data["to"] in ("circle", "polygon", "hazard"):
             data["communes"] = []
 
     def clean_area(self, data: dict[str, Any]) -> None:
         if data.get("to"):
             self.keep_chosen_area(data)
         data["circle"], data["covered_communes"] = None, []
+        if data.get("hazard_zone"):
+            data["polygon"] = shapes.format_alert_polygon(shapes.load_hazard_zone(data["hazard_zone"].geometry))
         data["streets"] = [
             name for each in re.split(r"[\n;,]", data.get("streets") or "") if (name := text.clean_line(each))
         ]
@@ -269,7 +282,9 @@ class AlertForm(forms.Form):
 
     def reject_unnamed_area(self, data: dict[str, Any]) -> None:
         has_address = data.get("point") and not points.parse_point(data["point"])
-        if (found := self.find_unnamed_area()) and not (data["streets"] or data.get("communes") or has_address):
+        if (found := self.find_unnamed_area()) and not (
+            data["streets"] or data.get("communes") or has_address or data.get("hazard_zone")
+        ):
             error = _(
                 "The alert says “%(words)s” but names no area. List the streets, or name the area in the text instead."
             )
@@ -291,7 +306,7 @@ class AlertForm(forms.Form):
             )
             return
         data["polygon"], data["covered_communes"] = (
-            areas.format_ring(polygon),
+            areas.normalize_rings(data["polygon"]),
             maps_queries.list_communes_in_polygon(self.place, polygon),
         )
         if not data["covered_communes"]:
@@ -324,6 +339,13 @@ class AlertForm(forms.Form):
             found.append(exact[0].territory)
         return found
 
+    def name_area(self) -> str:
+        """Return the hazard zone's name, or the address at the centre of the circle."""
+        data = self.cleaned_data
+        if data.get("hazard_zone"):
+            return str(data["hazard_zone"].name)
+        return "" if points.parse_point(data["point"]) else str(data["point"])
+
     def build_draft(self) -> AlertDraft:
         data = self.cleaned_data
         return AlertDraft(
@@ -336,7 +358,7 @@ class AlertForm(forms.Form):
             communes=data["covered_communes"],
             circle=str(data["circle"] or ""),
             exclusions=[self.evacuated[key] for key in data["without"]],
-            centre="" if points.parse_point(data["point"]) else data["point"],
+            centre=self.name_area(),
             **{name: data[name] for name in ("urgency", "severity", "certainty", "polygon", "streets", "is_silent")},
         )
 
@@ -356,9 +378,8 @@ class AlertForm(forms.Form):
     def build_text(self, language: str, headline: str, steps: str, description: str) -> dict[str, Any]:
         data = self.cleaned_data
         event = phrases.get_event_label(data["event"], language)
-        default = initial_data.build_default_headline(
-            event, data["streets"], data["covered_communes"], self.place, language
-        )
+        places = [self.name_area()] if data.get("hazard_zone") else data["streets"]
+        default = initial_data.build_default_headline(event, places, data["covered_communes"], self.place, language)
         return {
             "language": language,
             "event": event,

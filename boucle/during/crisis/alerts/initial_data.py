@@ -14,7 +14,8 @@ from boucle.before.plans.models import Scenario
 from boucle.during.crisis.alerts import queries
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.enums import CapCertainty, CapMessageType, CapSeverity, CapUrgency
-from boucle.during.crisis.maps.engine import areas
+from boucle.during.crisis.maps import queries as maps_queries
+from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.models import PublicAlert, Room
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import clock, ids
@@ -130,6 +131,16 @@ def list_stale_translations(initial: Mapping[str, Any], data: Mapping[str, Any])
     return [name for name in names if tokenize(data.get(name, "")) == tokenize(initial[name])]
 
 
+def _find_hazard_zone(alert: PublicAlert) -> int | None:
+    """Find the zone that an alert was written for, unless it has been redrawn or deleted since."""
+    if not (alert.polygon and alert.centre):
+        return None
+    for zone in maps_queries.select_ready_areas(alert.room.situation.territory).filter(name=alert.centre):
+        if shapes.format_alert_polygon(shapes.load_hazard_zone(zone.geometry)) == alert.polygon:
+            return zone.pk
+    return None
+
+
 def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
     first, *others = alert.texts
     circle = areas.parse_circle(alert.circle)
@@ -146,6 +157,7 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
         "languages": [text["language"] for text in others],
         "communes": communes,
         "polygon": alert.polygon,
+        "hazard_zone": _find_hazard_zone(alert),
         "streets": "\n".join(alert.streets),
         "exclusions": alert.exclusions,
         "is_silent": alert.is_silent,
@@ -172,7 +184,8 @@ def _format_place(streets: Sequence[str], communes: Sequence[Territory], place: 
 def _get_custom_headline(alert: PublicAlert, text: dict[str, Any]) -> str:
     """Return the alert's headline if staff wrote it, or "" if it was generated and should be generated again."""
     place, communes = alert.room.situation.territory, list(alert.communes.all())
-    default = build_default_headline(text["event"], alert.streets, communes, place, text["language"])
+    named = [alert.centre] if alert.polygon and alert.centre else alert.streets
+    default = build_default_headline(text["event"], named, communes, place, text["language"])
     return "" if text["headline"] == default else str(text["headline"])
 
 

@@ -1,7 +1,9 @@
-"""Find the communes that a drawing touches."""
+"""Find the communes that a drawing touches, and the areas that need no drawing."""
 
 import shapely
+from django.db.models import QuerySet
 
+from boucle.before.town.models import HazardZone
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.models import Outline, Territory
@@ -18,3 +20,8 @@ def list_communes_in_polygon(territory: Territory, polygon: shapely.Polygon) -> 
         return distance <= territories_queries.estimate_reach(commune.radius)
 
     return [each for each in communes if intersects(each)]
+
+
+def select_ready_areas(territory: Territory) -> QuerySet[HazardZone]:
+    """Select the hazard zones that an alert or an order may use. A wider territory's zone reaches beyond this one."""
+    return HazardZone.objects.filter(town__outward__outside=territory).select_related("town").defer("geometry")

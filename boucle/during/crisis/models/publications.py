@@ -107,7 +107,7 @@ class PublicAlert(models.Model):
     texts = models.JSONField(default=list)  # by language: event, headline, description, steps, instruction
     communes = models.ManyToManyField(Territory, related_name="+", blank=True)
     circle = models.CharField(max_length=60, blank=True)  # CAP format: "lat,lon km"
-    centre = models.CharField(max_length=300, blank=True, default="")  # the circle's address, as staff wrote it
+    centre = models.CharField(max_length=300, blank=True, default="")  # the circle's address, or the hazard zone
     polygon = models.TextField(blank=True, default="")  # CAP format: "lat,lon lat,lon…"
     streets = models.JSONField(default=list, blank=True)  # names, as staff wrote them
     exclusions = models.JSONField(

@@ -10,17 +10,20 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.before.dominos.models import Service
+from boucle.before.town.models import HazardZone
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.maps import address_base
 from boucle.during.crisis.maps import queries as maps_queries
 from boucle.during.crisis.maps.engine import shapes
+from boucle.during.crisis.maps.fields import add_hazard_zone_field
 from boucle.during.crisis.zones import cascade, follow_up
 from boucle.during.crisis.zones.actions import ZoneDraft
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.core.fields import LineField, TextField, textarea
 from boucle.foundation.privacy import addresses as privacy_addresses
+from boucle.foundation.territories.addresses import coverage
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
@@ -52,6 +55,7 @@ class ZoneForm(KeyedForm):
         field.choices = [(name, name) for name in dict.fromkeys([*known, *(self["known"].data or ())])]
         self.fields["streets"].is_conditional = True  # type: ignore[attr-defined]  # read by site/field.html
         self.warnings: list[str] = []
+        add_hazard_zone_field(self, territory)
 
     def clean_streets(self) -> list[str]:
         entered = [*self.cleaned_data.get("known", ()), *re.split(r"[\n;]", self.cleaned_data["streets"])]
@@ -65,11 +69,13 @@ class ZoneForm(KeyedForm):
         data = self.cleaned_data
         if self.errors:
             return data
+        if data.get("hazard_zone"):
+            return self._use_hazard_zone(data["hazard_zone"], data)
         names = data["streets"]
         if data["drawing"]:
             data["shape"] = self._parse_drawing(data["drawing"], is_line=data["kind"] == ZoneKind.ROAD)
             if not names:
-                counts = address_base.count_addresses(self.territory, shapes.add_margin(data["shape"]))
+                counts = coverage.count_addresses(self.territory, shapes.add_margin(data["shape"]))
                 limit = 1 if data["kind"] == ZoneKind.ROAD else MAX_NAMED_STREETS
                 nearest = ", ".join(name for name, _count in counts.most_common(limit))
                 names = [_("around %(streets)s") % {"streets": nearest}] if nearest else []
@@ -81,6 +87,14 @@ class ZoneForm(KeyedForm):
         if not names:
             self.add_error("streets", _("Name the street or the place, so that everybody knows where it is."))
         return {**data, "where": ", ".join(names)}
+
+    def _use_hazard_zone(self, zone: HazardZone, data: dict[str, Any]) -> dict[str, Any]:
+        if data["kind"] == ZoneKind.ROAD:
+            self.add_error("kind", _("A hazard zone is not a road: say whether it is flooded or evacuated."))
+        if data["streets"] or data["drawing"]:
+            self.add_error("hazard_zone", _("Choose only one: a hazard zone, or streets and a drawing."))
+        where = zone.name if zone.town_id == self.territory.pk else f"{zone.name} ({zone.town.name})"
+        return {**data, "where": where, "shape": shapes.load_hazard_zone(zone.geometry), "drawing": "hazard zone"}
 
     def _parse_drawing(self, drawing: str, *, is_line: bool) -> shapes.Shape:
         try:

@@ -20,7 +20,7 @@ from boucle.during.crisis.zones import cascade
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
-from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.addresses import coverage, geocoder
 from boucle.foundation.territories.models import Territory, Within
 
 T = TypeVar("T")
@@ -72,7 +72,7 @@ class Impact:
         """The number of addresses by street, or None if it cannot be known."""
         if self.area is None or not geocoder.has_addresses(self.territory):
             return None
-        return address_base.count_addresses(self.territory, self.area)
+        return coverage.count_addresses(self.territory, self.area)
 
     @cached_property
     def communes(self) -> list[Territory]:
@@ -147,8 +147,8 @@ class Impact:
         return AlertSubscriber.objects.filter(related, confirmed_at__isnull=False)
 
     @cached_property
-    def _locator(self) -> address_base.Locator:
-        return address_base.Locator(self.territory)
+    def _locator(self) -> coverage.Locator:
+        return coverage.Locator(self.territory)
 
     @cached_property
     def _verdict_by_territory(self) -> dict[int, bool | None]:

@@ -12,12 +12,13 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.before.town.exposure.queries import select_zones
 from boucle.commons.imports.views import describe_report, import_page
 from boucle.during.mutual_aid.board.access import get_board_territory
 from boucle.during.mutual_aid.enums import Access
 from boucle.during.mutual_aid.models import Campaign, RegisterAccess, RegisteredPerson
 from boucle.during.mutual_aid.models.calls import REGISTER_RETENTION
-from boucle.during.mutual_aid.register import actions, parser
+from boucle.during.mutual_aid.register import actions, exposure, parser
 from boucle.during.mutual_aid.register.forms import ImportForm, PersonForm
 from boucle.during.mutual_aid.register.importer import RegisterImporter
 from boucle.foundation.accounts import rules as accounts_rules
@@ -25,6 +26,7 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock
+from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.models import Territory
 
@@ -49,6 +51,9 @@ def register_list(request: MemberRequest, slug: str) -> HttpResponseBase:
 
 def _render_register(request: MemberRequest, territory: Territory, form: ImportForm) -> HttpResponse:
     people = RegisteredPerson.objects.filter(territory=territory).select_related("contact")
+    zone = select_zones(territory, is_staff=True).filter(pk=parse_int(request.GET.get("zone"), 0)).first()
+    inside, doubtful = exposure.list_exposed_ids(territory, zone) if zone else ([], [])
+    people = people.filter(pk__in=inside + doubtful) if zone else people
     page = Paginator(people.order_by("confirmed_on", "contact__name", "pk"), PAGE_SIZE).get_page(
         request.GET.get("page")
     )
@@ -58,6 +63,8 @@ def _render_register(request: MemberRequest, territory: Territory, form: ImportF
         "place": territory,
         "form": form,
         "page": page,
+        "zone": zone,
+        "doubtful": doubtful,
         "expiring": people.filter(confirmed_on__lt=clock.today() - REGISTER_RETENTION + EXPIRY_WARNING).count(),
         "can_decide": accounts_rules.can(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None),
     }

@@ -23,16 +23,20 @@ class InvalidExtractError(ValueError):
     pass
 
 
+def open_extract(path: Path) -> osmium.FileProcessor:
+    storage = "sparse_file_array" if path.stat().st_size > ON_DISK_THRESHOLD_BYTES else "flex_mem"
+    return osmium.FileProcessor(str(path)).with_locations(storage)
+
+
 def read_extract(path: Path, area: tiles.Box | None, on_progress: ProgressCallback) -> Traces:
     """Return the map's lines and rings within an area. `on_progress` receives the number of objects read."""
     collector = TraceCollector(area)
     lines, surfaces = ShapeBuffer(collector.add_lines), ShapeBuffer(collector.add_surfaces)
     wkb_factory = osmium.geom.WKBFactory()
     wanted = osmium.filter.KeyFilter(*kinds.LINE_KEYS, *kinds.LAND_KEYS, "building", "place")
-    storage = "sparse_file_array" if path.stat().st_size > ON_DISK_THRESHOLD_BYTES else "flex_mem"
     area_filter = osmium.filter.KeyFilter(*kinds.LAND_KEYS, "building")
     try:
-        processor = osmium.FileProcessor(str(path)).with_locations(storage).with_areas(area_filter)
+        processor = open_extract(path).with_areas(area_filter)
         objects: Any = processor.with_filter(wanted)  # nodes, ways and areas, told apart at run time
         for number, osm_object in enumerate(objects):
             if number % BATCH_SIZE == 0:
@@ -43,7 +47,7 @@ def read_extract(path: Path, area: tiles.Box | None, on_progress: ProgressCallba
                 kind = kinds.classify_line(osm_object.tags)
                 if kind is not None and len(osm_object.nodes) > 1:
                     lines.add(
-                        wkb_factory.create_linestring, osm_object, kind, collector.name(_get_name(osm_object.tags))
+                        wkb_factory.create_linestring, osm_object, kind, collector.name(get_name(osm_object.tags))
                     )
             elif osm_object.is_area():
                 kind = kinds.classify_surface(osm_object.tags)
@@ -82,10 +86,10 @@ class ShapeBuffer:
 def _add_place(collector: TraceCollector, node: Any) -> None:
     rank = node.tags.get("place", "")
     if rank in kinds.PLACES and node.location.valid():
-        collector.add_place(_get_name(node.tags), rank, node.location.lat, node.location.lon)
+        collector.add_place(get_name(node.tags), rank, node.location.lat, node.location.lon)
 
 
-def _get_name(tags: kinds.Tags) -> str:
+def get_name(tags: kinds.Tags) -> str:
     """Return a feature's name, in the site's language if it has several, as Brussels streets do."""
     language = str(settings.LANGUAGE_CODE).partition("-")[0]
     return " ".join((tags.get(f"name:{language}", "") or tags.get("name", "")).split())[:MAX_NAME_LENGTH]

@@ -13,7 +13,7 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='datasetload',
             name='dataset',
-            field=models.CharField(choices=[('borders', 'Commune borders'), ('risks', 'Known risks'), ('addresses', 'Addresses'), ('streets', 'Street map'), ('disasters', 'Recognised disasters'), ('floods', 'Flood zones'), ('services', 'Town hall and emergency services'), ('schools', 'Schools'), ('places', 'Nurseries, care homes, halls and networks')], max_length=9, primary_key=True, serialize=False),
+            field=models.CharField(choices=[('borders', 'Commune borders'), ('risks', 'Known risks'), ('disasters', 'Recognised disasters'), ('services', 'Town hall and emergency services'), ('schools', 'Schools'), ('addresses', 'Addresses'), ('floods', 'Flood zones'), ('places', 'Nurseries, care homes, halls and networks'), ('streets', 'Street map')], max_length=9, primary_key=True, serialize=False),
         ),
         migrations.AlterField(
             model_name='datasetload',

@@ -1,66 +1,82 @@
-"""The publishers of the map datasets, and their download URLs."""
+"""Who publishes each dataset, and at which address."""
 
-from collections.abc import Sequence
-from urllib.parse import urlencode
+from collections.abc import Iterable
+from typing import NamedTuple
+from urllib.parse import urlsplit
 
-from boucle.foundation.core import tiles
-from boucle.foundation.territories.basemap import kinds
 from boucle.foundation.territories.enums import Dataset
 from boucle.foundation.territories.models import Territory
 
-FRENCH_BORDERS_URL = "https://geo.api.gouv.fr/departements/{}/communes?format=geojson&geometry=contour"
-BELGIAN_BORDERS_URL = (
-    "https://public.opendatasoft.com/api/explore/v2.1/catalog/datasets/georef-belgium-municipality/exports/geojson"
-)
-RISKS_URL = "https://www.georisques.gouv.fr/api/v1/gaspar/risques?code_insee={}"
-BAN_URL = "https://adresse.data.gouv.fr/data/ban/adresses/latest/csv/adresses-{}.csv.gz"
-BEST_URL = "https://opendata.bosa.be/download/best/openaddress-be{}.zip"
-OVERPASS_URL = "https://overpass-api.de/api/interpreter"
-
-NAMES = {
-    (Dataset.BORDERS, "FR"): "geo.api.gouv.fr",
-    (Dataset.BORDERS, "BE"): "Statbel (Opendatasoft)",
-    (Dataset.RISKS, "FR"): "Géorisques",
-    (Dataset.ADDRESSES, "FR"): "Base Adresse Nationale",
-    (Dataset.ADDRESSES, "BE"): "BeSt (BOSA)",
-    (Dataset.STREETS, "FR"): "OpenStreetMap (Overpass)",
-    (Dataset.STREETS, "BE"): "OpenStreetMap (Overpass)",
+CATALOGUE = "api/explore/v2.1/catalog/datasets"  # Opendatasoft's protocol, which the national directories share
+URLS = {
+    "french borders": "https://geo.api.gouv.fr",
+    "belgian borders": f"https://public.opendatasoft.com/{CATALOGUE}/georef-belgium-municipality/exports/geojson",
+    "georisques": "https://www.georisques.gouv.fr",
+    "services": f"https://api-lannuaire.service-public.gouv.fr/{CATALOGUE}",
+    "french schools": f"https://data.education.gouv.fr/{CATALOGUE}/fr-en-annuaire-education",
+    "belgian schools": (
+        f"https://www.odwb.be/{CATALOGUE}/fwb-age-fichier-signaletique-des-etablissements-d-enseignement-de-la-federation-"
+    ),
+    "french addresses": "https://adresse.data.gouv.fr/data/ban/adresses/latest/csv",
+    "belgian addresses": "https://opendata.bosa.be/download/best",
+    "walloon floods": "https://geoservices.wallonie.be/arcgis/rest/services/EAU/ALEA_INOND/MapServer/2/query",
+    "overpass": "https://overpass-api.de/api/interpreter",
 }
-# In square degrees; 0.01 is about 80 km². Overpass is a shared service, meant for small areas.
-MAX_STREET_AREA, MAX_BUILDING_AREA = 0.2, 0.01
-MAX_REQUESTS = {Dataset.BORDERS: 15, Dataset.RISKS: 600, Dataset.ADDRESSES: 15, Dataset.STREETS: 1}
+GEORISQUES, OPENSTREETMAP = "Géorisques", "OpenStreetMap"
+SERVICES, WALLONIA = "Annuaire de l’administration", "Service public de Wallonie"
+FRENCH_SCHOOLS, BELGIAN_SCHOOLS = "Annuaire de l’éducation", "Fédération Wallonie-Bruxelles"
 
 
-def list_urls(dataset: Dataset, communes: Sequence[Territory], box: tiles.Box | None) -> list[str]:
-    """Return the URLs to download; none if the territory is too large for its publisher."""
-    french = [each.code for each in communes if each.country == "FR"]
-    belgian = [each.code.removeprefix("BE-") for each in communes if each.country == "BE"]
-    departments = {code[:3] if code.startswith(("97", "98")) else code[:2] for code in french}
-    if dataset == Dataset.BORDERS:
-        urls = [*map(FRENCH_BORDERS_URL.format, departments), *([BELGIAN_BORDERS_URL] if belgian else [])]
-    elif dataset == Dataset.RISKS:
-        urls = [*map(RISKS_URL.format, french)]
-    elif dataset == Dataset.ADDRESSES:
-        urls = [*map(BAN_URL.format, departments), *map(BEST_URL.format, set(map(_get_belgian_region, belgian)))]
-    else:
-        urls = [_build_overpass_url(box)] if box and _get_area(box) <= MAX_STREET_AREA else []
-    return sorted(urls) if len(urls) <= MAX_REQUESTS[dataset] else []
+class Publisher(NamedTuple):
+    dataset: Dataset
+    regions: tuple[str, ...]  # see `get_region`
+    name: str
+    service: str  # a key of URLS
+
+    @property
+    def host(self) -> str:
+        return str(urlsplit(URLS[self.service]).hostname)
 
 
-def _get_belgian_region(nis_code: str) -> str:
+FRANCE, BELGIUM = ("FR",), ("bru", "vlg", "wal")
+PUBLISHERS = (
+    Publisher(Dataset.BORDERS, FRANCE, "API Découpage administratif", "french borders"),
+    Publisher(Dataset.BORDERS, BELGIUM, "Statbel", "belgian borders"),
+    Publisher(Dataset.RISKS, FRANCE, GEORISQUES, "georisques"),
+    Publisher(Dataset.DISASTERS, FRANCE, GEORISQUES, "georisques"),
+    Publisher(Dataset.SERVICES, FRANCE, SERVICES, "services"),
+    Publisher(Dataset.SCHOOLS, FRANCE, FRENCH_SCHOOLS, "french schools"),
+    Publisher(Dataset.SCHOOLS, ("bru", "wal"), BELGIAN_SCHOOLS, "belgian schools"),
+    Publisher(Dataset.ADDRESSES, FRANCE, "Base Adresse Nationale", "french addresses"),
+    Publisher(Dataset.ADDRESSES, BELGIUM, "BeSt (BOSA)", "belgian addresses"),
+    Publisher(Dataset.FLOODS, FRANCE, GEORISQUES, "georisques"),
+    Publisher(Dataset.FLOODS, ("wal",), WALLONIA, "walloon floods"),
+    Publisher(Dataset.PLACES, FRANCE + BELGIUM, OPENSTREETMAP, "overpass"),
+    Publisher(Dataset.STREETS, FRANCE + BELGIUM, OPENSTREETMAP, "overpass"),
+)
+UPLOAD_FORMATS = {
+    Dataset.BORDERS: "GeoJSON",
+    Dataset.RISKS: "GASPAR (risq_gaspar.csv)",
+    Dataset.DISASTERS: "GASPAR (catnat_gaspar.csv)",
+    Dataset.SERVICES: "api-lannuaire-administration (CSV, JSON)",
+    Dataset.SCHOOLS: "fr-en-annuaire-education, FASE (CSV, JSON, xlsx)",
+    Dataset.ADDRESSES: "adresses-NN.csv.gz, openaddress-be….zip",
+    Dataset.FLOODS: "GeoJSON",
+    Dataset.PLACES: ".osm.pbf, .osm, GeoJSON",
+    Dataset.STREETS: ".osm.pbf, .osm, GeoJSON",
+}
+
+
+def get_region(commune: Territory) -> str:
+    """Return the country, or in Belgium the region, since each region publishes its own data."""
+    if commune.country != "BE":
+        return commune.country
+    nis_code = commune.code.removeprefix("BE-")
     if nis_code.startswith("21"):
         return "bru"
     return "wal" if nis_code.startswith(("25", "5", "6", "8", "9")) else "vlg"
 
 
-def _get_area(box: tiles.Box) -> float:
-    south, west, north, east = box
-    return (north - south) * (east - west)
-
-
-def _build_overpass_url(box: tiles.Box) -> str:
-    keys = {*kinds.LINE_KEYS, *kinds.LAND_KEYS, *(["building"] if _get_area(box) <= MAX_BUILDING_AREA else [])}
-    ways = "".join(f'way["{key}"];' for key in sorted(keys))
-    bounds = ",".join(f"{degrees:.4f}" for degrees in box)
-    query = f'[timeout:240][bbox:{bounds}];({ways}relation["natural"="water"];node["place"];);(._;>;);out;'
-    return f"{OVERPASS_URL}?{urlencode({'data': query})}"
+def list_publishers(dataset: Dataset, communes: Iterable[Territory]) -> list[Publisher]:
+    regions = set(map(get_region, communes))
+    return [each for each in PUBLISHERS if each.dataset == dataset and regions.intersection(each.regions)]

@@ -1,4 +1,4 @@
-"""The page on which an administrator loads map data."""
+"""The page on which an administrator loads public data."""
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponse
@@ -13,6 +13,7 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.territories.enums import Dataset
 from boucle.site.setup.datasets import queries
 from boucle.site.setup.datasets.actions import queue
+from boucle.site.setup.datasets.client import MAX_FILE_BYTES
 
 
 class LoadForm(ButtonForm):
@@ -22,14 +23,20 @@ class LoadForm(ButtonForm):
 
 @member_view("GET", "POST")
 def dataset_list(request: MemberRequest) -> HttpResponse:
-    """Show the map data and its progress. POST queues a download, or an uploaded file."""
+    """Show the public data and its progress. POST queues a download, or an uploaded file."""
     administrator.check_administrator(request)
     states = queries.list_states()
     if request.method != "POST":
+        missing = [state for state in states if not (state.is_settled or state.is_busy)]
+        is_busy = any(state.is_busy for state in states)
+        offered = missing or ([] if is_busy else states)
         context = {
             "states": states,
-            "is_busy": any(state.is_busy for state in states),
-            "missing": [state.dataset for state in states if not (state.is_present or state.is_busy)],
+            "is_busy": is_busy,
+            "missing": [state.dataset for state in missing],
+            "offered": [state.dataset for state in offered],
+            "hosts": list(dict.fromkeys(each.host for state in offered for each in state.publishers)),
+            "communes": queries.list_communes_to_review(),
         }
         return render(request, "site/setup/datasets.html", context)
     data = LoadForm.parse(request)
@@ -43,7 +50,7 @@ def _request_load(request: HttpRequest, dataset: Dataset, *, is_upload: bool) ->
     file = request.FILES.get("file")
     if is_upload and not (file and file.size):
         messages.error(request, _("Choose a file."))
-    elif file and (file.size or 0) > queue.MAX_FILE_BYTES:
-        messages.error(request, _("The file is larger than %(size)d MB.") % {"size": queue.MAX_FILE_BYTES // 10**6})
+    elif file and (file.size or 0) > MAX_FILE_BYTES:
+        messages.error(request, _("The file is larger than %(size)d MB.") % {"size": MAX_FILE_BYTES // 10**6})
     else:
         form_actions.run_with_message(request, "", lambda: queue.request_load(dataset=dataset, file=file))

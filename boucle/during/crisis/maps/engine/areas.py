@@ -1,7 +1,7 @@
 """Alert areas in CAP format: closed polygons of "latitude,longitude" pairs, and circles."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -11,6 +11,7 @@ from shapely.geometry.polygon import orient
 
 MAX_POINTS = 250  # for all polygons together; kept low because CAP repeats them in each language
 MIN_TOLERANCE_DEGREES = 0.0002  # about 20 m
+RING_SEPARATOR = "|"  # a flood zone has several parts
 DECIMALS = 4  # of a degree: about 10 m
 
 
@@ -34,8 +35,35 @@ def parse_circle(text: str) -> Circle | None:
     return Circle(float(lat), float(lon), float(radius))
 
 
-def parse_polygon(text: str) -> shapely.Polygon:
-    """Parse "lat,lon lat,lon…", closed or not. Raise ValueError unless the points enclose an area."""
+def parse_polygon(text: str) -> Any:
+    """Parse rings of "lat,lon lat,lon…", closed or not. Raise ValueError unless each encloses an area."""
+    rings = [_parse_ring(each) for each in split_rings(text)]
+    if not rings or shapely.get_num_coordinates(rings).sum() > MAX_POINTS + len(rings):
+        raise ValueError(text)
+    return rings[0] if len(rings) == 1 else shapely.union_all(rings)
+
+
+def split_rings(text: str) -> list[str]:
+    return [ring.strip() for ring in text.split(RING_SEPARATOR) if ring.strip()]
+
+
+def join_rings(rings: Iterable[str]) -> str:
+    return f" {RING_SEPARATOR} ".join(rings)
+
+
+def normalize_rings(text: str) -> str:
+    """Return the form in which an alert stores its area. Two texts of one area are then equal."""
+    return join_rings(format_ring(_parse_ring(each)) for each in split_rings(text))
+
+
+def fits_one_ring(shape: Any) -> bool:
+    """Return whether a shape is a small polygon, which does not cross itself once its corners are rounded."""
+    if shape.geom_type != "Polygon" or len(shape.exterior.coords) > MAX_POINTS:
+        return False
+    return bool(shapely.Polygon(shapely.get_coordinates(shape.exterior).round(DECIMALS)).is_valid)
+
+
+def _parse_ring(text: str) -> shapely.Polygon:
     numbers = [float(each) for each in re.findall(r"-?\d+(?:\.\d+)?", text)]
     points = list(zip(numbers[1::2], numbers[::2], strict=True))
     if not 3 <= len(set(points)) <= MAX_POINTS or any(abs(lat) > 90 or abs(lon) > 180 for lon, lat in points):

@@ -13,6 +13,7 @@ from boucle.during.crisis.maps.engine import areas
 METRE = 1 / 111_195  # in degrees of latitude
 MARGIN_METRES = 50  # the same as for alerts: an address is a point, and a drawing is rough
 ROAD_HALF_WIDTH_METRES = 10
+HAZARD_TOLERANCE_METRES = 5
 MAX_CORNERS = 1000
 MAX_HOUSE_GAP_METRES = 300  # beyond this, two consecutive numbers are not joined by a line
 
@@ -62,11 +63,20 @@ def find_centre(shape: Shape) -> tuple[float, float]:
 
 
 def format_alert_polygon(shape: Shape) -> str:
-    """Return a single polygon that covers the shape, as the alert form takes it."""
-    covering = shape if shape.geom_type == "Polygon" else shape.buffer(ROAD_HALF_WIDTH_METRES * METRE, quad_segs=1)
+    """Return polygons that cover the shape, as the alert form takes them."""
+    if areas.fits_one_ring(shape):
+        return areas.format_ring(shape)
+    if shape.area:
+        return areas.normalize_rings(areas.join_rings(areas.format_polygons([shapely.geometry.mapping(shape)])))
+    covering = shape.buffer(ROAD_HALF_WIDTH_METRES * METRE, quad_segs=1)
     if covering.geom_type != "Polygon" or len(covering.exterior.coords) > areas.MAX_POINTS:
         covering = covering.convex_hull
     return areas.format_ring(covering if len(covering.exterior.coords) <= areas.MAX_POINTS else covering.envelope)
+
+
+def load_hazard_zone(geometry: Mapping[str, Any]) -> Shape:
+    """Official maps are drawn to the metre, which would slow every page of the crisis."""
+    return load_shape(geometry).simplify(HAZARD_TOLERANCE_METRES * METRE)
 
 
 def trace_street(houses: list[tuple[int, float, float]]) -> list[list[tuple[float, float]]]:

@@ -13,15 +13,17 @@
 
   function draw({ L, map, place }) {
     const layer = L.layerGroup().addTo(map);
-    const read = () => field.value.split(/\s+/).map(pair => pair.split(',').map(Number))
-      .filter(corner => corner.length === 2 && corner.every(isFinite));
+    const readRings = () => field.value.split('|').map(ring => ring.trim().split(/\s+/).map(pair => pair.split(',').map(Number))
+      .filter(corner => corner.length === 2 && corner.every(isFinite)));
+    const read = () => readRings().pop(); // of an area in several parts, only the last is edited
     function show() {
       layer.clearLayers();
-      L.polygon(read(), { className: 'reach', interactive: false }).addTo(layer);
+      L.polygon(readRings().map(ring => [ring]), { className: 'reach', interactive: false }).addTo(layer);
       for (const corner of read()) L.circleMarker(corner, { radius: 5, className: 'reach', interactive: false }).addTo(layer);
     }
     function write(corners) {
-      field.value = corners.map(corner => corner.map(degrees => degrees.toFixed(4)).join(',')).join(' ');
+      const format = ring => ring.map(corner => corner.map(degrees => degrees.toFixed(4)).join(',')).join(' ');
+      field.value = [...readRings().slice(0, -1), corners].map(format).join(' | ');
       show();
     }
     const add = ({ lat, lng }) => write([...read(), [lat, lng]]);
@@ -35,7 +37,7 @@
     undo.addEventListener('click', () => write(read().slice(0, -1)));
     undo.hidden = false;
     show();
-    if (read().length > 2) map.fitBounds(read());
+    if (read().length > 2) map.fitBounds(readRings().flat());
     place.focus();
   }
 })();

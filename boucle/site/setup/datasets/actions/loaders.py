@@ -1,137 +1,201 @@
-"""Import map data (borders, risks, addresses or streets) from files.
+"""Load a dataset from files, downloaded or uploaded.
 
-Only the communes that this site serves are imported. A failed import changes nothing.
+Only the communes that this site serves are loaded. A failed load changes nothing, and an empty one removes nothing.
 """
 
-from collections.abc import Callable, Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
+from zipfile import BadZipFile
 
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.before.town.importing import risk_import
-from boucle.foundation.core import isolation
+from boucle.before.town.exposure import actions as exposure_actions
+from boucle.before.town.exposure.engine import PROJECTED
+from boucle.before.town.findings import actions as findings_actions
+from boucle.before.town.findings.engine import Found
+from boucle.foundation import files
+from boucle.foundation.core import formatting, isolation
+from boucle.foundation.core.errors import NotAllowedError, TranslatableError
 from boucle.foundation.files.engine import geojson
-from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.addresses import actions as addresses_actions
 from boucle.foundation.territories.addresses.files import AddressFileError
-from boucle.foundation.territories.basemap import extract, loader
+from boucle.foundation.territories.basemap import loader
 from boucle.foundation.territories.enums import Dataset
-from boucle.foundation.territories.models import KnownRisk
-from boucle.site.setup.datasets.queries import UPLOAD_FORMATS, select_communes
+from boucle.foundation.territories.models import KnownRisk, Territory
+from boucle.site.setup.datasets import publishers
+from boucle.site.setup.datasets.readers import directories, floods, gaspar, openstreetmap, rows
+from boucle.site.setup.datasets.readers.communes import Communes
 
-MAX_JSON_BYTES = 100_000_000  # JSON files are parsed in memory
-OVERPASS_ERROR = b"<remark> runtime error"  # Overpass appends this to an incomplete response, but still returns 200
+FORMAT_ERRORS = (
+    AddressFileError,
+    AttributeError,
+    BadZipFile,
+    KeyError,
+    RecursionError,
+    TranslatableError,
+    TypeError,
+    ValueError,
+    files.UnreadableFileError,
+)
 
-Progress = Callable[[str], None]
+
+class NothingFoundError(Exception):
+    """The files are sound, but say nothing of the site's communes."""
 
 
-def load(*, dataset: Dataset, paths: Sequence[Path], on_progress: Progress) -> str:
-    """Import the files and return a summary for the user. Raise NotAllowedError if they cannot be imported."""
+@dataclass(frozen=True)
+class Delivery:
+    dataset: Dataset
+    paths: Sequence[Path]
+    communes: Communes
+    is_download: bool
+    on_progress: Callable[[str], None]
+
+    @property
+    def commune_ids(self) -> set[int]:
+        return {each.pk for each in self.communes.all}
+
+    def iter_rows(self, member: str = "") -> Iterator[rows.Row]:
+        return (row for path in self.paths for row in rows.iter_rows(path, member))
+
+
+@contextmanager
+def explain_errors(dataset: Dataset, *, is_download: bool) -> Iterator[None]:
+    """Turn what a reader raises into NothingFoundError, or into NotAllowedError with a message for the user."""
     try:
-        return LOADERS[dataset](paths, on_progress)
+        yield
+    except NotAllowedError:
+        raise
     except (addresses_actions.NoKnownCommuneError, loader.OutsideTerritoryError) as error:
-        raise _build_no_commune_error() from error
-    except isolation.IsolationError as error:
-        raise NotAllowedError(_(error.message)) from error
-    except (AddressFileError, extract.InvalidExtractError, ValueError, KeyError, TypeError, RecursionError) as error:
-        message = _("The file is incomplete or in another format. Expected: %(formats)s.")
-        raise NotAllowedError(message % {"formats": UPLOAD_FORMATS[dataset]}) from error
+        raise NothingFoundError from error
+    except FORMAT_ERRORS as error:
+        raise NotAllowedError(_describe_error(error, dataset, is_download=is_download)) from error
 
 
-def _build_no_commune_error() -> NotAllowedError:
-    return NotAllowedError(_("The file has nothing about the communes of this site."))
+def _describe_error(error: Exception, dataset: Dataset, *, is_download: bool) -> str:
+    if isinstance(error, isolation.IsolationError) and error.code != "failed":
+        return _(error.message)
+    if is_download:
+        return _("The service’s answer is incomplete, or its format has changed. Try again later, or upload a file.")
+    if isinstance(error, TranslatableError) and error.message == PROJECTED:
+        return _(error.message)
+    message = _("The file is incomplete or in another format. Expected: %(formats)s.")
+    return message % {"formats": publishers.UPLOAD_FORMATS[dataset]}
 
 
-def _check_json_size(path: Path) -> None:
-    if path.stat().st_size > MAX_JSON_BYTES:
-        raise NotAllowedError(_("The file is larger than %(size)d MB.") % {"size": MAX_JSON_BYTES // 10**6})
+def load(delivery: Delivery) -> str:
+    """Return a summary for the user. Call it under `explain_errors`."""
+    return LOADERS[delivery.dataset](delivery)
 
 
-def _load_borders(paths: Sequence[Path], on_progress: Progress) -> str:
-    features = [feature for path in paths for feature in _list_features(path)]
-    ids = set(select_communes().values_list("pk", flat=True))
-    report = territories_actions.import_outlines(features=features, only_ids=ids)
-    if not report.drawn:
-        raise _build_no_commune_error()
-    return _format_coverage(len(report.drawn))
+def _add_coverage(summary: str, count: int, delivery: Delivery) -> str:
+    if not count:
+        raise NothingFoundError
+    total = len(delivery.communes.all)
+    coverage = _("Communes covered: %(count)d of %(total)d.") % {"count": count, "total": total}
+    return f"{summary} {coverage}".strip() if total > 1 else summary
 
 
-def _list_features(path: Path) -> list[dict[str, Any]]:
-    _check_json_size(path)
-    features = list(geojson.read_features(path))
-    for feature in features:
+def _summarize(commune_ids: Sequence[int], delivery: Delivery) -> str:
+    """`commune_ids` has one item for each thing found."""
+    summary = _("Found: %(count)s.") % formatting.format_integers(count=len(commune_ids))
+    return _add_coverage(summary, len(set(commune_ids)), delivery)
+
+
+def _load_borders(delivery: Delivery) -> str:
+    features = [feature for path in delivery.paths for feature in _iter_borders(path)]
+    report = territories_actions.import_outlines(features=features, only_ids=delivery.commune_ids)
+    return _add_coverage("", len(report.drawn), delivery)
+
+
+def _iter_borders(path: Path) -> Iterator[dict[str, Any]]:
+    if path.stat().st_size > rows.MAX_JSON_BYTES:
+        raise isolation.IsolationError("limit")
+    for feature in geojson.read_features(path):
         properties = feature["properties"]
         if code := properties.get("mun_code"):  # Opendatasoft's NIS code, sometimes in a list
             properties["code_nis"] = code[0] if isinstance(code, list) else code
-    return features
+        yield feature
 
 
-def _load_risks(paths: Sequence[Path], on_progress: Progress) -> str:
-    ids = dict(select_communes().values_list("code", "pk"))
-    risks = {
-        (commune, code): KnownRisk(territory_id=ids[commune], code=code[:20], label=label[:160], hazard=hazard)
-        for path in paths
-        for commune, code, label, hazard in _iter_risks(path)
-        if commune in ids and hazard
-    }
-    if not risks:
-        raise _build_no_commune_error()
-    commune_ids = {risk.territory_id for risk in risks.values()}
+def _load_risks(delivery: Delivery) -> str:
+    found = gaspar.iter_risks(delivery.iter_rows("risq_gaspar"), delivery.communes)
+    risks = list({(each.territory_id, each.code): each for each in found}.values())
+    commune_ids = [each.territory_id for each in risks]
     with transaction.atomic():
-        KnownRisk.objects.filter(territory__in=commune_ids).delete()
-        KnownRisk.objects.bulk_create(risks.values())
-    return _format_coverage(len(commune_ids))
+        KnownRisk.objects.filter(territory__in=set(commune_ids)).delete()
+        KnownRisk.objects.bulk_create(risks)
+    return _summarize(commune_ids, delivery)
 
 
-def _iter_risks(path: Path) -> Iterator[tuple[str, str, str, str]]:
-    """Yield (INSEE code, risk code, label, hazard) from a response of Géorisques or from its national CSV file."""
-    with path.open("rb") as file:
-        if not file.peek(1).startswith(b"{"):
-            yield from ((row.commune, row.code, row.label, row.hazard) for row in risk_import.parse_gaspar_file(file))
-            return
-        _check_json_size(path)
-        content = isolation.MAP_DATA.run(geojson.load_json, file)
-    for commune in content["data"]:
-        for risk in commune["risques_detail"]:
-            code = str(risk["num_risque"])
-            yield commune["code_insee"], code, *risk_import.resolve_risk_code(code, risk["libelle_risque_long"])
+def _load_disasters(delivery: Delivery) -> str:
+    found = gaspar.iter_disasters(delivery.iter_rows("catnat"), delivery.communes)
+    return _summarize([each.town_id for each in exposure_actions.add_disasters(found)], delivery)
 
 
-def _format_coverage(count: int) -> str:
-    return _("Communes covered: %(count)d of %(total)d.") % {"count": count, "total": select_communes().count()}
+def _store(found: Iterable[tuple[Territory, Found]], delivery: Delivery) -> str:
+    by_town: defaultdict[Territory, dict[str, Found]] = defaultdict(dict)
+    for town, each in found:
+        by_town[town].setdefault(each.key, each)
+    with transaction.atomic():
+        for town, own in by_town.items():
+            findings_actions.store_findings(
+                town=town, dataset=delivery.dataset, found=list(own.values()), is_complete=delivery.is_download
+            )
+    return _summarize([town.pk for town, own in by_town.items() for _key in own], delivery)
 
 
-def _load_addresses(paths: Sequence[Path], on_progress: Progress) -> str:
+def _load_services(delivery: Delivery) -> str:
+    return _store(directories.iter_services(delivery.iter_rows(), delivery.communes), delivery)
+
+
+def _load_schools(delivery: Delivery) -> str:
+    return _store(directories.iter_schools(delivery.iter_rows(), delivery.communes), delivery)
+
+
+def _load_floods(delivery: Delivery) -> str:
+    return _store(floods.iter_zones(delivery.paths, delivery.communes), delivery)
+
+
+def _load_places(delivery: Delivery) -> str:
+    return _store(openstreetmap.iter_places(delivery.paths[0], delivery.communes), delivery)
+
+
+def _load_addresses(delivery: Delivery) -> str:
     report = addresses_actions.load_addresses(
-        paths=paths,
-        on_progress=lambda count: on_progress(_("%(count)d addresses read…") % {"count": count}),
-        only_ids=set(select_communes().values_list("pk", flat=True)),
+        paths=delivery.paths,
+        on_progress=lambda count: delivery.on_progress(_("%(count)d addresses read…") % {"count": count}),
+        only_ids=delivery.commune_ids,
     )
     summary = _("Addresses: %(addresses)d. Streets: %(streets)d.") % vars(report)
-    return f"{summary} {_format_coverage(report.communes)}"
+    return _add_coverage(summary, report.communes, delivery)
 
 
-def _load_streets(paths: Sequence[Path], on_progress: Progress) -> str:
+def _load_streets(delivery: Delivery) -> str:
     def report(step: str, done: int, whole: int) -> None:
         if step == "read":
-            on_progress(_("Reading: %(done)d objects") % {"done": done})
+            delivery.on_progress(_("Reading: %(done)d objects") % {"done": done})
         else:
-            on_progress(_("Drawing: %(share)d %%") % {"share": 100 * done // whole})
+            delivery.on_progress(_("Drawing: %(share)d %%") % {"share": 100 * done // whole})
 
-    with paths[0].open("rb") as file:
-        file.seek(max(0, paths[0].stat().st_size - 1000))
-        if OVERPASS_ERROR in file.read():
-            raise NotAllowedError(_("The publisher is overloaded. Try again later, or upload a file."))
-    loader.load_basemap(paths[0], report)
+    loader.load_basemap(delivery.paths[0], report)
     return _("Maps show streets")
 
 
 LOADERS = {
     Dataset.BORDERS: _load_borders,
     Dataset.RISKS: _load_risks,
+    Dataset.DISASTERS: _load_disasters,
+    Dataset.SERVICES: _load_services,
+    Dataset.SCHOOLS: _load_schools,
     Dataset.ADDRESSES: _load_addresses,
+    Dataset.FLOODS: _load_floods,
+    Dataset.PLACES: _load_places,
     Dataset.STREETS: _load_streets,
 }

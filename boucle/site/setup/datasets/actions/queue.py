@@ -6,28 +6,25 @@ import shutil
 import time
 from dataclasses import dataclass
 from datetime import timedelta
-from http import HTTPStatus
 from pathlib import Path
 from typing import IO, Any
-from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.during.crisis.sources import error_messages
-from boucle.foundation.core import clock, http_client, ids, wakeup
+from boucle.foundation.core import clock, ids, wakeup
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.server.backups import archive
-from boucle.foundation.territories.basemap import loader
 from boucle.foundation.territories.enums import Dataset, LoadStatus
 from boucle.foundation.territories.models import DatasetLoad
-from boucle.site.setup.datasets import publishers, queries
+from boucle.site.setup.datasets import downloads, queries
 from boucle.site.setup.datasets.actions import loaders
+from boucle.site.setup.datasets.client import Client
+from boucle.site.setup.datasets.readers.communes import Communes
 
 logger = logging.getLogger("boucle.datasets")
-MAX_FILE_BYTES = 1_000_000_000
-DOWNLOAD_SECONDS = 3600
+FRESH_FOR = timedelta(days=30)
 PROGRESS_SECONDS = 2
 UPLOAD_WAIT = timedelta(hours=1)
 SUFFIX = re.compile(r"(\.(osm|pbf|geojson|json|csv|gz|bz2|zip))+$")  # the street importer picks its format by suffix
@@ -88,11 +85,11 @@ def run_next_load() -> bool:
     load = min(here, key=lambda each: Dataset.values.index(each.dataset), default=None)
     if load is None or not queued.filter(pk=load.pk).update(status=LoadStatus.RUNNING, updated_at=clock.now()):
         return False
-    dataset, progress = Dataset(load.dataset), _ProgressRecorder(load.dataset)
+    progress = _ProgressRecorder(load.dataset)
     try:
-        with archive.temporary_folder(Path(settings.DATA)) as folder:
-            paths = [get_upload_folder() / load.upload] if load.upload else _download_all(dataset, folder, progress)
-            progress.save(LoadStatus.DONE, loaders.load(dataset=dataset, paths=paths, on_progress=progress))
+        progress.save(LoadStatus.DONE, _run_load(load, progress))
+    except loaders.NothingFoundError:
+        progress.save(LoadStatus.EMPTY, _describe_nothing(load))
     except NotAllowedError as error:
         progress.save(LoadStatus.FAILED, str(error))
     except OSError as error:
@@ -104,6 +101,28 @@ def run_next_load() -> bool:
     return True
 
 
+def _run_load(load: DatasetLoad, progress: _ProgressRecorder) -> str:
+    dataset, is_download = Dataset(load.dataset), not load.upload
+    communes = list(queries.select_communes())
+    with (
+        archive.temporary_folder(Path(settings.DATA)) as folder,
+        loaders.explain_errors(dataset, is_download=is_download),
+    ):
+        if is_download:
+            paths = downloads.download(dataset, Client(folder, progress), communes)
+        else:
+            paths = [get_upload_folder() / load.upload]
+        return loaders.load(loaders.Delivery(dataset, paths, Communes(communes), is_download, progress))
+
+
+def _describe_nothing(load: DatasetLoad) -> str:
+    if load.upload:
+        return _("The file has nothing about the communes of this site.")
+    if load.dataset == Dataset.FLOODS:
+        return _("Not mapped by this publisher. Any address may be exposed.")
+    return _("The publisher lists nothing here.")
+
+
 def _is_claimable(load: DatasetLoad) -> bool:
     """Return whether this server should import an uploaded file, on a site that runs on several servers.
 
@@ -113,33 +132,9 @@ def _is_claimable(load: DatasetLoad) -> bool:
     return (get_upload_folder() / load.upload).exists() or clock.now() - load.updated_at > UPLOAD_WAIT
 
 
-def _download_all(dataset: Dataset, folder: Path, progress: _ProgressRecorder) -> list[Path]:
-    urls = publishers.list_urls(dataset, list(queries.select_communes()), loader.get_served_area())
-    if not urls:
-        raise NotAllowedError(_("This territory is too large for a download: upload a file."))
-    paths = [folder / f"{number}{'.osm' if dataset == Dataset.STREETS else ''}" for number in range(len(urls))]
-    for number, (url, path) in enumerate(zip(urls, paths, strict=True), 1):
-        with path.open("wb") as file:
-            _download(url, file, f"{number}/{len(urls)}", progress)
-    return paths
-
-
-def _download(url: str, file: IO[bytes], position: str, progress: _ProgressRecorder) -> None:
-    def write(chunk: bytes) -> None:
-        file.write(chunk)
-        progress(_("Downloading file %(number)s: %(size)d MB…") % {"number": position, "size": file.tell() // 10**6})
-
-    options: dict[str, Any] = {"timeout": DOWNLOAD_SECONDS, "max_bytes": MAX_FILE_BYTES}
-    try:
-        status = http_client.fetch(url, user_agent=f"Boucle (+{settings.ORIGIN})", on_chunk=write, **options).status
-    except http_client.FetchError as error:
-        is_offline = error.reason == "name"
-        reason = (
-            _("This server may have no Internet access.") if is_offline else error_messages.format_error(error.reason)
-        )
-    else:
-        if status == HTTPStatus.OK:
-            return
-        reason = _("The service returned HTTP error %(status)d.") % {"status": status}
-    message = _("The download from %(host)s failed. %(reason)s Try again, or upload a file.")
-    raise NotAllowedError(message % {"host": urlsplit(url).hostname, "reason": reason})
+def look_again(**kwargs: Any) -> None:
+    """Download again, for a yearly check, what an administrator chose to download. Each town's check asks."""
+    finished = DatasetLoad.objects.exclude(status__in=(LoadStatus.QUEUED, LoadStatus.RUNNING))
+    stale = finished.filter(upload="", updated_at__lt=clock.now() - FRESH_FOR)
+    if stale.update(status=LoadStatus.QUEUED, message="", updated_at=clock.now()):
+        wakeup.wake_workers()

@@ -1,6 +1,7 @@
 """Read a hazard zone from GeoJSON (RFC 7946)."""
 
 import io
+from collections.abc import Sequence
 from typing import Any, BinaryIO
 
 import orjson
@@ -26,8 +27,16 @@ def merge_polygons(file: BinaryIO) -> dict[str, Any]:
     shapes = [geojson.parse_shape(each["geometry"]) for each in geojson.iter_features(file) if each["geometry"]]
     if any(shape is None for shape in shapes):
         raise TranslatableError(geojson.NOT_GEOJSON)
+    return format_zone(unite(shapes))
+
+
+def unite(shapes: Sequence[Any]) -> Any:
+    """Return the union of the shapes' areas, without their lines and points."""
     parts = shapely.get_parts(shapely.get_parts(shapely.make_valid(shapely.force_2d(shapes)))) if shapes else []
-    merged = shapely.union_all([part for part in parts if part.area])
+    return shapely.union_all([part for part in parts if part.area])
+
+
+def format_zone(merged: Any) -> dict[str, Any]:
     if merged.is_empty:
         raise TranslatableError(NO_AREA)
     if not shapely.box(-180, -85, 180, 85).contains(merged):

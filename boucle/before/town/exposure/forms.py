@@ -6,12 +6,11 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
-from boucle.before.plans.attachments.forms import DocumentField
-from boucle.before.plans.enums import Hazard
-from boucle.before.plans.zones import engine
+from boucle.before.town.exposure import engine
 from boucle.foundation.core import tiles
 from boucle.foundation.core.errors import TranslatableError
-from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.fields import DocumentField, LineField
+from boucle.foundation.situations.enums import Hazard
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.models import Territory
 
@@ -28,7 +27,7 @@ class ZoneForm(forms.Form):
         widget=forms.FileInput(attrs={"accept": ".geojson,.json"}),
     )
     drawing = forms.CharField(required=False, widget=forms.HiddenInput)
-    is_public = forms.BooleanField(label=gettext_lazy("Show it in the public version of the plan"), required=False)
+    is_public = forms.BooleanField(label=gettext_lazy("Show it to residents"), required=False)
 
     def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
         super().__init__(*args, **options)

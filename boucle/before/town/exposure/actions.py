@@ -1,0 +1,51 @@
+"""Add, publish and delete a town's hazard zones, and store its past disasters."""
+
+from collections.abc import Iterable
+from typing import Any
+
+from django.db import transaction
+
+from boucle.before.town.models import Disaster, HazardZone
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.models import User
+from boucle.foundation.territories.actions import bump_revisions
+from boucle.foundation.territories.models import Territory
+
+
+@transaction.atomic
+def save_zone(
+    *, town: Territory, user: User, name: str, hazard: str, geometry: dict[str, Any], is_public: bool, source: str = ""
+) -> HazardZone:
+    """Add a hazard zone. If an identical zone exists, only update its visibility."""
+    accounts_rules.check_coordinate(user, town.pk)
+    fields: dict[str, Any] = {"town": town, "name": name, "hazard": hazard}
+    same = [zone for zone in HazardZone.objects.filter(**fields) if zone.geometry == geometry]
+    zone = same[0] if same else HazardZone(**fields, geometry=geometry, source=source)
+    zone.is_public = is_public
+    zone.save()
+    bump_revisions(territory_ids=[town.pk])
+    return zone
+
+
+@transaction.atomic
+def update_zone(*, zone: HazardZone, user: User, **fields: Any) -> None:
+    accounts_rules.check_coordinate(user, zone.town_id)
+    HazardZone.objects.filter(pk=zone.pk).update(**fields)
+    bump_revisions(territory_ids=[zone.town_id])
+
+
+@transaction.atomic
+def delete_zone(*, zone: HazardZone, user: User) -> None:
+    accounts_rules.check_coordinate(user, zone.town_id)
+    zone.delete()
+    bump_revisions(territory_ids=[zone.town_id])
+
+
+def add_disasters(disasters: Iterable[Disaster]) -> list[Disaster]:
+    """Store those that are new, and return each once. An order is never withdrawn, so a shorter list removes none."""
+    by_key = {(each.town_id, each.label, each.started_on, each.ended_on): each for each in disasters}
+    towns = sorted({each.town_id for each in by_key.values()})
+    stored = Disaster.objects.filter(town__in=towns).values_list("town", "label", "started_on", "ended_on")
+    Disaster.objects.bulk_create(by_key[key] for key in sorted(by_key.keys() - set(stored)))
+    bump_revisions(territory_ids=towns)
+    return list(by_key.values())

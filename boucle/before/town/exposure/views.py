@@ -1,0 +1,82 @@
+"""The town's map, with who is exposed in each zone. Its coordinators add and remove zones there."""
+
+from collections.abc import Sequence
+
+from django.contrib import messages
+from django.http import HttpResponse, HttpResponseBase
+from django.shortcuts import redirect, render
+from django.utils.translation import gettext as _
+
+from boucle.before.town import views
+from boucle.before.town.exposure import actions, census, queries
+from boucle.before.town.exposure.forms import ZoneForm
+from boucle.before.town.models import HazardZone, Stake
+from boucle.commons.maps.queries import drawing
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core import page_cache
+from boucle.foundation.core.fields import FlagField
+from boucle.foundation.core.forms import ButtonForm
+from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.territories.models import Territory
+
+
+class ZoneCommandForm(ButtonForm):
+    delete = FlagField()
+    publish = FlagField()
+
+
+@member_view("GET", "POST")
+def zone_list(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """Show a town's hazard zones and who is in them, or add a zone."""
+    town = views.get_town(request, slug)
+    form = ZoneForm(form_actions.get_post_data(request), request.FILES or None, territory=town)
+    if form_actions.run_form_action(form, lambda: actions.save_zone(town=town, user=request.user, **form.cleaned_data)):
+        messages.success(request, _("Your changes are saved."))
+        return redirect("town:zones", slug)
+    zones = queries.list_zones(town, is_staff=True)
+    context = {
+        "place": town,
+        "form": form,
+        "map": _draw_town(town, zones),
+        "exposures": census.list_exposures(town, zones),
+        "unmapped": queries.describe_unmapped(town, zones),
+        "shapes": [zone.geometry for zone in zones],
+    }
+    return render(request, "town/zones.html", context, status=form_actions.get_form_status(form))
+
+
+@member_view("GET")
+def map_image(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """Return the town's map as SVG."""
+    town = views.get_town(request, slug)
+    return send_map(_draw_town(town, queries.list_zones(town, is_staff=True)))
+
+
+def send_map(drawn: drawing.PlanMap | None) -> HttpResponseBase:
+    response = HttpResponse(or_404(drawn).svg, content_type="image/svg+xml")
+    response["Content-Security-Policy"] = "default-src 'none'; style-src 'unsafe-inline'"
+    return page_cache.mark_private(response)
+
+
+def _draw_town(town: Territory, zones: Sequence[HazardZone]) -> drawing.PlanMap | None:
+    places = [
+        (each.name, each.get_variety_display() if isinstance(each, Stake) else _("Shelter"), (each.lat, each.lon))
+        for each in census.Census(town).places
+        if each.lat is not None and each.lon is not None
+    ]
+    areas = [drawing.Area(zone.name, zone.get_hazard_display(), zone.geometry) for zone in zones]
+    return drawing.draw_map(town, areas, places)
+
+
+@member_view("POST")
+def change_zone(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
+    """Make a hazard zone public or private, or delete it."""
+    zone = queries.select_zones(views.get_town(request, slug), is_staff=True).filter(pk=number).first()
+    data = ZoneCommandForm.parse(request)
+    if zone and data["delete"]:
+        actions.delete_zone(zone=zone, user=request.user)
+    elif zone:
+        actions.update_zone(zone=zone, user=request.user, is_public=data["publish"])
+    messages.success(request, _("Your changes are saved."))
+    return redirect("town:zones", slug)

@@ -1,0 +1,1 @@
+"""What public sources say about a town, offered to it as suggestions."""

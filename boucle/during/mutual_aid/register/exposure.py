@@ -1,0 +1,20 @@
+"""Join the register to the town's hazard zones."""
+
+from collections.abc import Iterator
+
+from boucle.before.town.exposure import census
+from boucle.before.town.models import HazardZone
+from boucle.during.mutual_aid.models import RegisteredPerson
+from boucle.foundation.territories.models import Territory
+
+
+def iter_residents(territory: Territory) -> Iterator[tuple[int, str, Territory]]:
+    people = RegisteredPerson.objects.filter(territory__outward__outside=territory)
+    for person in people.select_related("contact").prefetch_related("territory"):
+        yield person.pk, person.contact.street, person.territory
+
+
+def list_exposed_ids(territory: Territory, zone: HazardZone) -> tuple[list[int], list[int]]:
+    """Return the people who live in the zone, and those who may."""
+    exposure = census.list_exposures(territory, [zone])[0]
+    return exposure.resident_ids, exposure.doubtful_ids

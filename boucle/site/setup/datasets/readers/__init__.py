@@ -1,0 +1,1 @@
+"""Read each publisher's answers and files."""

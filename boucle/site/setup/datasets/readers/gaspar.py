@@ -1,0 +1,65 @@
+"""Read GASPAR, the French register of risks and of orders that recognise a natural disaster."""
+
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from datetime import date, datetime
+
+from boucle.before.town.importing import risk_import
+from boucle.before.town.models import Disaster
+from boucle.foundation.territories.models import KnownRisk
+from boucle.site.setup.datasets.readers.communes import Communes
+from boucle.site.setup.datasets.readers.rows import Row, UnexpectedDataError, get_text, iter_checked
+
+# The API's names, then those of the national file, which have changed over the years.
+COMMUNE = ("code insee", "code commune", "cod commune")
+RISK_CODE = ("num risque", "numero risque", "code risque")
+RISK_LABEL = ("libelle risque long", "lib risque long", "lib risque", "libelle risque", "risque")
+DISASTER = ("libelle risque jo", "lib risque jo")
+START, END = ("date debut evt", "date debut", "dat deb"), ("date fin evt", "date fin", "dat fin")
+PUBLICATION = ("date publication jo", "dat pub jo")
+
+
+def iter_risks(rows: Iterable[Row], communes: Communes) -> Iterator[KnownRisk]:
+    for row in iter_checked(rows, (*COMMUNE, "insee", "codeinsee"), (*RISK_CODE, "risques detail")):
+        commune = communes.find_by_code(get_text(row, *COMMUNE, "insee", "codeinsee"))
+        for code, label in _list_risks(row) if commune else ():
+            label, hazard = risk_import.resolve_risk_code(code, label)
+            if hazard:
+                yield KnownRisk(territory=commune, code=code[:20], label=label[:160], hazard=hazard)
+
+
+def _list_risks(row: Row) -> list[tuple[str, str]]:
+    """The API gives a row for each commune, and the file one for each risk."""
+    if "risques detail" in row:
+        return [(str(each["num_risque"]), each["libelle_risque_long"]) for each in row["risques detail"]]
+    return [(get_text(row, *RISK_CODE).split(".")[0], get_text(row, *RISK_LABEL))]
+
+
+def iter_disasters(rows: Iterable[Row], communes: Communes) -> Iterator[Disaster]:
+    for row in iter_checked(rows, COMMUNE, DISASTER, START):
+        if (commune := communes.find_by_code(get_text(row, *COMMUNE))) is None:
+            continue
+        started_on, label = _parse_day(get_text(row, *START)), get_text(row, *DISASTER)
+        if started_on is None or not label:
+            raise UnexpectedDataError
+        yield Disaster(
+            town=commune,
+            label=_repair_accents(label).capitalize()[:160],
+            started_on=started_on,
+            ended_on=_parse_day(get_text(row, *END)) or started_on,
+            published_on=_parse_day(get_text(row, *PUBLICATION)),
+        )
+
+
+def _parse_day(value: str) -> date | None:
+    for pattern in ("%d/%m/%Y", "%Y-%m-%d"):
+        with suppress(ValueError):
+            return datetime.strptime(value[:10], pattern).date()  # noqa: DTZ007  # a day has no time zone
+    return None
+
+
+def _repair_accents(label: str) -> str:
+    """Some rows of the national file were encoded twice."""
+    with suppress(UnicodeError):
+        return label.encode("cp1252").decode()
+    return label

@@ -1,0 +1,62 @@
+"""A town's hazard zone: who is in it, and its use as the area of an alert or an evacuation."""
+
+import pytest
+import shapely
+from django.urls import reverse
+
+from boucle.before.town.models import HazardZone, Risk, Stake
+from boucle.during.crisis.alerts import exports, initial_data
+from boucle.during.crisis.maps.engine import areas
+from boucle.during.crisis.models import PublicAlert, Zone
+from boucle.during.crisis.zones.impact import Impact
+from tests.during.crisis.test_zones import HOUSES, crew, list_names, post_zone, register  # noqa: F401
+from tests.factories import addresses
+
+pytestmark = pytest.mark.django_db
+# Two banks, with the rue du Moulin's last house between them.
+PARTS = [shapely.box(4.9097, 45.7297, 4.9103, 45.7303), shapely.box(4.909, 45.749, 4.911, 45.751)]
+
+
+@pytest.fixture
+def zone(crew):  # noqa: F811
+    town = crew.room.situation.territory
+    addresses.load(HOUSES)
+    register(crew)
+    Stake.objects.create(town=town, variety="school", name="École du Moulin", lat=45.73, lon=4.91)
+    Stake.objects.create(town=town, variety="camp", name="Camping sans adresse")
+    geometry = shapely.geometry.mapping(shapely.MultiPolygon(PARTS))
+    return HazardZone.objects.create(town=town, name="Les berges", hazard="flood", geometry=geometry)
+
+
+def test_a_zone_gives_its_addresses_places_and_people_and_what_it_could_not_locate(client, zone):
+    Risk.objects.create(town=zone.town, hazard="fire", label="Feu")
+    page = client.get(reverse("town:zones", args=[zone.town.slug])).text.replace("\xa0", " ")
+    for words in ("2 adresses", "Rue du Moulin (2)", "1 lieu (sans position : 1)", "Non cartographié : feu de forêt"):
+        assert words in page
+    assert "2 personnes inscrites au registre (sans position : 2)" in page and "Ana" not in page
+    listed = client.get(reverse("mutual_aid:register", args=[zone.town.slug]), {"zone": zone.pk}).context["page"]
+    assert list_names(listed) == ["Ana", "Bob", "Eva", "Fred"]
+
+
+def test_a_commune_without_a_zone_reads_not_mapped(client, crew):  # noqa: F811
+    for name in ("town:overview", "town:zones"):
+        assert "non cartographiées" in client.get(reverse(name, args=[crew.room.situation.territory.slug])).text
+
+
+def test_a_zone_is_evacuated_without_drawing_it(client, crew, zone):  # noqa: F811
+    assert post_zone(client, crew, kind="road", hazard_zone=zone.pk).status_code == 422
+    post_zone(client, crew, kind="evacuated", hazard_zone=zone.pk)
+    evacuated = Zone.objects.get()
+    assert evacuated.title.endswith("Les berges") and list_names(Impact(evacuated).people.inside) == ["Ana", "Bob"]
+
+
+def test_an_alert_for_a_zone_names_it_and_spares_the_land_between_its_parts(client, crew, zone):  # noqa: F811
+    url = reverse("crisis:write_alert", args=[crew.room.pk])
+    shown = {field.name: field.value() for field in client.get(url).context["form"] if field.value()}
+    client.post(url, shown | {"event": "flood", "steps": "Montez à l’étage", "to": "hazard", "hazard_zone": zone.pk})
+    alert = PublicAlert.objects.get()
+    area = areas.parse_polygon(alert.polygon)
+    assert all(map(area.contains, PARTS)) and not area.contains(shapely.Point(4.91, 45.74))
+    assert alert.texts[0]["headline"].endswith("Les berges") and len(exports._build_area(alert).polygons) == 2
+    initial = initial_data.build_edit_initial(alert)
+    assert (initial["hazard_zone"], initial["headline"]) == (zone.pk, "")

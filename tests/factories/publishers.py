@@ -1,0 +1,139 @@
+"""A local server that answers as the publishers of public data do, from `Answers`."""
+
+import gzip
+import json
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from functools import partial
+from unittest import mock
+from urllib.parse import urlsplit
+
+from boucle.foundation.core import http_client
+from boucle.site.setup.datasets import client, publishers
+from boucle.site.setup.datasets.actions import queue
+from tests.factories import web
+
+PATHS = {name: urlsplit(url).path for name, url in publishers.URLS.items()}
+SCHOOLS = f"{PATHS['french schools']}/records"
+SERVICES = f"{PATHS['services']}/api-lannuaire-administration/records"
+COMPETENCE = f"{PATHS['services']}/api-lannuaire-administration-locale-competence-geographique/records"
+RISKS, DISASTERS, FLOODS = "/api/v1/gaspar/risques", "/api/v1/gaspar/catnat", "/services"
+SHAPES_PER_PAGE = 200  # fewer than are asked for
+
+
+@dataclass
+class Answers:
+    code: str
+    border: dict | None = None
+    risks: list = field(default_factory=list)
+    disasters: list = field(default_factory=list)
+    services: list = field(default_factory=list)
+    schools: list = field(default_factory=list)
+    addresses: bytes = b""
+    floods: list = field(default_factory=list)
+    places: list = field(default_factory=list)
+    streets: bytes = b""
+
+
+def reply(content) -> web.Reply:
+    return web.Reply(json.dumps(content).encode())
+
+
+def rectangle(south, west, north, east, **properties) -> dict:
+    ring = [[west, south], [east, south], [east, north], [west, north], [west, south]]
+    return {"type": "Feature", "properties": properties, "geometry": {"type": "Polygon", "coordinates": [ring]}}
+
+
+def school(code, uai, name, lat, lon, **others) -> dict:
+    fields = {"identifiant_de_l_etablissement": uai, "nom_etablissement": name, "code_commune": code}
+    return fields | {"type_etablissement": "Ecole", "etat": "OUVERT", "latitude": lat, "longitude": lon, **others}
+
+
+def service(code, kind, name, phone) -> dict:
+    pivot, phones = [{"type_service_local": kind, "code_insee_commune": [code]}], [{"valeur": phone}]
+    return {
+        "id": kind,
+        "nom": name,
+        "code_insee_commune": code,
+        "pivot": json.dumps(pivot),
+        "telephone": json.dumps(phones),
+    }
+
+
+def place(number, lat, lon, **tags) -> dict:
+    return {"type": "way", "id": number, "center": {"lat": lat, "lon": lon}, "tags": tags}
+
+
+def disaster(code, label, start, end) -> dict:
+    dates = {"date_debut_evt": start, "date_fin_evt": end, "date_publication_jo": end}
+    return {"code_insee": code, "code_national_catnat": "INTE0000001A", "libelle_risque_jo": label, **dates}
+
+
+def _page_records(rows, asked) -> web.Reply:
+    start = int(asked.query["offset"])
+    return reply({"total_count": len(rows), "results": rows[start : start + int(asked.query["limit"])]})
+
+
+def _page_gaspar(rows, asked) -> web.Reply:
+    size = int(asked.query["page_size"])
+    start = (int(asked.query["page"]) - 1) * size
+    return reply({"results": len(rows), "total_pages": -(-len(rows) // size), "data": rows[start : start + size]})
+
+
+def _answer_services(answers, asked) -> web.Reply:
+    ids = re.findall(r'\bid="([^"]+)"', asked.query["where"]) or ["mairie"]
+    return _page_records([row for row in answers.services if row["id"] in ids], asked)
+
+
+def _answer_competence(answers, asked) -> web.Reply:
+    ids = [row["id"] for row in answers.services if row["id"] != "mairie"]
+    rows = [{"code_insee_commune": answers.code, "id_service_local": json.dumps([each])} for each in ids]
+    return _page_records(rows, asked)
+
+
+def _answer_floods(answers, asked) -> web.Reply:
+    rows = [each for each in answers.floods if each["properties"]["scenario"].upper() in asked.query["typeNames"]]
+    start = int(asked.query["startIndex"])
+    return reply({"type": "FeatureCollection", "features": rows[start : start + SHAPES_PER_PAGE]})
+
+
+def _answer_overpass(answers, asked) -> web.Reply:
+    return reply({"elements": answers.places}) if "out:json" in asked.query["data"] else web.Reply(answers.streets)
+
+
+def _list_risks(answers) -> list:
+    detail = [{"num_risque": code, "libelle_risque_long": label} for code, label in answers.risks]
+    return [{"code_insee": answers.code, "risques_detail": detail}] if detail else []
+
+
+@contextmanager
+def serve(answers: Answers) -> Iterator[web.Web]:
+    """Point every publisher at the server. `answers` may be changed meanwhile."""
+    department = answers.code[:2]
+    with web.serve() as server:
+        server.pages = {
+            f"/departements/{department}/communes": lambda asked: reply({"features": [answers.border or {}]}),
+            RISKS: lambda asked: _page_gaspar(_list_risks(answers), asked),
+            DISASTERS: lambda asked: _page_gaspar(answers.disasters, asked),
+            SERVICES: partial(_answer_services, answers),
+            COMPETENCE: partial(_answer_competence, answers),
+            SCHOOLS: lambda asked: _page_records(answers.schools, asked),
+            f"{PATHS['french addresses']}/adresses-{department}.csv.gz": lambda asked: web.Reply(
+                gzip.compress(answers.addresses)
+            ),
+            FLOODS: partial(_answer_floods, answers),
+            PATHS["overpass"]: partial(_answer_overpass, answers),
+        }
+        with (
+            mock.patch.dict(publishers.URLS, {name: server.address(path) for name, path in PATHS.items()}),
+            mock.patch.object(http_client, "fetch", partial(http_client.fetch, allows=server.allows)),
+        ):
+            yield server
+
+
+def run_loads() -> None:
+    with mock.patch.object(client, "PAUSE_SECONDS", 0):
+        while queue.run_next_load():
+            pass
