@@ -22,7 +22,7 @@ from boucle.before.town.models import Entry, HazardZone
 from boucle.commons.maps.queries.drawing import PlanMap
 from boucle.foundation.core import formatting
 from boucle.foundation.core.text import fold
-from boucle.foundation.documents.blocks import Boxes, Drawing, Markdown, Part, Person, Prose, Table
+from boucle.foundation.documents.blocks import Boxes, Drawing, Paragraph, Part, Person, Table
 from boucle.foundation.lifecycle.models import Revision
 
 MAX_CHARTED = 12
@@ -83,11 +83,11 @@ def list_map_parts(whole_plan: PlanContent, entries: Iterable[Entry]) -> Iterato
         yield replace(part, blocks=(*part.blocks, *_iter_exposure(whole_plan, zones)))
 
 
-def _iter_exposure(whole_plan: PlanContent, zones: Sequence[HazardZone]) -> Iterator[Table | Prose]:
+def _iter_exposure(whole_plan: PlanContent, zones: Sequence[HazardZone]) -> Iterator[Table | Paragraph]:
     """Say what is not mapped and, for the staff, who is in each zone. The register is only counted."""
     town = whole_plan.plan.territory
     if warning := exposure_queries.describe_unmapped(town, zones):
-        yield Prose(Markdown(warning))
+        yield Paragraph(warning)
     for each in census.list_exposures(town, zones) if whole_plan.is_staff else ():
         rows = [
             (capfirst(each.describe_addresses()), ", ".join(each.list_streets())),
