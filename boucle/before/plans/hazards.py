@@ -21,14 +21,6 @@ GENERAL = Advice(
     "triangle-alert",
     (_("Follow the authorities’ instructions."), _("Listen to the radio."), _("Call 112 only if a life is in danger.")),
 )
-RADON = Advice(
-    "house",
-    (
-        _("Air your home for ten minutes a day."),
-        _("Never block the air vents."),
-        _("Measure the radon in your home in winter."),
-    ),
-)
 ADVICE = {
     "flood": Advice(
         "waves-horizontal",
@@ -104,6 +96,13 @@ ADVICE = {
             _("Stay in during the lull: the wind returns."),
         ),
     ),
+    "water": Advice("glass-water", (_("Drink and cook with bottled water."), _("Wait for the all-clear before drinking tap water."), _("Call neighbours who live alone."))),
+    "volcano": Advice("cloud-fog", (_("Leave as soon as you are told to."), _("Keep out of valleys and ravines."), _("If ash falls, stay in and cover your nose and mouth."))),
+    "erosion": Advice("shell", (_("Keep away from the top and foot of cliffs and dunes."), _("Stay on open paths."), _("Report cracks to the town hall."))),
+    "mine": Advice("pickaxe", (_("Stay out of old mines and off spoil heaps."), _("If the ground moves or you suspect gas, get out and call 112."), _("Light no flame, and do not turn back."))),
+    "munitions": Advice("bomb", (_("Never touch or move the object."), _("Note the spot, then move away."), _("Tell the police, or call 112."))),
+    "clay": Advice("brick-wall", (_("Keep rainwater and trees away from foundations."), _("Photograph and date any cracks."), _("Report them to the town hall and your insurer."))),
+    "radon": Advice("house", (_("Air your home for ten minutes a day."), _("Never block the air vents."), _("Measure the radon in your home in winter."))),
     "health": Advice(
         "stethoscope",
         (
@@ -119,8 +118,5 @@ ADVICE = {
 }
 
 
-def get_advice(hazard: str, label: str) -> Advice:
-    """Radon has no hazard code, because it never causes a crisis: only its label names it."""
-    if "radon" in label.casefold():
-        return RADON
+def get_advice(hazard: str) -> Advice:
     return ADVICE.get(hazard, GENERAL)

@@ -137,7 +137,7 @@ def _build_resident_context(place: Territory, group: Territory, situation: Situa
         "town_phone": find_help_phone(place),
         "shelters": list_public_shelters(place),
         "notebooks": _list_notebooks(group),
-        "risks": [(risk, hazards.get_advice(risk.hazard, risk.label)) for risk in risks],
+        "risks": [(risk, hazards.get_advice(risk.hazard)) for risk in risks],
     }
 
 

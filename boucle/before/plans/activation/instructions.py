@@ -22,8 +22,6 @@ def list_first_instructions(*, territory: Territory, template: Template | None, 
     advice = model_text.load("advice") | {code: each["advice"] for code, each in hazards.items() if "advice" in each}
     named = (code for code, each in hazards.items() if "topic" in each and re.search(each["topic"], fold(name)))
     code = hazard or next(named, "")
-    if code == Hazard.DROUGHT and re.search(hazards["water"]["topic"], fold(name)):
-        code = "water"  # a water cut is filed under drought
     text = advice.get(code, advice[Hazard.OTHER])
     country = territory.country if territory.country in model_text.COUNTRIES else model_text.COUNTRIES[0]
     return re.split(r"(?<=\.) ", model_text.fill(text, model_text.load(country)["terms"]))
@@ -31,6 +29,4 @@ def list_first_instructions(*, territory: Territory, template: Template | None, 
 
 def list_scenario_instructions(scenario: Scenario, name: str) -> list[str]:
     territory = scenario.plan.territory
-    if scenario.hazard == Hazard.DROUGHT:
-        name = scenario.name  # it tells a water cut from a drought, whatever the crisis is called
     return list_first_instructions(territory=territory, template=scenario.template, hazard=scenario.hazard, name=name)

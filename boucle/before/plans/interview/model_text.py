@@ -17,14 +17,8 @@ def load(name: str) -> dict[str, Any]:
 
 
 def list_hazard_codes() -> list[str]:
-    """Return the hazards for which a town can ask for a model scenario."""
-    return [code for code in load("hazards") if code not in ("water", "other")]
-
-
-def list_scenario_codes(hazards: list[str]) -> list[str]:
-    """Return the keys in `hazards.toml` of the scenarios that a town with these hazards gets."""
-    water = ["water"] if "drought" in hazards else []
-    return [*hazards, *water, "other"]
+    """Return the hazards for which a town can ask for model text. Every plan has that of "other"."""
+    return [code for code in load("hazards") if code != "other"]
 
 
 def fill(value: Any, terms: dict[str, str]) -> Any:

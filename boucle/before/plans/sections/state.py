@@ -11,7 +11,7 @@ from django.utils.translation import ngettext_lazy
 from boucle.before.plans import blanks
 from boucle.before.plans.entries import types
 from boucle.before.plans.enums import Mark
-from boucle.before.plans.hazards import ADVICE, GENERAL
+from boucle.before.plans.hazards import get_advice
 from boucle.before.plans.models import Measure, Plan, Scenario, StaffText
 from boucle.before.plans.sections.tree import PlanTree, SectionNode
 from boucle.before.town.checks import queries as checks_queries
@@ -80,7 +80,7 @@ class SectionState:
     def icon(self) -> str:
         section = self.node.section
         if section.hazard:
-            return ADVICE.get(section.hazard, GENERAL).icon
+            return get_advice(section.hazard).icon
         return ICONS.get(Content(section.content), "file-text")
 
 

@@ -21,7 +21,7 @@ USUAL_STEPS = {
     "heat": "neighbours emergency",
     "shedding": "charge neighbours radio",
     "water": "tap neighbours",
-    "drought": "tap neighbours",
+    "drought": "neighbours radio",
     "quake": "aftershocks leave radio",
     "dam": "heights shore leave",
     "tsunami": "heights shore leave",
