@@ -10,6 +10,7 @@ from django.db.models import Exists, F, Q, Subquery, prefetch_related_objects
 
 from boucle.after.library.enums import NotebookPreset
 from boucle.after.library.models import Notebook
+from boucle.before.plans import hazards
 from boucle.before.plans import queries as plans_queries
 from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Plan
@@ -114,13 +115,13 @@ def _list_running(place: Territory) -> list[Situation]:
 def list_risks(territory: Territory) -> Sequence[Risk]:
     """Return the risks that public plans list for the territory. Each has the `reference` of its section.
 
-    Risks with the same label appear once.
+    A hazard appears once, under its first risk: the register's sub-types share their advice.
     """
     is_here = Q(territory__outward__outside=territory) | Q(
         territories_queries.match_containing(territory.pk, "town"), territory=None
     )
     public = Risk.objects.filter(is_here & presets.IS_PUBLIC).annotate(reference=F("section__contribution__reference"))
-    return list({risk.label: risk for risk in public.order_by("position", "id")[:MAX_RISK_ROWS]}.values())[:MAX_RISKS]
+    return [risks[0] for risks in hazards.group_risks(public.order_by("position", "id")[:MAX_RISK_ROWS])][:MAX_RISKS]
 
 
 class PublicContent(NamedTuple):

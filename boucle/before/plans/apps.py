@@ -130,10 +130,12 @@ def _register_team() -> None:
 def _register_records() -> None:
     from boucle.before.plans.entries import uses
     from boucle.before.plans.entries.actions import listing, milestones
+    from boucle.before.plans.interview import actions as interview_actions
     from boucle.before.plans.team import actions as team_actions
     from boucle.before.town import events, registry
 
     events.entries_changed.connect(listing.follow_change)
+    events.entries_changed.connect(interview_actions.replace_blank_services)
     events.contacts_confirmed.connect(milestones.record_yearly_check)
     events.phone_replaced.connect(team_actions.follow_contact_phone)
     registry.USE_FINDERS.append(uses.list_uses)

@@ -1,9 +1,15 @@
 """The pictogram of each hazard, and three things to do. They shorten the advice of the model plan."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, TypeVar
 
 from django.utils.translation import gettext_lazy as _
+
+from boucle.before.plans.enums import Hazard
+from boucle.before.town.models import Risk
+
+R = TypeVar("R", bound=Risk)
 
 
 @dataclass(frozen=True)
@@ -96,13 +102,58 @@ ADVICE = {
             _("Stay in during the lull: the wind returns."),
         ),
     ),
-    "water": Advice("glass-water", (_("Drink and cook with bottled water."), _("Wait for the all-clear before drinking tap water."), _("Call neighbours who live alone."))),
-    "volcano": Advice("cloud-fog", (_("Leave as soon as you are told to."), _("Keep out of valleys and ravines."), _("If ash falls, stay in and cover your nose and mouth."))),
-    "erosion": Advice("shell", (_("Keep away from the top and foot of cliffs and dunes."), _("Stay on open paths."), _("Report cracks to the town hall."))),
-    "mine": Advice("pickaxe", (_("Stay out of old mines and off spoil heaps."), _("If the ground moves or you suspect gas, get out and call 112."), _("Light no flame, and do not turn back."))),
-    "munitions": Advice("bomb", (_("Never touch or move the object."), _("Note the spot, then move away."), _("Tell the police, or call 112."))),
-    "clay": Advice("brick-wall", (_("Keep rainwater and trees away from foundations."), _("Photograph and date any cracks."), _("Report them to the town hall and your insurer."))),
-    "radon": Advice("house", (_("Air your home for ten minutes a day."), _("Never block the air vents."), _("Measure the radon in your home in winter."))),
+    "water": Advice(
+        "glass-water",
+        (
+            _("Drink and cook with bottled water."),
+            _("Wait for the all-clear before drinking tap water."),
+            _("Call neighbours who live alone."),
+        ),
+    ),
+    "volcano": Advice(
+        "cloud-fog",
+        (
+            _("Leave as soon as you are told to."),
+            _("Keep out of valleys and ravines."),
+            _("If ash falls, stay in and cover your nose and mouth."),
+        ),
+    ),
+    "erosion": Advice(
+        "shell",
+        (
+            _("Keep away from the top and foot of cliffs and dunes."),
+            _("Stay on open paths."),
+            _("Report cracks to the town hall."),
+        ),
+    ),
+    "mine": Advice(
+        "pickaxe",
+        (
+            _("Stay out of old mines and off spoil heaps."),
+            _("If the ground moves or you suspect gas, get out and call 112."),
+            _("Light no flame, and do not turn back."),
+        ),
+    ),
+    "munitions": Advice(
+        "bomb",
+        (_("Never touch or move the object."), _("Note the spot, then move away."), _("Tell the police, or call 112.")),
+    ),
+    "clay": Advice(
+        "brick-wall",
+        (
+            _("Keep rainwater and trees away from foundations."),
+            _("Photograph and date any cracks."),
+            _("Report them to the town hall and your insurer."),
+        ),
+    ),
+    "radon": Advice(
+        "house",
+        (
+            _("Air your home for ten minutes a day."),
+            _("Never block the air vents."),
+            _("Measure the radon in your home in winter."),
+        ),
+    ),
     "health": Advice(
         "stethoscope",
         (
@@ -120,3 +171,11 @@ ADVICE = {
 
 def get_advice(hazard: str) -> Advice:
     return ADVICE.get(hazard, GENERAL)
+
+
+def group_risks(risks: Iterable[R]) -> list[list[R]]:
+    """Group the risks that share their advice, such as a flood and the register's sub-types of it."""
+    groups: dict[str, list[R]] = {}
+    for risk in risks:
+        groups.setdefault(risk.label if risk.hazard == Hazard.OTHER else risk.hazard, []).append(risk)
+    return list(groups.values())

@@ -39,7 +39,6 @@ SELECTS = {
         for n in range(1, 5)
         for name, value in (("variety", "machine"), ("ownership", "private"))
     },
-    **{f"site{n}_variety": "school" for n in range(1, 7)},
 }
 
 
@@ -117,7 +116,7 @@ def test_a_french_draft_is_private_with_a_dicrim_and_no_belgian_role(pcs: Plan) 
     assert Person.objects.get(stands_in_for__isnull=False).stands_in_for.function == "Maire"
     client, reference = plan_pages.client_for(pcs.created_by), pcs.sections.get(content="cards").contribution.reference
     assert not re.search(r"\bD4\b", client.get(f"/s/{reference}/write/").text)  # a random token may hold it
-    assert [sms.measure_message(message.text).texts for message in Message.objects.all()] == [1] * 20
+    assert [sms.measure_message(message.text).texts for message in Message.objects.all()] == [1] * 27
 
 
 def test_model_text_is_marked_and_counts_only_once_reviewed(pcs: Plan) -> None:

@@ -57,7 +57,7 @@ def test_a_pack_opens_with_the_logo_where_to_go_what_to_do_and_whom_to_call(pcs,
 
 def test_the_dicrim_is_a_leaflet_with_the_towns_own_advice_and_nothing_private(pcs, client):
     dicrim = Plan.objects.get(regimes__code="dicrim")
-    advice = dicrim.sections.get(contribution__text__contains="**Inondation.**").contribution
+    advice = dicrim.sections.get(contribution__title__contains="réflexes").contribution
     type(advice).objects.filter(pk=advice.pk).update(text="**Inondation.** Montez au fort. Restez-y.")
     Refuge.objects.update(is_open=False)
     text = " ".join(pages := read(dicrim, "plan.pdf"))

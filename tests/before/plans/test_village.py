@@ -41,8 +41,8 @@ SITES = {
 def draft_village(country: str) -> Plan:
     place, user = open_town(country)
     client = plan_pages.client_for(user)
-    KnownRisk.objects.create(territory=place, code="18", label="Radon")
-    answer(client, place, "risks", hazards=["flood", "fire", "drought", "nuclear", "dam", "transport"])
+    KnownRisk.objects.create(territory=place, code="18", label="Radon", hazard="radon")
+    answer(client, place, "risks", hazards=["flood", "fire", "drought", "water", "nuclear", "dam", "transport"])
     answer(client, place, "team", person1_name="Anne Roy", person1_phone="+33 6 39 98 00 01")
     answer(client, place, "roles", director="person1", coordinator=f"member{user.pk}", deputy=f"member{user.pk}")
     answer(client, place, "places", meeting="Salle du conseil", shelter1_name="Gymnase")
@@ -241,7 +241,7 @@ def test_every_risk_has_its_scenario_alert_and_advice(pcs: Plan) -> None:
     assert first_steps["Radon"].startswith("Aérez") and "restrictions" in first_steps["Sécheresse"]
 
 
-@pytest.mark.parametrize("hazard", ["", "drought"])
+@pytest.mark.parametrize("hazard", ["", "water"])
 def test_a_water_cut_still_tells_residents_to_use_bottled_water(pcs: Plan, hazard: str) -> None:
     name = "Coupure d’eau potable"
     steps = instructions.list_first_instructions(territory=pcs.territory, template=None, hazard=hazard, name=name)
@@ -252,7 +252,9 @@ def test_a_text_with_blanks_cannot_be_published(pcs: Plan) -> None:
     user = pcs.created_by
     actions.open_to_public(plan=pcs, user=user)
     with pytest.raises(NotAllowedError, match="à compléter"):
-        sections_actions.publish_section(section=pcs.sections.get(content="directory"), user=user)
+        sections_actions.publish_section(
+            section=pcs.sections.get(contribution__text__contains="Lieu de repli"), user=user
+        )
     section = sections_actions.publish_section(section=pcs.sections.get(content="means"), user=user)
     with pytest.raises(NotAllowedError, match="à compléter"):
         sections_actions.revise_section(section=section, user=user, content={"text": "Stock : [à compléter]"})
@@ -284,6 +286,6 @@ def test_a_blank_takes_its_label_with_it_but_no_sentence(text: str, public: str)
     assert blanks.strip_blanks(text) == public
 
 
-def test_the_back_of_the_dicrim_has_numbers_a_kit_and_a_household_plan(pcs: Plan) -> None:
-    _front, back = read_pdf(get(Plan.objects.get(regimes__code="dicrim"), "staff/plan.pdf"))
-    assert all(each in back for each in ("SAMU", "Six litres d’eau", "Point de rendez-vous"))
+def test_the_dicrim_has_numbers_a_kit_and_a_household_plan(pcs: Plan) -> None:
+    front, back = read_pdf(get(Plan.objects.get(regimes__code="dicrim"), "staff/plan.pdf"))
+    assert "SAMU" in front and "Six litres d’eau" in back and "Point de rendez-vous" in back

@@ -19,9 +19,9 @@ from boucle.before.plans.law import checklists
 from boucle.before.plans.models import Inject, Interview, Measure, Plan, Point, Scenario, Section, Trigger
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.team.actions import defer_phone_copies
-from boucle.before.town.enums import Content
+from boucle.before.town.enums import Content, EntryVerb
 from boucle.before.town.importing.directory_import import get_details
-from boucle.before.town.models import Person
+from boucle.before.town.models import Entry, Person
 from boucle.before.town.records.actions import editing as entries_editing
 from boucle.before.town.records.sets import EntrySet, TownEntries
 from boucle.before.town.review.queries import list_new_risks
@@ -35,6 +35,7 @@ from boucle.foundation.situations.models import Template
 from boucle.foundation.territories.models import Territory
 
 RETENTION = timedelta(days=90)
+HAZARD_PARAGRAPHS = {"trigger": "Déclenchement", "advice": "Consignes à la population"}
 
 
 @transaction.atomic
@@ -88,6 +89,23 @@ def add_official_risks(*, territory: Territory, user: User) -> None:
     _update_plan(Draft(territory, answers), user, (Content.RISKS,))
 
 
+def replace_blank_services(
+    *, entries: list[Entry], verb: EntryVerb, user: User | None, entry_set: EntrySet | None = None, **kwargs: Any
+) -> None:
+    """A service's number that arrives under another name replaces the empty row that the questionnaire left for it."""
+    has_number = any(isinstance(each, Person) and each.public_phone for each in entries)
+    if verb != EntryVerb.ADDED or not has_number or user is None or entry_set is None:
+        return
+    if entry_set.town.country not in model_text.COUNTRIES:
+        return
+    records = ImportedPlan(entry_set.town, {})
+    keys = {label: key for key, label in records.country["services"].items()}
+    for row in records.directory:
+        is_blank = row.function in keys and row.version == 1 and not (row.public_phone or row.contact_id)
+        if is_blank and (successor := records.find_service(keys[row.function])) in entries:
+            entries_editing.remove_entry(entry_set=entry_set, entry=row, user=user, successor=successor)
+
+
 def _update_plan(draft: Draft, user: User, contents: tuple[Content, ...]) -> None:
     """Add the new records, and a scenario and an alert for each new hazard. The plan's text is left as it is."""
     for content in contents:
@@ -99,15 +117,11 @@ def _update_plan(draft: Draft, user: User, contents: tuple[Content, ...]) -> Non
     if messages := draft.imported.find_list(Content.MESSAGES):
         _fill_list(draft, SectionEntries(messages), user)
     planned = {Hazard.OTHER, *plan.scenarios.values_list("hazard", flat=True)}
+    described = {section.hazard for section in draft.imported.sections}
+    planned |= {code for code, each in draft.hazards.items() if code in described and "tasks" not in each}
     parent = next((each.parent for each in reversed(draft.imported.sections) if each.hazard and each.parent), None)
     own_ids = list(plan.sections.values_list("pk", flat=True))
-    _add_scenarios(
-        draft,
-        plan,
-        parent,
-        [code for code, each in draft.hazards.items() if each.get("code", code) not in planned],
-        user,
-    )
+    _add_scenarios(draft, plan, parent, [code for code in draft.hazards if code not in planned], user)
     plan.sections.exclude(pk__in=own_ids).update(is_model=True)
 
 
@@ -236,15 +250,14 @@ def _find_own_entry(draft: Draft, name: str) -> Person | None:
 
 
 def _add_scenarios(draft: Draft, plan: Plan, parent: Section | None, codes: list[str], user: User) -> None:
-    """Add a section and a scenario per hazard. Each scenario also takes the steps of every action card."""
+    """Add a section per hazard. One with tasks also gets a scenario, which takes the steps of every action card."""
     card_steps = list(Measure.objects.filter(section__plan=plan, card__isnull=False))
     taken = set(plan.scenarios.values_list("name", flat=True))
     templates = {template.slug: template for template in Template.objects.all()}
     for code in codes:
         hazard = draft.hazards[code]
-        fields: dict[str, Any] = {"hazard": "" if code == Hazard.OTHER else hazard.get("code", code)}
-        text = f"**Déclenchement.** {hazard['trigger']}"
-        text += f"\n\n**Consignes à la population.** {hazard['advice']}" if "advice" in hazard else ""
+        fields: dict[str, Any] = {"hazard": "" if code == Hazard.OTHER else code}
+        text = "\n\n".join(f"**{label}.** {hazard[key]}" for key, label in HAZARD_PARAGRAPHS.items() if key in hazard)
         is_described = draft.imported.find_section(hazard.get("topic", ""))
         title = f"{hazard['name']} : actions" if is_described else hazard["name"]
         section = sections_actions.add_section(
@@ -252,9 +265,9 @@ def _add_scenarios(draft: Draft, plan: Plan, parent: Section | None, codes: list
         )
         measures = Measure.objects.bulk_create(
             Measure(section=section, position=position, title=title, minutes=minutes, **draft.get_role(role))
-            for position, (role, minutes, title) in enumerate(hazard["tasks"], start=1)
+            for position, (role, minutes, title) in enumerate(hazard.get("tasks", ()), start=1)
         )
-        if hazard["name"] in taken:
+        if hazard["name"] in taken or not measures:
             continue
         scenario = scenarios.create_scenario(
             plan=plan,

@@ -7,10 +7,10 @@ from typing import Any
 from django.utils import translation
 
 from boucle.before.plans.enums import Channel, Hazard
-from boucle.before.plans.hazards import ADVICE
 from boucle.before.plans.interview import model_text, queries
 from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.before.town.enums import Content, StakeType
+from boucle.before.town.exposure.queries import list_disasters
 from boucle.before.town.review import queries as review_queries
 from boucle.foundation.core import sms
 from boucle.foundation.territories.addresses import geocoder
@@ -42,7 +42,7 @@ class Draft:
         }
         self.known_risks = queries.list_known_risks(territory)
         terms = model_text.load(territory.country)["terms"]
-        chosen = model_text.list_scenario_codes(answers["risks"]["hazards"])
+        chosen = [*answers["risks"]["hazards"], Hazard.OTHER.value]
         self.hazards = model_text.fill({code: model_text.load("hazards")[code] for code in chosen}, terms)
         terms = terms | self._build_terms(terms)
         self.country = model_text.fill(model_text.load(territory.country), terms)
@@ -53,35 +53,28 @@ class Draft:
         return {code: hazard for code, hazard in self.hazards.items() if code in model_text.list_hazard_codes()}
 
     def _build_terms(self, terms: dict[str, str]) -> dict[str, str]:
-        channels, hazards = self.answers["equipment"]["channels"], self._named_hazards.values()
+        channels = self.answers["equipment"]["channels"]
         rules = model_text.fill(model_text.load("shared")["channels"], terms)
-        missing = ", ".join(name for name, phone in self.services.items() if not phone)
         with translation.override("fr"):
             channel_names = ", ".join(str(Channel(code).label) for code in channels)
-            advice = [
-                " ".join([f"**{hazard['name']}.**", *map(str, ADVICE[code].steps)])
-                for code, hazard in self._named_hazards.items()
-            ]
         risks, references = self.answers["risks"], model_text.load(self.territory.country)["references"]
         local = risks["local"] and f"{LOCAL_RISKS} {risks['local']}"
+        unknown_past = f"{LOCAL_RISKS} [à compléter : dates et secteurs, ou « aucun événement connu »]"
         post = self.imported.find_section(terms["post_topic"])
         return {
             **{key: risks.get(key) or f"[à compléter : {hint}]" for key, (_label, hint) in references.items()},
             "of_commune": model_text.prefix_with_de(self.territory.name),
             "meeting_place": self.answers["places"]["meeting"] or (f"voir « {post} »" if post else MISSING),
             "fallback_place": self.answers["places"]["fallback"] or MISSING,
-            "missing_numbers": f"[à compléter dans la liste, puis effacer cette ligne : {missing}]" if missing else "",
             "local_risks": local,
-            "past_events": local or f"{LOCAL_RISKS} [à compléter : dates et secteurs, ou « aucun événement connu »]",
-            "hazards": ", ".join(hazard["name"].lower() for hazard in hazards),
-            "advice": "\n\n".join(advice),
+            "past_events": local or ("" if list_disasters(self.territory) else unknown_past),
             "channels": "\n".join(f"- {rules[code]}" for code in channels),
             "channel_names": channel_names,
         }
 
     @property
     def has_risk_without_tasks(self) -> bool:
-        return any(risk.hazard not in self._named_hazards for risk in self.known_risks)
+        return any(risk.hazard not in self.hazards for risk in self.known_risks)
 
     def get_role(self, key: str) -> Row:
         role = self.country["roles"][key]
@@ -197,7 +190,6 @@ class Draft:
 
     def _list_alerts(self) -> list[Row]:
         alerts = [(code, hazard["name"], hazard["alert"]) for code, hazard in self._named_hazards.items()]
-        alerts += [("", water["name"], water["alert"])] if (water := self.hazards.get("water")) else []
         alerts += [("", title, text) for title, text in self.shared["alerts"]]
         written = self.imported.list_entries(Content.MESSAGES) if self.imported.is_drafted else []
         if self.imported.is_drafted:

@@ -16,7 +16,7 @@ from boucle.foundation.core.fields import EmailField, LineField, PhoneField, Tex
 from boucle.foundation.core.text import fold
 from boucle.foundation.territories.models import Territory
 
-COMMON_HAZARDS = (Hazard.STORM, Hazard.HEAT, Hazard.SNOW, Hazard.SHEDDING, Hazard.DROUGHT, Hazard.HEALTH)
+COMMON_HAZARDS = (Hazard.STORM, Hazard.HEAT, Hazard.SNOW, Hazard.SHEDDING, Hazard.DROUGHT, Hazard.WATER, Hazard.HEALTH)
 MAX_QUANTITY = 100_000
 ROLE_HINTS = {
     "director": gettext_lazy("Directs operations and signs orders."),
@@ -96,11 +96,12 @@ def _build_select(label: str, choices: list[tuple[str, Any]], initial: str) -> f
 
 class RisksForm(StepForm):
     title = gettext_lazy("Local risks")
-    lede = gettext_lazy("Each risk that you tick gets its tasks, its alert message and an exercise.")
+    lede = gettext_lazy("Each risk that you tick gets its instructions, its alert message and any tasks.")
 
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
         known = queries.list_known_risks(self.territory)
+        held = [risk.hazard for risk in (*known, *self.imported.list_entries(Content.RISKS))]
         codes = model_text.list_hazard_codes()
         hint = _("The national register lists these, which the plan will include: %(risks)s.")
         drafted = imported.list_drafted_plans(self.territory).first()
@@ -114,13 +115,13 @@ class RisksForm(StepForm):
             label=_("Risks to prepare for"),
             help_text=hint % {"risks": ", ".join(risk.label for risk in known)} if known else unknown,
             choices=[(code, capfirst(Hazard(code).label)) for code in codes],
-            initial=[*COMMON_HAZARDS, *described, *([risk.hazard for risk in known] or [Hazard.FLOOD])],
+            initial=[*COMMON_HAZARDS, *described, *held, *([] if known else [Hazard.FLOOD])],
             widget=forms.CheckboxSelectMultiple,
             error_messages={"required": _("Tick at least one risk.")},
         )
         if drafted and len(plans) == 1:
             planned = drafted.scenarios.values_list("hazard", flat=True)
-            hazards.initial = [code for code in (*planned, *(risk.hazard for risk in known)) if code in codes]
+            hazards.initial = [code for code in (*planned, *held) if code in codes]
             hazards.help_text = _("Tick a new risk to add it. Nothing is removed from the plan.")
             self.fields["plan"] = forms.CharField(initial=drafted.slug, disabled=True)
             self.add_group("", {"hazards": hazards})
@@ -233,6 +234,7 @@ class PlacesForm(StepForm):
             meeting.help_text = _("Leave empty if the section “%(title)s” already says it.") % {"title": post}
         if not self.imported.is_drafted:
             self.add_group("", {"meeting": meeting, "fallback": _build_line(_("Fallback location"), 200)})
+        has_shelters = bool(self.imported.list_entries(Content.REFUGES))
         for number in range(1, 5):
             columns = {
                 "name": _build_line(_("Name of the building")),
@@ -240,7 +242,8 @@ class PlacesForm(StepForm):
                 "seats": _build_number(_("Seats")),
                 "beds": _build_number(_("Beds")),
             }
-            self.add_row(f"shelter{number}", _("Shelter %(number)d") % {"number": number}, columns, is_open=number == 1)
+            legend = _("Shelter %(number)d") % {"number": number}
+            self.add_row(f"shelter{number}", legend, columns, is_open=number == 1 and not has_shelters)
 
 
 class EquipmentForm(StepForm):
@@ -292,24 +295,34 @@ class ContactsForm(StepForm):
 
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
-        services = self.imported.list_missing_services().items()
-        self.add_group(
-            _("Useful numbers"),
-            {key: PhoneField(label=label, required=False, allows_short=True) for key, label in services},
-        )
-        vulnerable = _build_number(_("Number of people on the register of vulnerable people"))
-        if not any(each.variety == StakeType.VULNERABLE for each in self.imported.list_entries(Content.STAKES)):
+        if services := self.imported.list_missing_services().items():
+            numbers: dict[str, forms.Field] = {
+                key: PhoneField(label=label, required=False, allows_short=True) for key, label in services
+            }
+            if "hall" in numbers:
+                numbers["hall"].help_text = _("Residents will read this number.")
+            self.add_group(_("Useful numbers"), numbers)
+        recorded = {each.variety for each in self.imported.list_entries(Content.STAKES)}
+        if StakeType.VULNERABLE not in recorded:
+            vulnerable = _build_number(_("Number of people on the register of vulnerable people"))
             self.add_group("", {"vulnerable": vulnerable})
-        types = [choice for choice in StakeType.choices if choice[0] != StakeType.VULNERABLE]
+        has_sites = bool(recorded - {StakeType.VULNERABLE})
+        types = [(code, capfirst(label)) for code, label in StakeType.choices if code != StakeType.VULNERABLE]
         for number in range(1, 7):
             columns = {
                 "name": _build_line(_("Name of the site")),
-                "variety": _build_select(_("Category"), types, StakeType.SCHOOL),
+                "variety": forms.ChoiceField(label=_("Category"), choices=[("", ""), *types], required=False),
                 "address": _build_line(_("Address"), 200),
                 "phone": PhoneField(label=_("Telephone of the service"), required=False),
             }
             legend = _("Sensitive site %(number)d: school, care home, campsite") % {"number": number}
-            self.add_row(f"site{number}", legend, columns, is_open=number == 1)
+            self.add_row(f"site{number}", legend, columns, is_open=number == 1 and not has_sites)
+
+    def clean(self) -> None:
+        super().clean()
+        for key, site in queries.list_rows(self.cleaned_data, "site").items():
+            if site.get("variety") == "":
+                self.add_error(f"{key}_variety", _("Choose this site’s category."))
 
 
 STEPS: dict[str, type[StepForm]] = {

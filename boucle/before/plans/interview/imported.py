@@ -13,7 +13,7 @@ from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Attachment, Plan, Regime, Scenario, Section
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Person
-from boucle.before.town.records.queries import select_records
+from boucle.before.town.records.queries import find_town_hall, select_records
 from boucle.foundation.core.text import fold, tokenize
 from boucle.foundation.territories.models import Territory
 
@@ -21,7 +21,7 @@ from boucle.foundation.territories.models import Territory
 SERVICE_ALIASES = {
     "authority": ("Sous-préfecture", "Préfet", "Gouverneur"),
     "rescue": ("SDIS", "Centre de secours", "Caserne"),
-    "police": ("Gendarmerie", "Commissariat", "Police locale"),
+    "police": ("Gendarmerie", "Commissariat", "Police locale", "Police nationale"),
     "neighbours": ("Communauté de communes", "Communauté d’agglomération", "Métropole"),
     "water": ("Veolia", "Saur", "Suez", "SWDE", "Vivaqua", "Syndicat des eaux"),
     "power": ("Enedis", "ERDF", "ORES", "RESA", "Sibelga"),
@@ -124,10 +124,16 @@ class ImportedPlan:
 
     def list_missing_services(self) -> dict[str, str]:
         """Return {key: label} for the model plan's services that have no phone number in the directory."""
-        reachable = [each for each in self.directory if each.public_phone or (each.contact and each.contact.phone)]
-        names = [name for each in reachable for name in (each.function, each.organisation)]
-        return {
-            key: label
-            for key, label in self.country["services"].items()
-            if not any(is_named(name, alias) for name in names for alias in (label, *SERVICE_ALIASES.get(key, ())))
-        }
+        return {key: label for key, label in self.country["services"].items() if not self.find_service(key)}
+
+    def find_service(self, key: str) -> Person | None:
+        """Return the first row of the directory that gives a number for this service of the model plan."""
+        if key == "hall":  # many people work there, but only its own number may be printed for residents
+            return find_town_hall(self.territory)
+        aliases = (self.country["services"][key], *SERVICE_ALIASES[key])
+        for row in self.directory:
+            is_reachable = row.public_phone or (row.contact and row.contact.phone)
+            names = (row.function, row.organisation)
+            if is_reachable and any(is_named(name, alias) for name in names for alias in aliases):
+                return row
+        return None

@@ -10,6 +10,7 @@ from typing import Any
 
 from django.db.models import F, Q, QuerySet
 from django.utils import timezone
+from django.utils.translation import gettext as _
 
 from boucle.before.plans.copying.engine import CONTACT
 from boucle.before.plans.entries import queries as entries_queries
@@ -21,6 +22,7 @@ from boucle.before.plans.sections import engine as sections_engine
 from boucle.before.plans.sections.command_posts import CommandPost, find_command_posts
 from boucle.before.town.enums import StakeType
 from boucle.before.town.models import Entry, Person, Stake
+from boucle.before.town.records.queries import find_town_hall
 from boucle.before.town.records.types import EntryType
 from boucle.foundation.core import phones
 from boucle.foundation.core.text import fold
@@ -78,6 +80,15 @@ class PlanContent:
     @cached_property
     def command_posts(self) -> list[CommandPost]:
         return find_command_posts(f"{each.section.contribution.text}\n{each.staff_text}" for each in self.sections)
+
+    @cached_property
+    def town_hall(self) -> tuple[str, str] | None:
+        """The town hall's name and number: the only row of the directory that is public."""
+        town = self.plan.territory
+        if (hall := find_town_hall(town)) is None:
+            return None
+        name = _("Municipal offices") if town.country == "BE" else _("Town hall")
+        return name, phones.format_for_display(hall.public_phone, town.country)
 
     @property
     def people(self) -> list[entries_queries.EntryRow]:

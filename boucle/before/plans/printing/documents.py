@@ -42,7 +42,15 @@ def build_plan_document(whole_plan: PlanContent, *, has_forms: bool = True) -> D
         *printing_parts.list_coverage_parts(coverage.list_coverage(whole_plan.plan)),
         *(annexes.list_form_parts(whole_plan) if has_forms and whole_plan.is_staff else ()),
     )
-    return Document(layout="plan", title=whole_plan.plan.name, parts=parts, **_get_plan_metadata(whole_plan))
+    lede = " · ".join(_list_town_facts(whole_plan))
+    return Document(layout="plan", title=whole_plan.plan.name, parts=parts, lede=lede, **_get_plan_metadata(whole_plan))
+
+
+def _list_town_facts(whole_plan: PlanContent) -> Iterator[str]:
+    if population := whole_plan.plan.territory.population:
+        yield _("Population: %(count)s") % {"count": formatting.format_integer(population)}
+    if hall := whole_plan.town_hall:
+        yield _("%(name)s: %(phone)s") % {"name": hall[0], "phone": hall[1]}
 
 
 def _get_metadata(plan: Plan, *, is_staff: bool, at: datetime | None, url: str = "") -> dict[str, Any]:

@@ -1,29 +1,47 @@
 """The leaflet for residents, on paper and on the web. It holds only what is meant for the public, whoever prints it."""
 
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import date
 
 from django.conf import settings
 from django.urls import reverse
+from django.utils import formats
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.before.plans import blanks, hazards
 from boucle.before.plans.entries import queries as entries_queries
-from boucle.before.plans.enums import Hazard
+from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Plan
-from boucle.before.plans.printing import annexes, calls, parts
+from boucle.before.plans.printing import calls, parts
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.zones import drawing
 from boucle.before.town.enums import Content
-from boucle.before.town.models import Refuge, Risk
+from boucle.before.town.exposure.queries import list_disasters
+from boucle.before.town.models import Disaster, Refuge, Risk
 from boucle.foundation.core import clock, formatting
-from boucle.foundation.documents.blocks import Block, Card, Document, Drawing, Markdown, Part, Prose, Table
+from boucle.foundation.core.text import fold
+from boucle.foundation.documents.blocks import (
+    Block,
+    Bullet,
+    Bullets,
+    Card,
+    Document,
+    Drawing,
+    Markdown,
+    Paragraph,
+    Part,
+    Prose,
+    Table,
+)
 
 OWN_ADVICE = re.compile(r"(?m)^\*\*([^*\n]+)\.\*\* (.+)$")  # "**Inondation.** Montez à l’étage. …"
 PLAN_ADVICE = "Consignes à la population"  # the paragraph of a hazard's section that is addressed to residents
+MAX_BULLETS = 8
 KIT = (
     gettext_lazy("Six litres of water per person"),
     gettext_lazy("Food that needs no cooking"),
@@ -54,6 +72,10 @@ class Leaflet:
     signal: Part
     shelters: Sequence[Refuge]
     texts: Sequence[Part]
+    numbers: Sequence[Sequence[str]]  # name, number
+    disasters: Sequence[tuple[str, str]]  # kind, how often and when last
+    map: drawing.PlanMap | None
+    has_zones: bool
 
 
 def is_dicrim(plan: Plan) -> bool:
@@ -70,35 +92,43 @@ def build_leaflet(whole_plan: PlanContent) -> Leaflet:
     sections = whole_plan.sections if is_dicrim(whole_plan.plan) else []
     entries = [entry for entry in whole_plan.iter_entries() if entry.is_open]
     own = dict(pair for each in sections for pair in OWN_ADVICE.findall(each.section.contribution.text))
-    groups: dict[str, list[Risk]] = {}
-    for risk in (entry for entry in entries if isinstance(entry, Risk)):
-        groups.setdefault(risk.label if risk.hazard == Hazard.OTHER else risk.hazard, []).append(risk)
+    groups = hazards.group_risks(entry for entry in entries if isinstance(entry, Risk))
+    labels = {risks[0].hazard: risks[0].label for risks in groups}
     for each in whole_plan.sections:
         advice = dict(OWN_ADVICE.findall(each.section.contribution.text)).get(PLAN_ADVICE)
-        if advice and each.section.hazard in groups:
-            own.setdefault(groups[each.section.hazard][0].label, advice)
-    panels = [_build_panel(risks, own) for risks in groups.values()]
+        if advice and each.section.hazard in labels:
+            own.setdefault(labels[each.section.hazard], advice)
+    panels = [_build_panel(risks, own) for risks in groups]
     titles = {panel.title for panel in panels}
     texts = [Part(each.section.contribution.title, blocks=list(_iter_blocks(each, titles))) for each in sections]
     shelters = [entry for entry in entries if isinstance(entry, Refuge)]
-    return Leaflet(panels, _build_signal(whole_plan.plan), shelters, [part for part in texts if part.blocks])
+    zones = drawing.list_zones(whole_plan.plan, is_staff=False)
+    hall = [whole_plan.town_hall] if whole_plan.town_hall else []
+    return Leaflet(
+        panels=panels,
+        signal=_build_signal(whole_plan.plan),
+        shelters=shelters,
+        texts=[part for part in texts if part.blocks],
+        numbers=[*hall, *calls.load_model(whole_plan)["numbers"]],
+        disasters=_summarise_disasters(list_disasters(whole_plan.plan.territory)),
+        map=drawing.build_map(whole_plan.plan, zones, entries if sections else shelters),
+        has_zones=bool(zones),
+    )
 
 
 def build_document(whole_plan: PlanContent) -> Document:
     plan, leaflet = whole_plan.plan, build_leaflet(whole_plan)
-    zones = drawing.list_zones(plan, is_staff=False)
-    drawn = drawing.build_map(plan, zones, leaflet.shelters)
-    shelters = Table("", (_("Name of the building"), _("Address")), [(it.name, it.address) for it in leaflet.shelters])
+    numbers = Table("", ("", ""), leaflet.numbers, widths=(3, 2), numbers=(False, True), has_row_headers=False)
+    inside = [*_list_map_parts(plan, leaflet), Part("", blocks=leaflet.panels), *_list_record_parts(leaflet)]
+    inside = [part for part in (*inside, *leaflet.texts, *_list_keepsake_parts()) if part.blocks]
     is_draft = is_dicrim(plan) and any(each.is_draft or each.section.has_blanks for each in whole_plan.sections)
     return Document(
         _("The risks, and what to do"),
         [
+            Part(_("Useful numbers"), blocks=[numbers]),
             leaflet.signal,
-            *([Part(_("Shelters, once their opening is announced"), blocks=[shelters])] if leaflet.shelters else []),
-            Part("", blocks=leaflet.panels, begins_page=True),
-            *([annexes.build_map_part(drawn)] if drawn and (zones or drawn.has_streets) else []),
-            *leaflet.texts,
-            *_list_keepsake_parts(whole_plan),
+            replace(inside[0], begins_page=True),
+            *inside[1:],
         ],
         layout="leaflet",
         place=plan.territory.name,
@@ -110,24 +140,67 @@ def build_document(whole_plan: PlanContent) -> Document:
     )
 
 
-def _list_keepsake_parts(whole_plan: PlanContent) -> Iterator[Part]:
-    """Yield what makes a household keep the leaflet: numbers to call, a kit to tick off and its own plan to fill in."""
-    numbers = Table("", ("", ""), calls.load_model(whole_plan)["numbers"], (False, True), has_row_headers=False)
-    yield Part(_("Emergency numbers"), blocks=[numbers], is_optional=True)
+def _summarise_disasters(newest_first: Sequence[Disaster]) -> list[tuple[str, str]]:
+    """Count the events of each kind, the most frequent first. Several orders may recognise one event."""
+    labels: dict[str, str] = {}
+    days: defaultdict[str, set[date]] = defaultdict(set)
+    for disaster in newest_first:
+        labels.setdefault(fold(disaster.label), disaster.label)
+        days[fold(disaster.label)].add(disaster.started_on)
+    rows = []
+    for kind in sorted(days, key=lambda kind: -len(days[kind])):
+        values = {"count": len(days[kind]), "month": formats.date_format(max(days[kind]), "F Y")}
+        text = ngettext("%(count)d time, in %(month)s", "%(count)d times, most recently in %(month)s", len(days[kind]))
+        rows.append((capfirst(labels[kind]), text % values))
+    return rows
+
+
+def _list_map_parts(plan: Plan, leaflet: Leaflet) -> Iterator[Part]:
+    """With nothing to show, the streets still let a household mark its own places. A blank box is left out."""
+    town, drawn = plan.territory, leaflet.map
+    if drawn is None and town.lat is not None and town.lon is not None:
+        drawn = drawing.draw_map(town, [], [(town.name, "", (town.lat, town.lon))])
+    if drawn is None or not (leaflet.has_zones or drawn.has_streets):
+        return
+    image = Drawing(drawn.svg, _("Map of the zones and places listed in the legend"))
+    blocks: list[Block] = [
+        image,
+        Paragraph(" · ".join(f"({mark})\u00a0{name}" for mark, name, _kind in drawn.legend), "note"),
+    ]
+    if not leaflet.has_zones:
+        blocks.append(Paragraph(_("No hazard zone is mapped here. This does not mean that there is no risk."), "note"))
+    yield Part(_("Places and hazard zones"), blocks=blocks, is_unbroken=True)
+
+
+def _list_record_parts(leaflet: Leaflet) -> Iterator[Part]:
+    shelters = [Bullet(each.name, note=each.address) for each in leaflet.shelters]
+    yield Part(_("Shelters, once their opening is announced"), blocks=_split_bullets(shelters))
+    disasters = [Bullet(kind, note=dates) for kind, dates in leaflet.disasters]
+    yield Part(_("Recognised natural disasters"), blocks=_split_bullets(disasters))
+
+
+def _split_bullets(items: Sequence[Bullet]) -> list[Block]:
+    """A panel of the leaflet ends only between two blocks."""
+    return [Bullets(items[start : start + MAX_BULLETS]) for start in range(0, len(items), MAX_BULLETS)]
+
+
+def _list_keepsake_parts() -> Iterator[Part]:
+    """Yield what makes a household keep the leaflet: a kit to tick off and its own plan to fill in."""
     kit = Table("", ("",), [(str(each),) for each in KIT], is_ticked=True, widths=(1,), has_row_headers=False)
     yield Part(_("Your kit for three days"), blocks=[kit], is_optional=True)
     rows = [(str(each), "") for each in HOUSEHOLD_PLAN]
-    household = Table("", ("", ""), rows, widths=(2, 3), has_row_headers=False, row_height_mm=24)
+    household = Table("", ("", ""), rows, widths=(2, 3), has_row_headers=False, row_height_mm=14)
     yield Part(_("Your household’s plan"), blocks=[household], is_optional=True)
 
 
 def _build_panel(risks: Sequence[Risk], own: dict[str, str]) -> Card:
     first = risks[0]
-    advice = hazards.get_advice(first.hazard, first.label)
-    others = {each.label: None for each in risks if each.label != first.label}
+    advice = hazards.get_advice(first.hazard)
+    others = {each.label.partition(" (")[0]: None for each in risks if each.label != first.label}
     own_text = blanks.strip_blanks(own.get(first.label, ""))
     steps = re.split(r"(?<=\w\w[.!]) (?=[A-ZÀ-Ý])", own_text) if own_text else advice.steps
-    detail = " ".join(filter(None, [first.consequence, " · ".join(others)]))
+    consequence = first.consequence or model_text.load("hazards").get(first.hazard, {}).get("consequence", "")
+    detail = " ".join(filter(None, [consequence, " · ".join(others)]))
     return Card(capfirst(first.label), detail, "", [Markdown(str(step)) for step in steps], advice.icon)
 
 
@@ -150,4 +223,5 @@ def _build_signal(plan: Plan) -> Part:
         "Three rising and falling tones of 1 min 41 s: take shelter and listen to the radio. "
         "A steady tone of 30 s ends the alert."
     )
-    return Part(_("If the siren sounds"), blocks=[Drawing(SIREN, "", is_framed=False), Prose(Markdown(text))])
+    blocks: list[Block] = [Drawing(SIREN, "", is_framed=False), Prose(Markdown(text))]
+    return Part(_("If the siren sounds"), blocks=blocks, is_unbroken=True)

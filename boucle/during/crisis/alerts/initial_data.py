@@ -97,12 +97,13 @@ def build_preset_initial(room: Room, message: PresetMessage) -> dict[str, Any]:
     language = message.language[:2]
     is_main = language == main or language not in phrases.load_phrases()["languages"]
     initial = build_blank_initial(room)
+    event = message.hazard or initial["event"]
     for code, text in model_text.translate_alert(message.text).items():
         if code in initial["languages"]:
             initial |= {**_split_message(text, f"_{code}"), "translated_from": message.text}
     return {
         **initial,
-        "event": message.hazard or initial["event"] or phrases.OTHER_EVENT,
+        "event": event if event in phrases.load_phrases()["events"] else phrases.OTHER_EVENT,
         **_split_message(message.text, "" if is_main else f"_{language}"),
         "languages": list({*initial["languages"], *([] if is_main else [language])}),
     }

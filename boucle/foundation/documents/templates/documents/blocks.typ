@@ -87,8 +87,8 @@
 
 #let begins(item, words) = if item.trigger != "" [#strong(words.begins) #item.trigger]
 
-#let panel(item) = keep-together(above: 0.9em, inset: 9pt, radius: 6pt, fill: tint)[
-  #std.grid(columns: (9mm, 1fr), column-gutter: 8pt, align: horizon, image(bytes(item.icon), format: "svg"))[
+#let panel(item) = keep-together(above: 0.9em, inset: 0.8em, radius: 6pt, fill: tint)[
+  #std.grid(columns: (2.6em, 1fr), column-gutter: 0.8em, align: horizon, image(bytes(item.icon), format: "svg"))[
     #text(size: 1.3em, fill: brand, strong(item.title))#if item.role != "" [ \ #label(item.role)]
   ]
   #enum(numbering: at => text(fill: brand, strong(str(at))), indent: 0.6em, body-indent: 0.9em, ..item.steps.map(markdown))

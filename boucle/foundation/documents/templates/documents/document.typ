@@ -1,5 +1,6 @@
 // A document. The content is JSON in `sys.inputs.content`.
 #import "blocks.typ" as blocks
+#import "leaflet.typ" as leaflet
 #import "base.typ": *
 #let paper = content.paper
 #let words = content.words
@@ -34,7 +35,7 @@
 #set page(foreground: rotate(-35deg, text(size: 80pt, weight: "bold", fill: luma(0, 8%), paper.watermark))) if paper.watermark != ""
 
 #show heading: set block(sticky: true)
-#show heading.where(level: 1): set text(size: 15pt)
+#show heading.where(level: 1): set text(size: 15pt) if paper.layout != "leaflet"
 #show heading.where(level: 2): set text(size: 12pt)
 #show heading.where(level: 3): set text(size: 10.5pt)
 #show heading.where(level: 1): set block(above: 1.7em, below: 0.8em)
@@ -87,6 +88,7 @@
   logo(2.2cm)
   v(2cm)
   banner(30pt, text(size: 13pt, paper.state))
+  text(size: 13pt, paper.lede)
   v(1fr)
   block(width: 100%, inset: 12pt, radius: 6pt, fill: tint, text(size: 13pt, weight: "bold", paper.audience))
   v(0.9cm)
@@ -153,23 +155,11 @@
   for part in paper.parts { set-part(part) }
 } else if paper.layout == "leaflet" {
   set page(flipped: true, columns: 3, margin: (x: 8mm, top: 9mm, bottom: 13mm), header: none, footer: page-footer(dotted(paper.header, paper.state)))
-  set text(size: 9.5pt)
   set columns(gutter: 16mm) // twice the margin, so that folds fall between columns
-  show heading.where(level: 1): set text(size: 12pt)
-  show heading.where(level: 1): set block(above: 1.2em)
-  logo(1.3cm)
-  banner(21pt, paper.lede)
-  here(2.6cm)
-  let drawn(part) = if part.is_optional { block(above: 1.6em, breakable: false, part-body(part)) } else { part-body(part) }
-  context {
-    // After the cover, five columns hold 940 mm; the rest is left for the column breaks.
-    let room = 830mm
-    for part in paper.parts {
-      if part.begins_page { colbreak(weak: true); room = 830mm }
-      let height = measure(drawn(part), width: 83mm).height
-      if height < room or not part.is_optional { drawn(part); room -= height }
-    }
-  }
+  show heading.where(level: 1): set text(size: 1em / 1.4 * 1.25) // Typst has already enlarged it by 1.4
+  show heading.where(level: 1): set block(above: 0pt, below: 0.65em)
+  let front = { logo(1.3cm); banner(21pt, paper.lede); here(2.4cm) }
+  context leaflet.fold(front, paper.parts, part-body)
 } else if paper.layout == "card" {
   for part in paper.parts { one-page(part) }
 } else if is-brief {
