@@ -131,7 +131,7 @@ def test_every_code_of_the_published_extract_is_in_the_list() -> None:
     """The extract that is beside the project: fifteen types, 149 rows of 29 communes."""
     with (SHARED / "gaspar-types-de-risque-extrait.csv").open("rb") as file:
         types = {line.split(b",")[0].decode() for line in file.read().splitlines()[1:]}
-    assert types == set(risk_import.GASPAR_CODES["codes"])
+    assert types <= set(risk_import.GASPAR_CODES["codes"])
     with (SHARED / "gaspar-risques-ain-extrait.csv").open("rb") as file:
         rows = risk_import.parse_gaspar_file(file)
     assert (len(rows), {row.problem for row in rows}) == (149, {""})

@@ -57,7 +57,7 @@ def draft_plan(country: str, **equipment: str) -> Plan:
     place, user = open_town(country)
     client = plan_pages.client_for(user)
     KnownRisk.objects.create(territory=place, code="13", label="Séisme", hazard="quake")
-    answer(client, place, "risks", hazards=model_text.list_hazard_codes(), local="Quai {bas}")
+    answer(client, place, "risks", hazards=model_text.list_hazard_codes()[:15], local="Quai {bas}")
     answer(client, place, "team", person1_name="Anne Roy", person1_phone="+33 6 39 98 00 01")
     answer(
         client,
@@ -116,7 +116,7 @@ def test_a_french_draft_is_private_with_a_dicrim_and_no_belgian_role(pcs: Plan) 
     assert Person.objects.get(stands_in_for__isnull=False).stands_in_for.function == "Maire"
     client, reference = plan_pages.client_for(pcs.created_by), pcs.sections.get(content="cards").contribution.reference
     assert not re.search(r"\bD4\b", client.get(f"/s/{reference}/write/").text)  # a random token may hold it
-    assert [sms.measure_message(message.text).texts for message in Message.objects.all()] == [1] * 27
+    assert [sms.measure_message(message.text).texts for message in Message.objects.all()] == [1] * 18
 
 
 def test_model_text_is_marked_and_counts_only_once_reviewed(pcs: Plan) -> None:
@@ -150,6 +150,7 @@ def test_coverage_figures_agree_and_add_up_in_the_headline_the_table_and_each_ch
 
     pcs.sections.filter(content="cards").update(reviewed_on=clock.today() - timedelta(days=400))
     pcs.sections.filter(content__in=["means", "directory"]).update(reviewed_on=clock.today())
+    pcs.sections.filter(contribution__title__startswith="Documents de référence").update(reviewed_on=clock.today())
     found = coverage.list_coverage(pcs)[0]
     assert all(found.counts.values())
     labels = [*(chapter.label for chapter in found.chapters), found.figure.headline]

@@ -113,6 +113,9 @@ def test_every_code_of_the_register_has_instructions_and_an_alert_and_tasks_unle
         with translation.override("en"):
             english = set(map(str, advice.steps))
         assert len(english - set(map(str, advice.steps))) == 3, code
+        for country in map(model_text.load, model_text.COUNTRIES):
+            tasks = model_text.fill(model, country["terms"]).get("tasks", ())
+            assert {role for role, _minutes, _title in tasks} <= set(country["roles"]), code
         if "tasks" not in model:
             without_tasks.add(code)
     assert without_tasks == {"127", "18"}
@@ -181,9 +184,7 @@ def test_the_dicrim_gives_the_same_facts_on_paper_and_on_the_web(pcs, client):
     assert reverse("plans:map_image", args=[dicrim.slug]) in page.text and len(page.content) < 50_000
 
 
-@pytest.mark.parametrize(
-    "codes", ["", NANTES, pytest.param(CODES, marks=pytest.mark.exhaustive)], ids=["village", "city", "all"]
-)
+@pytest.mark.parametrize("codes", ["", NANTES, pytest.param(CODES, marks=pytest.mark.exhaustive)])
 def test_the_dicrim_fills_two_sides(pcs, codes):
     known = (resolve_risk_code(code, "") for code in codes.split() if code not in ("11", "18"))
     risks = Risk.objects.bulk_create(Risk(town=pcs.territory, label=label, hazard=hazard) for label, hazard in known)

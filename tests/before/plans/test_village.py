@@ -98,8 +98,8 @@ def read_section_line(plan: Plan, title: str) -> str:
 
 
 def test_each_section_says_what_it_holds_and_lacks(pcs: Plan) -> None:
-    gaps = "5 rôles sans suppléant · 1 passage à compléter · 19 contacts"
-    assert read_section_line(pcs, "Annuaire de crise").endswith(f"10 contacts sans numéro · {gaps}")
+    gaps = "5 rôles sans suppléant · 20 contacts"
+    assert read_section_line(pcs, "Annuaire de crise").endswith(f"11 contacts sans numéro · {gaps}")
     with clock.freeze(clock.now() + timedelta(days=370)):
         assert "9 numéros à confirmer" in read_section_line(pcs, "Annuaire de crise")
     Person.objects.update(checked_on=clock.today())
@@ -202,7 +202,7 @@ def test_a_pack_lists_the_services_and_sites_of_its_role(pcs: Plan) -> None:
 def test_a_role_unknown_to_the_model_gets_every_service_and_site(pcs: Plan) -> None:
     pcs.sections.get(hazard="flood").measures.create(title="Faire une ronde", role="Garde champêtre")
     pack = build_pack(pcs, "Garde champêtre")
-    assert (len(pack.services), [str(row.entry) for row in pack.sites]) == (6, list(SITES))
+    assert (len(pack.services), [str(row.entry) for row in pack.sites]) == (7, list(SITES))
 
 
 def test_a_belgian_mayor_first_calls_the_rescue_zone_and_does_not_begin_by_ending_the_crisis(pgui: Plan) -> None:

@@ -189,7 +189,7 @@ def _list_keepsake_parts() -> Iterator[Part]:
     kit = Table("", ("",), [(str(each),) for each in KIT], is_ticked=True, widths=(1,), has_row_headers=False)
     yield Part(_("Your kit for three days"), blocks=[kit], is_optional=True)
     rows = [(str(each), "") for each in HOUSEHOLD_PLAN]
-    household = Table("", ("", ""), rows, widths=(2, 3), has_row_headers=False, row_height_mm=14)
+    household = Table("", ("", ""), rows, widths=(1, 1), has_row_headers=False, row_height_mm=14)
     yield Part(_("Your household’s plan"), blocks=[household], is_optional=True)
 
 
