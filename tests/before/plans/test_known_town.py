@@ -181,7 +181,8 @@ def test_the_dicrim_gives_the_same_facts_on_paper_and_on_the_web(pcs, client):
     for text in (read_main(page).text, " ".join(read_pdf(client.get(f"{url}plan.pdf")))):
         assert [each for each in facts if each not in text] == []
         assert "Tilleuls" not in text and "04 65 71 00 21" not in text
-    assert reverse("plans:map_image", args=[dicrim.slug]) in page.text and len(page.content) < 50_000
+    image = reverse("plans:map_image", args=[dicrim.slug])
+    assert image in page.text and len(page.content) < 50_000 and "<svg" in client.get(image).text
 
 
 @pytest.mark.parametrize("codes", ["", NANTES, pytest.param(CODES, marks=pytest.mark.exhaustive)])

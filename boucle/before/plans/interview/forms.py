@@ -295,12 +295,14 @@ class ContactsForm(StepForm):
 
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
-        if services := self.imported.list_missing_services().items():
-            numbers: dict[str, forms.Field] = {
-                key: PhoneField(label=label, required=False, allows_short=True) for key, label in services
-            }
-            if "hall" in numbers:
-                numbers["hall"].help_text = _("Residents will read this number.")
+        numbers: dict[str, forms.Field] = {
+            key: PhoneField(label=label, required=False, allows_short=True)
+            for key, label in self.imported.list_missing_services().items()
+        }
+        if hall := numbers.pop("hall", None):
+            hall.help_text = _("Residents will read this number.")
+            self.add_group("", {"hall": hall})
+        if numbers:
             self.add_group(_("Useful numbers"), numbers)
         recorded = {each.variety for each in self.imported.list_entries(Content.STAKES)}
         if StakeType.VULNERABLE not in recorded:

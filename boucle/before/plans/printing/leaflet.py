@@ -103,6 +103,7 @@ def build_leaflet(whole_plan: PlanContent) -> Leaflet:
     texts = [Part(each.section.contribution.title, blocks=list(_iter_blocks(each, titles))) for each in sections]
     shelters = [entry for entry in entries if isinstance(entry, Refuge)]
     zones = drawing.list_zones(whole_plan.plan, is_staff=False)
+    drawn = drawing.build_map(whole_plan.plan, zones, entries if sections else shelters)
     hall = [whole_plan.town_hall] if whole_plan.town_hall else []
     return Leaflet(
         panels=panels,
@@ -111,7 +112,7 @@ def build_leaflet(whole_plan: PlanContent) -> Leaflet:
         texts=[part for part in texts if part.blocks],
         numbers=[*hall, *calls.load_model(whole_plan)["numbers"]],
         disasters=_summarise_disasters(list_disasters(whole_plan.plan.territory)),
-        map=drawing.build_map(whole_plan.plan, zones, entries if sections else shelters),
+        map=drawn if drawn and (zones or drawn.has_streets) else None,  # not a blank box
         has_zones=bool(zones),
     )
 
@@ -119,7 +120,7 @@ def build_leaflet(whole_plan: PlanContent) -> Leaflet:
 def build_document(whole_plan: PlanContent) -> Document:
     plan, leaflet = whole_plan.plan, build_leaflet(whole_plan)
     numbers = Table("", ("", ""), leaflet.numbers, widths=(3, 2), numbers=(False, True), has_row_headers=False)
-    inside = [*_list_map_parts(plan, leaflet), Part("", blocks=leaflet.panels), *_list_record_parts(leaflet)]
+    inside = [*_list_map_parts(leaflet), Part("", blocks=leaflet.panels), *_list_record_parts(leaflet)]
     inside = [part for part in (*inside, *leaflet.texts, *_list_keepsake_parts()) if part.blocks]
     is_draft = is_dicrim(plan) and any(each.is_draft or each.section.has_blanks for each in whole_plan.sections)
     return Document(
@@ -155,12 +156,8 @@ def _summarise_disasters(newest_first: Sequence[Disaster]) -> list[tuple[str, st
     return rows
 
 
-def _list_map_parts(plan: Plan, leaflet: Leaflet) -> Iterator[Part]:
-    """With nothing to show, the streets still let a household mark its own places. A blank box is left out."""
-    town, drawn = plan.territory, leaflet.map
-    if drawn is None and town.lat is not None and town.lon is not None:
-        drawn = drawing.draw_map(town, [], [(town.name, "", (town.lat, town.lon))])
-    if drawn is None or not (leaflet.has_zones or drawn.has_streets):
+def _list_map_parts(leaflet: Leaflet) -> Iterator[Part]:
+    if (drawn := leaflet.map) is None:
         return
     image = Drawing(drawn.svg, _("Map of the zones and places listed in the legend"))
     blocks: list[Block] = [
