@@ -23,6 +23,7 @@ from boucle.before.plans.zones import drawing
 from boucle.before.town.enums import Content
 from boucle.before.town.exposure.queries import list_disasters
 from boucle.before.town.models import Disaster, Refuge, Risk
+from boucle.commons.maps.queries.drawing import PlanMap
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.core.text import fold
 from boucle.foundation.documents.blocks import (
@@ -74,7 +75,7 @@ class Leaflet:
     texts: Sequence[Part]
     numbers: Sequence[Sequence[str]]  # name, number
     disasters: Sequence[tuple[str, str]]  # kind, how often and when last
-    map: drawing.PlanMap | None
+    map: PlanMap | None
     has_zones: bool
 
 
