@@ -62,7 +62,7 @@ def pcs() -> Plan:
     record(place, user, Stake, name="École des Tilleuls", variety="school", lat=45.732, lon=4.902)
     record(place, user, Refuge, name="Gymnase", address="2 rue Haute", lat=45.734, lon=4.901)
     record(place, user, Person, function="Mairie", public_phone=HALL)
-    record(place, user, Person, function="Gendarmerie", organisation="Brigade du Pont", public_phone="04 65 71 00 21")
+    record(place, user, Person, function="Peloton de gendarmerie du Pont", public_phone="04 65 71 00 21")
     HazardZone.objects.create(town=place, name="Crue centennale", hazard="flood", geometry=ZONE, is_public=True)
     for year in (*range(1983, 2021), 2020):  # two orders recognise the last flood
         day = date(year, 9, 8)

@@ -12,6 +12,7 @@ from boucle.before.plans.entries.presets import ACTIVE_STATES
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Attachment, Plan, Regime, Scenario, Section
 from boucle.before.town.enums import Content
+from boucle.before.town.findings import engine as findings_engine
 from boucle.before.town.models import Person
 from boucle.before.town.records.queries import find_town_hall, select_records
 from boucle.foundation.core.text import fold, tokenize
@@ -21,11 +22,12 @@ from boucle.foundation.territories.models import Territory
 SERVICE_ALIASES = {
     "authority": ("Sous-préfecture", "Préfet", "Gouverneur"),
     "rescue": ("SDIS", "Centre de secours", "Caserne"),
-    "police": ("Gendarmerie", "Commissariat", "Police locale", "Police nationale"),
+    "police": ("Gendarmerie", "Commissariat", "Police locale"),
     "neighbours": ("Communauté de communes", "Communauté d’agglomération", "Métropole"),
     "water": ("Veolia", "Saur", "Suez", "SWDE", "Vivaqua", "Syndicat des eaux"),
     "power": ("Enedis", "ERDF", "ORES", "RESA", "Sibelga"),
 }
+SERVICE_KEYS = {"police": "police", "fire": "rescue", "prefecture": "authority"}  # by kind of public finding
 
 
 def list_plans(territory: Territory) -> QuerySet[Plan]:
@@ -131,9 +133,12 @@ class ImportedPlan:
         if key == "hall":  # many people work there, but only its own number may be printed for residents
             return find_town_hall(self.territory)
         aliases = (self.country["services"][key], *SERVICE_ALIASES[key])
+        national = {name for name, _number in self.country["numbers"]}
         for row in self.directory:
             is_reachable = row.public_phone or (row.contact and row.contact.phone)
-            names = (row.function, row.organisation)
-            if is_reachable and any(is_named(name, alias) for name in names for alias in aliases):
+            if not is_reachable or row.function in national:
+                continue
+            has_alias = any(is_named(name, alias) for name in (row.function, row.organisation) for alias in aliases)
+            if has_alias or SERVICE_KEYS.get(findings_engine.find_service(row.function)) == key:
                 return row
         return None
