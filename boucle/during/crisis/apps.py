@@ -59,9 +59,11 @@ def _connect_subjects() -> None:
     from boucle.during.crisis.alerts.actions import outdated
     from boucle.during.crisis.people.actions import orders
     from boucle.during.crisis.people.actions import sources as people_sources
-    from boucle.during.crisis.subscribers.actions import dispatch
+    from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
     from boucle.during.crisis.verification import actions as verification_actions
+    from boucle.foundation.territories.events import addresses_loaded
 
+    addresses_loaded.connect(subscriptions.locate_subscribers)
     events.denial_reopened.connect(verification_actions.suspend_denial)
     events.emergencies_received.connect(verification_actions.reopen_denials_of_messages)
     events.sms_received.connect(people_sources.record_sms)

@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 from django.db import connection
 
-from boucle.before.town.models import Holder, Person, Refuge
+from boucle.before.town.models import HazardZone, Holder, Person, Refuge
 from boucle.before.town.review import queries
 from boucle.foundation.server.backups import archive, staging, upgrade
 from tests.foundation.server.test_released_backups import BY_SQLITE
@@ -35,6 +35,9 @@ def test_exact_duplicates_are_merged_and_similar_ones_are_listed(tmp_path, setti
         old.execute("DELETE FROM plans_refuge WHERE id > (SELECT min(id) FROM plans_refuge)")
         old.execute("UPDATE plans_refuge SET contact_id = NULL")
         leaflet = copy_row(old, "plans_plan", slug="dicrim")
+        for plan, is_public in ((leaflet, True), (old.execute("SELECT min(id) FROM plans_plan").fetchone()[0], False)):
+            values = "(name, hazard, geometry, is_public, plan_id) VALUES ('Les berges', 'flood', '{}', ?, ?)"
+            old.execute(f"INSERT INTO plans_hazardzone {values}", [is_public, plan])
         query = "SELECT contribution_id FROM plans_section WHERE content = 'text' ORDER BY 1"
         section = old.execute(query).fetchone()[0]
         old.execute(
@@ -53,3 +56,4 @@ def test_exact_duplicates_are_merged_and_similar_ones_are_listed(tmp_path, setti
         assert first.contact == second.contact != third.contact
         assert set(Holder.objects.values_list("contact__keep_until", flat=True)) == {date.max}
         assert {each.name for each in queries.list_doubts(merged.town)} >= {"Inès Morel", merged.name}
+        assert HazardZone.objects.get(name="Les berges").is_public

@@ -7,8 +7,9 @@ from django.urls import reverse
 from boucle.before.town.models import HazardZone, Risk, Stake
 from boucle.during.crisis.alerts import exports, initial_data
 from boucle.during.crisis.maps.engine import areas
-from boucle.during.crisis.models import PublicAlert, Zone
+from boucle.during.crisis.models import AlertSubscriber, PublicAlert, Zone
 from boucle.during.crisis.zones.impact import Impact
+from boucle.foundation.core import clock
 from tests.during.crisis.test_zones import HOUSES, crew, list_names, post_zone, register  # noqa: F401
 from tests.factories import addresses
 
@@ -60,3 +61,10 @@ def test_an_alert_for_a_zone_names_it_and_spares_the_land_between_its_parts(clie
     assert alert.texts[0]["headline"].endswith("Les berges") and len(exports._build_area(alert).polygons) == 2
     initial = initial_data.build_edit_initial(alert)
     assert (initial["hazard_zone"], initial["headline"]) == (zone.pk, "")
+
+
+def test_a_subscriber_who_came_before_the_address_base_is_located_by_it(crew):  # noqa: F811
+    fields = {"territory": crew.room.situation.territory, "channel": "sms", "created_at": clock.now()}
+    AlertSubscriber.objects.create(**fields, destination="+33639980001", address="91 rue du Moulin")
+    addresses.load(HOUSES)
+    assert AlertSubscriber.objects.get().lat == 45.74

@@ -4,11 +4,13 @@ from datetime import timedelta
 
 import pytest
 
+from boucle.before.plans.printing import annexes, content
 from boucle.before.town.findings import engine
 from boucle.before.town.models import HazardZone, Person, Refuge, Stake
 from boucle.before.town.records.queries import find_town_hall
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import DatasetLoad
+from tests.before.town.conftest import ANSWERS
 from tests.factories import accounts, contributions
 from tests.factories.lesson_pages import client_for
 from tests.factories.publishers import rectangle, school
@@ -135,3 +137,15 @@ def thing(name, lat=None, reference=""):
 )
 def test_two_descriptions_are_alike_only_if_nothing_tells_them_apart(one, other, is_alike):
     assert engine.are_alike(one, other) == engine.are_alike(other, one) == is_alike
+
+
+def test_a_plan_made_afterwards_prints_who_is_exposed_for_its_staff_only(fetched):
+    fetched.save()
+    fetched.answer(ANSWERS | {"contacts": {}})
+    staff, public = (
+        str(list(annexes.list_map_parts(content.load_plan_content(fetched.plan, is_staff=each), [])))
+        for each in (True, False)
+    )
+    assert "Rue du Quai (2)" in staff and NURSERY in staff and "Rue du Quai (2)" not in public
+    assert "Rue du Quai (2)" in fetched.client.get(f"/plans/{fetched.plan.slug}/map/").text
+    assert Person.objects.filter(public_phone="17").exists() and not fetched.lines()

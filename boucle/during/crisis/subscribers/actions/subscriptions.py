@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, field
 from datetime import date, timedelta
+from typing import Any
 
 from django.conf import settings
 from django.db import transaction
@@ -20,6 +21,7 @@ from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.during.mutual_aid.register import names, remarks
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -27,6 +29,7 @@ from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue, receive
+from boucle.foundation.territories.addresses import coverage
 from boucle.foundation.territories.models import Territory
 
 MAX_CODES_A_DAY = 5  # to one number or address
@@ -226,3 +229,15 @@ def purge_unconfirmed() -> int:
     return remove_subscribers(
         AlertSubscriber.objects.filter(confirmed_at=None, created_at__lt=clock.now() - queries.CODE_VALIDITY)
     )
+
+
+def locate_subscribers(**kwargs: Any) -> None:
+    """Give a point to those who signed up before their commune's addresses were loaded."""
+    waiting = AlertSubscriber.objects.filter(lat=None).exclude(address="")
+    for territory in Territory.objects.filter(pk__in=waiting.values("territory")):
+        locator, located = coverage.Locator(territory), []
+        for subscriber in waiting.filter(territory=territory).only("address"):
+            if position := locator.locate(subscriber.address, territory):
+                subscriber.lat, subscriber.lon = position.lat, position.lon
+                located.append(subscriber)
+        bulk_update(located, ["lat", "lon"])
