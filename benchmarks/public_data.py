@@ -8,12 +8,14 @@ python -m benchmarks.public_data
 
 import gzip
 import math
-import resource
+import os
+import threading
 import time
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from benchmarks import figures, ground
+from benchmarks import after_alert, figures, ground
 
 CODE, LAT, LON = "93010", 48.909, 2.485
 ADDRESSES, OWN_ADDRESSES, SHAPES, CORNERS = 250_000, 2500, 900, 200
@@ -61,6 +63,13 @@ def build_answers() -> Any:
     )
 
 
+def watch_memory(samples: list[float]) -> None:
+    while True:
+        with suppress(OSError, IndexError):  # a parser ended meanwhile
+            samples.append(after_alert.measure_memory(os.getpid()))
+        time.sleep(0.1)
+
+
 def main() -> None:
     addresses = build_addresses()
     ground.setup_database("public_data", fresh=True)
@@ -72,6 +81,8 @@ def main() -> None:
     Territory.objects.filter(pk=contributions.commune().pk).update(code=CODE, lat=LAT, lon=LON, is_open=True)
     with publishers.serve(build_answers()) as server:
         server.pages[f"{publishers.PATHS['french addresses']}/adresses-93.csv.gz"] = web.Reply(addresses)
+        samples: list[float] = []
+        threading.Thread(target=watch_memory, args=[samples], daemon=True).start()
         started = time.perf_counter()
         for dataset in Dataset:
             queue.request_load(dataset=dataset)
@@ -81,8 +92,7 @@ def main() -> None:
     if failed := list(DatasetLoad.objects.exclude(status=LoadStatus.DONE).values_list("dataset", "message")):
         raise SystemExit(f"Not loaded: {failed}")
     figures.report("nine sources loaded", seconds, "s", at_most=MAX_SECONDS)
-    peak = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024
-    figures.report("memory, with the local server's and without the parsers'", peak, "MiB", at_most=MAX_MEBIBYTES)
+    figures.report("peak memory, with the parsers and the local server", max(samples), "MiB", at_most=MAX_MEBIBYTES)
 
 
 if __name__ == "__main__":

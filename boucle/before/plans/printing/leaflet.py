@@ -21,7 +21,7 @@ from boucle.before.plans.printing import calls, parts
 from boucle.before.plans.printing.content import NumberedSection, PlanContent
 from boucle.before.plans.zones import drawing
 from boucle.before.town.enums import Content
-from boucle.before.town.exposure.queries import list_disasters
+from boucle.before.town.exposure.queries import describe_unmapped, list_disasters
 from boucle.before.town.models import Disaster, Refuge, Risk
 from boucle.commons.maps.queries.drawing import PlanMap
 from boucle.foundation.core import clock, formatting
@@ -76,7 +76,7 @@ class Leaflet:
     numbers: Sequence[Sequence[str]]  # name, number
     disasters: Sequence[tuple[str, str]]  # kind, how often and when last
     map: PlanMap | None
-    has_zones: bool
+    unmapped: str  # a warning
 
 
 def is_dicrim(plan: Plan) -> bool:
@@ -114,7 +114,7 @@ def build_leaflet(whole_plan: PlanContent) -> Leaflet:
         numbers=[*hall, *calls.load_model(whole_plan)["numbers"]],
         disasters=_summarise_disasters(list_disasters(whole_plan.plan.territory)),
         map=drawn if drawn and (zones or drawn.has_streets) else None,  # not a blank box
-        has_zones=bool(zones),
+        unmapped=describe_unmapped(whole_plan.plan.territory, zones),
     )
 
 
@@ -165,8 +165,8 @@ def _list_map_parts(leaflet: Leaflet) -> Iterator[Part]:
         image,
         Paragraph(" · ".join(f"({mark})\u00a0{name}" for mark, name, _kind in drawn.legend), "note"),
     ]
-    if not leaflet.has_zones:
-        blocks.append(Paragraph(_("No hazard zone is mapped here. This does not mean that there is no risk."), "note"))
+    if leaflet.unmapped:
+        blocks.append(Paragraph(leaflet.unmapped, "note"))
     yield Part(_("Places and hazard zones"), blocks=blocks, is_unbroken=True)
 
 

@@ -103,8 +103,8 @@ def _choose_model(kind: FindingKind) -> type[Target]:
 
 
 def _build_draft(model: type[Target], line: Suggestion, facts: Facts) -> editing.EntryDraft:
-    """New records are private: a published plan shows nothing that the town did not choose to show."""
-    fields = _build_fields(model, facts) | {"source": line.source[:200], "is_open": False}
+    """Sensitive sites are private, as in the questionnaire. Residents need to know the shelters."""
+    fields = _build_fields(model, facts) | {"source": line.source[:200], "is_open": model is Refuge}
     if model is Stake:
         fields["variety"] = queries.VARIETIES[line.kind]
     return editing.EntryDraft(fields, _build_contact(model, facts))
