@@ -23,7 +23,7 @@ def test_a_published_fiche_goes_offline_when_its_row_becomes_confidential(bron, 
         {"Abri": "confidentiel", "Foyer": "liste rouge", "Gîte": "à garder secret"},
     )
     publish(bron, user, dict.fromkeys([*notes, "Maison"], ""))
-    report = publish(bron, user, {**notes, "Maison": "parking et jardin privés"})
+    report = publish(bron, user, {**notes, "Maison": "privé"})
     assert (report.count("hors ligne"), report.count("reste en ligne")) == (3, 1)
     pages = {
         each.title: client.get(reverse("initiatives:fiche", args=[each.reference])).status_code

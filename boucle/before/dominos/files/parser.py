@@ -1,6 +1,5 @@
 """Parse inventory files into unsaved rows and row errors."""
 
-import re
 from typing import Any, BinaryIO
 
 from django.utils.translation import gettext as _
@@ -20,22 +19,23 @@ from boucle.before.dominos.files.parsed_rows import (
 from boucle.before.dominos.models import Inventory, Service
 from boucle.before.dominos.models.provenance import SERVICE_FIGURES
 from boucle.before.dominos.queries import figures
+from boucle.commons.imports import columns as vocabulary
 from boucle.foundation.core import errors, text, tiles
 from boucle.foundation.files.cells import numbers, scalars
+from boucle.foundation.files.cells.confidentiality import is_confidential
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
 
 SERVICE_ALIASES = reading.HEADER_ALIASES | SOURCE_ALIASES | table_reader.build_aliases({
-    "lat": "latitude|y",
-    "lon": "longitude|lng|long|x",
-    "address": "adresse|adresse postale|rue",
-    "postcode": "code postal|cp",
+    "lat": vocabulary.LATITUDE,
+    "lon": vocabulary.LONGITUDE,
+    "address": vocabulary.STREET,
+    "postcode": vocabulary.POSTAL_CODE,
     "open": "ouvert|publiable|diffusable|visible du public",
     "confidential": "confidentiel|confidentielle|confidentialite|site confidentiel|sensible|site sensible|secret|prive"
     "|private|ne pas publier|ne pas diffuser|diffusion restreinte",
 })  # fmt: skip
-CONFIDENTIAL = re.compile(r"(?<!non )(?<!pas )confidenti|ne pas (publier|diffuser)|diffusion restreinte", re.IGNORECASE)
 MARKED_PRIVATE = errors.gettext_noop(
     "“%(id)s” is kept private: the file marks it as confidential, or is unclear (“%(value)s”)."
 )
@@ -238,7 +238,7 @@ def _find_private_mark(cells_by_column: dict[str, str]) -> str:
     """Return the cell that says that a service is, or may be, confidential. Return "" if there is none."""
     for column, cell in cells_by_column.items():
         answer = scalars.parse_boolean(cell)
-        is_marked = answer is not False if CONFIDENTIAL.search(column) else CONFIDENTIAL.search(cell)
+        is_marked = answer is not False if is_confidential(column) else is_confidential(cell)
         if cell and (is_marked or (column == "open" and scalars.parse_consent(cell) is None)):
             return cell[:60]
     return ""

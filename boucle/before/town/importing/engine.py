@@ -5,16 +5,10 @@ from collections.abc import Mapping, Sequence
 from itertools import takewhile
 
 from boucle.commons.imports import columns as vocabulary
+from boucle.commons.opendata.engine import column_content, synonyms
 from boucle.foundation.files.engine.headers import is_private_header, normalize_header
 
-NAME_HEADERS = f"{vocabulary.NAME}|intitule|libelle|designation|denomination"
-SITE_HEADERS = "etablissement|nom de l'etablissement|structure|raison sociale|site|nom du site|batiment|enseigne"
-ADDRESS_HEADERS = f"{vocabulary.ADDRESS}|lieu|emplacement"
-POINT_HEADERS = "coordonnees|point|gps|coordinates|geo point"
-PEOPLE_HEADERS = (
-    "personnes|people|effectif|capacite|nombre de personnes|effectifs|capacite d'accueil"
-    "|eleves residents|eleves|residents|nombre d'eleves|nombre de residents"
-)
+SITE_HEADERS = "site|batiment"
 PEOPLE_WORDS = frozenset("effectif eleves residents enfants personnes occupants patients".split())
 COUNT_WORDS = frozenset("nb nbr nbre nombre de ou et".split())
 SHIFT_WORDS = frozenset({"jour", "nuit", "max", "maximum", "total"})
@@ -27,14 +21,22 @@ DEPUTY_FIELDS = {"deputy_name": "deputy_phone", "second_deputy_name": "second_de
 FULL_PHONE_NUMBER = re.compile(r"(\+3[23]\s?|0)?[1-9]([\s./-]?\d){8}|0[1-9]([\s./-]?\d){7}")
 NO_PHONE = re.compile(r"(sur )?liste rouge|neant|aucun|non|nc|non communique|inconnu|pas de \w+|")
 DATED_QUANTITY = re.compile(r"(?:quantite|qte|nombre|nb|stock|quantity) (?:en )?(20\d\d)")
-POSITION_WORDS = (frozenset({"lat", "latitude", "y"}), frozenset({"lon", "long", "lng", "longitude", "x"}))
-SYSTEM_WORDS = frozenset("coord coordonnee coordonnees gps wgs wgs84 84 lambert lambert93 l93 93 72 2008".split())
 ADDRESS_FIELDS = ("address", "place")
-HOUSE_NUMBER_HEADERS, TOWN_HEADERS = ("n", "no", "numero"), ("cp", "code postal", "commune", "ville", "localite")
+TOWN_HEADERS = frozenset(f"{vocabulary.POSTAL_CODE}|{vocabulary.COMMUNE}".split("|"))
+POINT_TARGETS = ("lat", "lon", "point")
+# The field that each target of a listing fills, if the content type has it.
+LISTING_FIELDS = {
+    "title": ("name",),
+    "address": ADDRESS_FIELDS,
+    **dict.fromkeys(POINT_TARGETS, ("point",)),
+    "theme": ("variety",),
+    "public_phone": ("contact_phone",),
+    "public_email": ("contact_email",),
+}
 CONTACT_HEADERS = {
     "contact_first_name": vocabulary.FIRST_NAME,
-    "contact_name": f"nom du contact|contact|personne|{vocabulary.FULL_NAME}|titulaire|responsable"
-    "|nom du responsable|referent|nom du referent|gardien|detenteur des cles|personne a contacter"
+    "contact_name": f"personne|{vocabulary.FULL_NAME}|titulaire|{vocabulary.CONTACT_NAME}"
+    "|nom du responsable|nom du referent|gardien|detenteur des cles"
     "|directeur|directrice|directeur/trice|chef d'etablissement|gerant|exploitant",
     "contact_phone": f"{vocabulary.PRIVATE_PHONE}|telephone portable|tel mobile"
     "|portable perso|portable personnel|tel perso",
@@ -44,11 +46,11 @@ CONTACT_HEADERS = {
 # Accepted headers by content type and field, separated by "|". The first one found in the file is used.
 HEADERS: Mapping[str, Mapping[str, str]] = {
     "stakes": {
-        "name": f"{NAME_HEADERS}|enjeu|{SITE_HEADERS}",
+        "name": f"enjeu|{vocabulary.PLACE_NAME}|{SITE_HEADERS}",
         "variety": TYPE_HEADERS,
-        "address": ADDRESS_HEADERS,
-        "point": POINT_HEADERS,
-        "people": PEOPLE_HEADERS,
+        "address": vocabulary.ADDRESS,
+        "point": vocabulary.POINT,
+        "people": vocabulary.PEOPLE,
         "need": "besoin|besoins|need|priorite",
         **CONTACT_HEADERS,
     },
@@ -73,23 +75,25 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "contact_name": f"{CONTACT_HEADERS['contact_name']}|{vocabulary.NAME}",
     },
     "means": {
-        "name": f"materiel|moyen|equipement|{NAME_HEADERS}|vehicule|vehicules|engin|enseigne",
+        "name": f"materiel|moyen|equipement|{vocabulary.NAME}|designation|libelle|vehicule|vehicules|engin"
+        f"|{vocabulary.PLACE_NAME}",
         "variety": TYPE_HEADERS,
-        "quantity": "quantite|nombre|qte|quantity|nb|nombre disponible|quantite disponible|qte disponible"
+        "quantity": f"{vocabulary.QUANTITY}|nombre disponible|quantite disponible|qte disponible"
         "|nombre total|quantite totale|qte totale",
         "ownership": "propriete|appartenance|statut|ownership",
         "holder": "detenteur|proprietaire|service|organisme|holder|fournisseur",
-        "place": f"{ADDRESS_HEADERS}|site|depot|place|lieu de stockage|stockage|localisation|lieu de remisage",
-        "point": POINT_HEADERS,
+        "place": f"{vocabulary.ADDRESS}|site|depot|place|lieu de stockage|stockage|localisation|lieu de remisage",
+        "point": vocabulary.POINT,
         "minutes": "minutes|delai|delai en minutes|delai (min)",
         "remark": "etat|condition|observations|observation|remarques|remarque|commentaires|commentaire|notes|remarks",
         **CONTACT_HEADERS,
     },
     "refuges": {
-        "name": f"{NAME_HEADERS}|salle|{SITE_HEADERS}",
-        "address": ADDRESS_HEADERS,
-        "point": POINT_HEADERS,
-        "seats": "places|places assises|capacite assis|capacite assise|seats|capacite|capacite d'accueil|accueil",
+        "name": f"{vocabulary.NAME}|salle|{vocabulary.PLACE_NAME}|{SITE_HEADERS}",
+        "address": vocabulary.ADDRESS,
+        "point": vocabulary.POINT,
+        "seats": f"places|places assises|capacite assis|capacite assise|seats|{vocabulary.CAPACITY}|accueil"
+        "|nombre de personnes",
         "beds": "lits|couchages|capacite couchage|capacite couches|beds|lits de camp"
         "|hebergement|capacite d'hebergement|places d'hebergement|nombre de lits|nb lits|nb de lits",
         "hours_without_power": "autonomie|heures|autonomie en heures|hours|autonomie du groupe"
@@ -100,7 +104,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
 }
 
 
-def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]:
+def guess_column_mapping(columns: Sequence[str], content: str, rows: column_content.Rows = ()) -> dict[str, str]:
     """Map each column, in file order, to a field or "". A few fields, such as phones, take several columns."""
     folded = {column: _list_words(column) for column in columns}
     fields_by_column: dict[str, str] = {}
@@ -124,22 +128,40 @@ def guess_column_mapping(columns: Sequence[str], content: str) -> dict[str, str]
     if content == "directory" and "contact_name" in fields and "deputy_name" not in fields:
         # Without another column of names, “Adjoint” names the row's own person, a deputy mayor.
         fields_by_column |= {each: "deputy_name" for each in columns if folded[each] in ({"adjoint"}, {"adjointe"})}
+    if content == "refuges" and "name" not in fields:
+        fields_by_column |= {each: "name" for each in columns if folded[each] == {"lieu"}}
+    if content != "directory":
+        fields_by_column = _complete_as_listings(fields_by_column, columns, content, rows)
     fields_by_column |= _find_address_parts(columns, fields_by_column)
-    position = [each for words in POSITION_WORDS for each in columns if _names_axis(each, words)]
-    if len(position) == 2 and "point" in HEADERS[content] and "point" not in fields:
-        fields_by_column |= dict.fromkeys(position, "point")
     if "people" in HEADERS[content]:
         fields_by_column |= {each: "people" for each in columns if folded[each] - SHIFT_WORDS == {"effectif"}}
     if "people" in HEADERS[content].keys() - fields_by_column.values():
         counts = [each for each in columns if (words := folded[each] - COUNT_WORDS) and words <= PEOPLE_WORDS]
         fields_by_column |= dict.fromkeys(counts[:1], "people")
-    if content == "refuges" and "name" not in fields:
-        fields_by_column |= {each: "name" for each in columns if folded[each] == {"lieu"}}
     if "quantity" in HEADERS[content].keys() - fields:
         fields_by_column |= dict.fromkeys(_find_latest_quantity(columns), "quantity")
     if "quantity" in fields_by_column.values():
         fields_by_column |= {each: "quantity" for each in columns if folded[each] == {"unite"}}
     return {column: fields_by_column.get(column, "") for column in columns}
+
+
+def _complete_as_listings(
+    own: Mapping[str, str], columns: Sequence[str], content: str, rows: column_content.Rows
+) -> dict[str, str]:
+    """Fill the missing fields from the columns that an import of listings would use, so that one file serves both."""
+    guessed = column_content.guess_mapping(columns, rows, synonyms.HEADERS)
+    guessed = {each: target for each, target in guessed.items() if not is_private_header(each)}
+    axes = [each for each in guessed if guessed[each] in ("lat", "lon")]
+    position = axes if len(axes) == 2 else [each for each in guessed if guessed[each] == "point"]
+    guessed = {each: target for each, target in guessed.items() if each in position or target not in POINT_TARGETS}
+    fields = {each: field for each, field in own.items() if field != "point" or not position}
+    if "name" not in fields.values():  # “Lieu” is the name when another column gives the address
+        fields = {each: field for each, field in fields.items() if guessed.get(each) != "title"}
+    missing = HEADERS[content].keys() - fields.values()
+    for column, target in guessed.items():
+        for field in missing.intersection(LISTING_FIELDS.get(target, ())):
+            fields.setdefault(column, field)
+    return fields
 
 
 def _find_latest_quantity(columns: Sequence[str]) -> list[str]:
@@ -148,13 +170,8 @@ def _find_latest_quantity(columns: Sequence[str]) -> list[str]:
     return [years[max(years)]] if years else []
 
 
-def _names_axis(column: str, axis_words: frozenset[str]) -> bool:
-    words = _list_words(column) - SYSTEM_WORDS
-    return bool(words) and words <= axis_words
-
-
 def is_longitude(column: str) -> bool:
-    return bool(_list_words(column) & POSITION_WORDS[1])
+    return not _list_words(column).isdisjoint(vocabulary.LONGITUDE.split("|"))
 
 
 def add_phone_columns(mapping: Mapping[str, str], samples: Mapping[str, Sequence[str]]) -> dict[str, str]:
@@ -204,7 +221,7 @@ def _find_address_parts(columns: Sequence[str], fields: Mapping[str, str]) -> di
     parts: dict[str, str] = {}
     for index, column in enumerate(columns):
         if fields.get(column) in ADDRESS_FIELDS:
-            is_numbered = index > 1 and names[index - 1] in HOUSE_NUMBER_HEADERS
+            is_numbered = index > 1 and names[index - 1] in vocabulary.HOUSE_NUMBER.split("|")
             after = takewhile(lambda each: normalize_header(each) in TOWN_HEADERS, columns[index + 1 :])
             parts |= dict.fromkeys([*columns[index - is_numbered : index], *after], fields[column])
     return parts
@@ -215,7 +232,8 @@ def is_plain_phone_header(column: str) -> bool:
 
 
 def list_headers(content: str) -> list[str]:
-    return [normalize_header(header) for headers in HEADERS[content].values() for header in headers.split("|")]
+    names = [*HEADERS[content].values(), vocabulary.LATITUDE, vocabulary.LONGITUDE, vocabulary.COMMUNE]
+    return [normalize_header(header) for headers in names for header in headers.split("|")]
 
 
 def find_choice(text: str, choices: Mapping[str, Sequence[str]]) -> str:

@@ -20,6 +20,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_ROWS = 2000
+SAMPLE_ROWS = 50
 
 
 def import_entries(*, entry_set: EntrySet, file: BinaryIO, **options: Any) -> EntryReport:
@@ -116,8 +117,9 @@ def read_sheet(file: BinaryIO, content: str, worksheet: str = "") -> sheets.Shee
 
 
 def guess_mapping(sheet: sheets.Sheet, content: str) -> dict[str, str]:
-    samples = files_queries.collect_samples([row.cells for row in sheet.rows], sheet.table.columns)
-    return engine.add_phone_columns(engine.guess_column_mapping(sheet.table.columns, content), samples)
+    columns, rows = sheet.table.columns, [row.cells for row in sheet.rows]
+    guessed = engine.guess_column_mapping(columns, content, rows[:SAMPLE_ROWS])
+    return engine.add_phone_columns(guessed, files_queries.collect_samples(rows, columns))
 
 
 def _format_missing_column(type_: EntryType, mapping: Mapping[str, str]) -> str:

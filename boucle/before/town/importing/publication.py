@@ -9,11 +9,11 @@ from django.utils.translation import gettext as _
 
 from boucle.before.town.enums import NEVER_OPEN_STAKES
 from boucle.before.town.importing.row_parser import ParsedRow
-from boucle.commons.opendata.engine import cells, privacy
+from boucle.commons.opendata.engine import cells, privacy, synonyms
 from boucle.foundation import files
 from boucle.foundation.core import text
 from boucle.foundation.files.cells import confidentiality, scalars
-from boucle.foundation.files.engine.headers import ROLE_WORDS, is_private_header
+from boucle.foundation.files.engine.headers import ROLE_WORDS
 
 # In a shelter's access field, the mere word is enough.
 PRIVATE_ACCESS = re.compile(r"\b(cl[ée]f?s?|code|digicode|badge)\b", re.IGNORECASE)
@@ -21,9 +21,8 @@ HOME = re.compile(
     r"^(familles?|epoux|consorts|domicile)\b|\b(chez|particuliers?|habitant|chambres? d.amis?|nounou)\b"
     r"|\bassistante?s? (maternel|familial)"
 )
-CONFIDENTIAL = re.compile(r"\b(confidenti|non (publi|diffus|communi)|ne pas (publi|diffus|communi|affich))")
-CONFIDENTIAL_SERVICE = re.compile(r"\b(ecoute|accueil|entretien)s? (anonymes? et )?confidenti")
-# A column is harmless if its header has one of these words. Text in any other ignored column keeps the row private.
+SENTENCE = re.compile(r"\b[a-zà-ÿ]{2,} [a-zà-ÿ]{2,}\b")  # codes and proper names have no two words in lower case
+# A column is harmless if its header has one of these words.
 NEUTRAL_WORDS = ROLE_WORDS | frozenset(
     "cuisine douche douches sanitaires wc toilettes parking pmr chauffage electrogene inondable surface capacite"
     " commune ville cp quartier".split()
@@ -51,7 +50,7 @@ class PublicationCheck:
     def find_file_refusal(self, row: files.Row) -> str:
         """Return a note if the file forbids publishing the row, or "". A blank consent cell counts as a no."""
         answers = {**row.cells, **{column: "" for column in self.flags if column not in row.cells}}
-        confidential = (column for column, cell in row.cells.items() if _is_confidential(cell))
+        confidential = (column for column, cell in row.cells.items() if confidentiality.is_confidential(cell))
         column = cells.find_excluding_column(answers, self.flags) or next(confidential, "")
         return _format_private_note(column, answers[column]) if column else ""
 
@@ -73,27 +72,27 @@ class PublicationCheck:
         return bool(
             privacy.find_personal_text(shown, self.country)
             or privacy.is_person_name(data.get("name", ""))
-            or any(HOME.search(text.fold(value)) or is_private_header(value) for value in shown)
+            or any(HOME.search(text.fold(value)) or confidentiality.find_mark(value) for value in shown)
             or PRIVATE_ACCESS.search(data.get("access", ""))
         )
 
     def is_free_text(self, column: str, cell: str) -> bool:
         """Return whether a cell holds text that could be sensitive or could forbid publication.
 
-        This is the case for the `need` field, and for text in most columns that are not imported.
+        This is the case for the `need` field, and for a mark, a remark or a sentence in a column that is not imported.
         """
         if field := self.columns.get(column):
             return field == "need"
         is_understood = column in self.flags and scalars.parse_consent(cell) is not None
         if is_understood or NEUTRAL_WORDS.intersection(text.tokenize(column)):
             return False
-        return any(map(str.isalpha, cell)) or scalars.parse_boolean(cell) is not None
-
-
-def _is_confidential(cell: str) -> bool:
-    return bool(
-        confidentiality.find_request(cell) or CONFIDENTIAL.search(CONFIDENTIAL_SERVICE.sub("", text.fold(cell)))
-    )
+        header = files.normalize_header(column)
+        if confidentiality.find_mark(cell, column):
+            return True
+        if confidentiality.SECTOR_HEADER.search(header) or synonyms.GEOCODING_HEADER.search(header):
+            return False
+        is_remark = synonyms.REMARK_HEADER.search(header) or cells.is_about_publication(header)
+        return bool(is_remark or SENTENCE.search(cell))
 
 
 def _format_private_note(column: str, cell: str) -> str:

@@ -13,6 +13,7 @@ from boucle.before.town.enums import Content, MeansType
 from boucle.before.town.importing import engine, keywords
 from boucle.before.town.records import on_call
 from boucle.commons.opendata.engine import privacy
+from boucle.commons.opendata.engine.cells import normalize_degrees, normalize_point
 from boucle.foundation import files
 from boucle.foundation.core import phones, text
 from boucle.foundation.files import queries as files_queries
@@ -116,6 +117,7 @@ class RowParser:
         for name, columns in self.columns_by_field.items():
             cells = [row.cells[column] for column in columns if column in row.cells]
             cells = [line for cell in cells for line in cell.splitlines()] if name == "on_call" else cells
+            cells = [normalize_degrees(normalize_point(cell)) for cell in cells] if name == "point" else cells
             if name == "people" and len(cells) > 1:  # day and night counts: keep the larger
                 counts = [self.parse_cell(each, name, row.cells.get(each, ""), parsed.notes) for each in columns]
                 parsed.data[name] = max(counts, key=lambda count: int(count or -1))

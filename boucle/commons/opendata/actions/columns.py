@@ -52,9 +52,12 @@ class ColumnGuesser:
         return rivals
 
     def _guess_from_words(self) -> dict[str, str]:
-        own = [each for each in self.columns if each != _(HEADING_COLUMN)]
-        guessed = mapping.guess_columns(self.columns, self.targets)
-        return column_content.complete_mapping(guessed, own, self.sample, self.targets)
+        guessed = column_content.guess_mapping(self.columns, self.sample, self.targets)
+        if self.run.territory.country == "FR" and "commune" not in guessed.values():
+            return guessed
+        # Five digits under an unknown header may be an identifier. In Belgium, or beside a commune, they are left out.
+        named = [*_filter_commune_headers(guessed), *mapping.guess_columns(self.columns, self.targets)]
+        return {each: target for each, target in guessed.items() if target != synonyms.POSTAL_CODE or each in named}
 
     def _list_free(self, guessed: Mapping[str, str]) -> list[str]:
         return [

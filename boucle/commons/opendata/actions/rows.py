@@ -179,12 +179,13 @@ class RowImporter:
         The fiche stays online if the wording is ambiguous (“interne”, “privé”) or an earlier import already flagged it.
         """
         surrounding_text = (str(values.get("said", "")) for _message, values in self.run.notes)
-        words = confidentiality.find_hint(" | ".join([*row.cells.values(), *surrounding_text]))
+        marks = [confidentiality.find_row_mark(row.cells), *map(confidentiality.find_mark, surrounding_text)]
+        words = min(filter(None, marks), key=confidentiality.is_weak_mark, default="")
         warning = _("The file may mark this row as confidential (“%(words)s”).") % {"words": words or "…"}
         fiche, effect = result.contribution, _("A referent decides whether to publish it.")
         if fiche and fiche.state == State.PUBLISHED:
             was_reviewed = ImportRow.objects.filter(contribution=fiche, problem=ImportRow.SECRET).exclude(digest="")
-            is_kept = confidentiality.is_weak_hint(words) or was_reviewed.exists()
+            is_kept = confidentiality.is_weak_mark(words) or was_reviewed.exists()
             effect = _("Its listing stays online: check it.") if is_kept else self.writer.withdraw(fiche)
         return replace(result, message=f"{warning} {effect} {result.message}".strip())
 

@@ -133,7 +133,7 @@ def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
 def _get_review_flag(row: files.Row) -> str:
     if row.is_withdrawn:
         return ImportRow.WITHDRAWN
-    return ImportRow.SECRET if confidentiality.find_hint(" | ".join(row.cells.values())) else ""
+    return ImportRow.SECRET if confidentiality.find_row_mark(row.cells) else ""
 
 
 def _flag_confidential_rows(run: ImportRun, table: files.Table) -> None:
@@ -142,10 +142,10 @@ def _flag_confidential_rows(run: ImportRun, table: files.Table) -> None:
     A cell comment such as “confidentiel” flags its own row. The same word in a title, a footer or the worksheet's name
     flags every row.
     """
-    hints = [note for note in table.notes if confidentiality.find_hint(note.values.get("said", ""))]
+    hints = [note for note in table.notes if confidentiality.find_mark(note.values.get("said", ""))]
     lines = {note.values.get("line", 0) for note in hints}
     rows = run.rows.filter(problem="")
-    if confidentiality.find_hint(table.worksheet) or (lines and run.rows.filter(number__in=lines).count() < len(lines)):
+    if confidentiality.find_mark(table.worksheet) or (lines and run.rows.filter(number__in=lines).count() < len(lines)):
         rows.update(problem=ImportRow.SECRET)
     elif lines:
         rows.filter(number__in=lines).update(problem=ImportRow.SECRET)

@@ -15,6 +15,7 @@ DEGREES = re.compile(r"[-+−–]?\d{1,3}[.,]\d{3,}")
 PAIR = re.compile(rf"{DEGREES.pattern}[,; ]+{DEGREES.pattern}")
 MACHINE_TEXT = re.compile(rf"""\[?\{{\s*["']|\[\[|(MULTI)?(POINT|POLYGON|LINESTRING) ?\([-(\d]|{PAIR.pattern}""")
 HOUSE_NUMBER = re.compile(r"\d{1,4}(?: ?[a-z]{1,3}|[-/]\d{1,4})?", re.IGNORECASE)
+STREET_GRADE = re.compile(rf"((numero|plaque|centre|milieu) (de |dans )?(la )?)?{synonyms.STREET.pattern}")
 CAPACITY_HEADER = re.compile(r"\b(capacite|capacity|places|lits)\b")
 OFFICIAL_CODE_HEADER = re.compile(r"\b(insee|ins|nis|code commune)\b")
 PLACE_HEADERS = (synonyms.HEADER_PATTERNS["commune"], synonyms.HEADER_PATTERNS["postal_code"], OFFICIAL_CODE_HEADER)
@@ -25,7 +26,9 @@ def is_mostly(test: Callable[[str], object], cells: Sequence[str]) -> bool:
 
 
 def is_street(cell: str) -> bool:
-    return synonyms.STREET.search(text.fold(cell)) is not None
+    """Return whether the cell names a street. “Rue” and “Numéro de rue” are a geocoder's grades."""
+    folded = " ".join(text.tokenize(cell))
+    return bool(synonyms.STREET.search(folded)) and not STREET_GRADE.fullmatch(folded)
 
 
 def is_plausible_capacity(cell: str) -> bool:

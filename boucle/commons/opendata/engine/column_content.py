@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 
 from boucle.commons.opendata.engine import checks, schedules, synonyms
+from boucle.commons.opendata.engine.mapping import guess_columns
 from boucle.foundation import files
 from boucle.foundation.core import text
 
@@ -22,6 +23,12 @@ CONTENT_PATTERNS = {
     "postal_code": re.compile(r"^\d{5}$"),
     "address": re.compile(rf"^\d+\w{{0,3}},? (?:\w+ )?{synonyms.STREET.pattern}|^{synonyms.STREET.pattern}.*\d"),
 }
+
+
+def guess_mapping(columns: Sequence[str], rows: Rows, targets: Collection[str]) -> dict[str, str]:
+    """Map the columns that are recognised, by their header or else by their cells, to one of the targets."""
+    own = [each for each in columns if each not in synonyms.HEADING_COLUMNS]
+    return complete_mapping(guess_columns(columns, targets), own, rows, targets)
 
 
 def complete_mapping(

@@ -81,10 +81,7 @@ def _guess_contact_columns(folded: Mapping[str, str]) -> dict[str, str]:
             rest = source - synonyms.PERSON_WORDS
             reach = "phone" if rest & synonyms.PHONE_WORDS else "email" if rest & synonyms.EMAIL_WORDS else "name"
             guessed[column] = f"contact_{reach}" if reach != "name" or rest <= {*synonyms.NAME_WORDS, "par"} else ""
-        elif SECOND_NAME.fullmatch(column) or (
-            has_first_names
-            and (name in synonyms.FIRST_NAME_HEADERS or name in ("nom", "name", "last name", "nom de famille"))
-        ):
+        elif SECOND_NAME.fullmatch(column) or (has_first_names and name in synonyms.PERSON_NAME_HEADERS):
             guessed[column] = "contact_name"
     return guessed
 

@@ -17,25 +17,21 @@ CONTACTS = ("contact_name", "contact_email", "contact_phone", "contact_street")
 # The folded headers of each target. The first one found in the file is used.
 HEADERS: dict[str, str] = {
     "id": "id|identifiant|uuid|code|ref|reference|numero|n|no|id structure|key|cle|pivot|id fiche",
-    "title": "titre|title|nom de l initiative|nom initiative|nom de l action|nom du lieu|nom du service|intitule|nom"
-    "|name|denomination|libelle|titre de la fiche|bf titre|nom de la structure|nom structure|nom de l association"
-    "|nom association|label|raison sociale|enseigne|initiative|action|structure|association|organisme|etablissement"
-    "|objet|designation|materiel|equipement|vehicule|activite|service",
+    "title": "titre|title|nom de l initiative|nom initiative|nom de l action|titre de la fiche|bf titre"
+    f"|{columns.PLACE_NAME}|nom de l association|nom association|label|initiative|action|association|organisme"
+    "|objet|materiel|equipement|vehicule|activite|service",
     "text": "description|descriptif|texte|text|presentation|presentation resume|presentation detail|resume|detail"
     "|descriptionmore|commitment|details|contenu|objet|abstract|activite|activites"
     "|summary|quoi|materiel|besoins",
     "theme": "theme|themes|thematique|thematiques|taxonomie|categorie|categories|category|categoriesfull|rubrique"
     "|domaine|type|secteur|taxonomy|services|typologie|famille|domaine d activite",
     "keywords": "etiquettes|tags|mots cles|motscles|keywords|labels|mot cle",
-    "address": f"{columns.ADDRESS}|voie|addr housenumber|addr street|adresse complete|lieu|street|adresse postale"
-    "|complement adresse|numero et voie|street address|streetaddress|endroit|ou|location",
-    "postal_code": "code postal|cp|postal code|postcode|zip|zip code|postalcode|addr postcode|codepostal",
-    "commune": "commune|ville|city|town|nom commune|localite|municipality|addr city|code insee|insee|code commune"
-    "|nom de la commune|municipalite|addresslocality|commune code insee",
-    "point": "coordonnees|point|geo|geo point|geo point 2d|coordonnees gps|gps|coordinates|position|geopoint|latlon"
-    "|localisation gps",
-    "lat": f"{columns.LATITUDE}|lat wgs84|y wgs84|latitude wgs84|bf latitude",
-    "lon": f"{columns.LONGITUDE}|lon wgs84|x wgs84|longitude wgs84|bf longitude",
+    "address": f"{columns.ADDRESS}|addr housenumber|addr street|complement adresse|ou",
+    "postal_code": columns.POSTAL_CODE,
+    "commune": f"{columns.COMMUNE}|{columns.COMMUNE_CODE}",
+    "point": columns.POINT,
+    "lat": columns.LATITUDE,
+    "lon": columns.LONGITUDE,
     "hours": "opening hours|openhours|openhoursmoreinfos|openhours more infos|horaires|horaire|hours"
     "|horaires ouverture|horaires d ouverture|heures d ouverture|horaires accueil|jours et horaires|ouverture|quand",
     "starts_on": "debut|date debut|date de debut|start|start date|starts on|du|a partir du",
@@ -45,11 +41,11 @@ HEADERS: dict[str, str] = {
     "organisation": "organisation|organisme|porteur|association|structure|operator|organization|organisateur"
     "|nom du porteur|porteur de projet|nom de la structure|nom structure|nom de l association|nom association"
     "|structure parente|porte par",
-    "public_phone": f"{columns.PHONE}|telephone public|numero de telephone|{columns.LANDLINE}|num tel|contact phone",
+    "public_phone": f"{columns.PHONE}|telephone public|{columns.LANDLINE}|contact phone",
     "public_email": f"{columns.EMAIL}|courriels|courriel public|contact email",
     "public_url": "site|site web|site internet|url|website|web|lien|page web|page|facebook|adresse du site"
     "|site ou page facebook|contact website",
-    "contact_name": "contact|nom du contact|personne contact|referent|responsable|interlocuteur",
+    "contact_name": columns.CONTACT_NAME,
     "contact_email": "courriel prive|email prive|email du contact|mail contact|courriel contact|email contact",
     "contact_phone": columns.PRIVATE_PHONE,
     "source": "source|provenance|origine des donnees|producteur",
@@ -60,12 +56,13 @@ HEADERS: dict[str, str] = {
     "is_full": "is full|complet",
     "language": "langue|language|lang",
     # OpenStreetMap tags; unknown columns are ignored until the user maps them.
-    "details": "amenity|shop|building|healthcare|emergency|dispensing|cuisine|wheelchair|capacity|capacite"
-    "|quantite|quantity|nombre",
+    "details": "amenity|shop|building|healthcare|emergency|dispensing|cuisine|wheelchair"
+    f"|{columns.HEAD_COUNT}|{columns.QUANTITY}",
 }
 # In a directory of associations, an address after one of these columns is usually the officer's home.
 OFFICER_HEADER = re.compile(r"\b(pdt|presidente?|secretaire|tresoriere?|correspondante?|proprietaire)\b")
 REMARK_HEADER = re.compile(r"observation|\bobs\b|remarque|comment|\bnotes?\b|precision|\binfo|divers|suivi|^\d+$")
+GEOCODING_HEADER = re.compile(r"geocod|(precision|qualite) (de |du )?(la )?((geo)?loc|position|xy)")
 # Published only if the user maps them: such a column may say "vit seule, code 1234".
 REMARK_HEADERS = frozenset({"commentaire", "commentaires", "notes"})
 MULTI_COLUMN_TARGETS = frozenset({"text", "keywords", "address", "theme", "details", "contact_name"})
@@ -76,6 +73,7 @@ HEADER_PATTERNS = {
     target: re.compile(pattern)
     for target, pattern in {
         "": r"horodat|timestamp|\bmaj\b|mise a jour|modifi|creation|saisi|interne|confidenti|observation|remarque|fax"
+        rf"|{GEOCODING_HEADER.pattern}"
         r"|commentaire|comments?$|^notes?\b"
         r"|siret|rgpd|consent|code (d acces|porte|alarme)|digicode|\bcles?\b"
         r"|naissance|\bnee? le\b|birth|geboorte|anniversaire|\bdeces\b|adhesion|inscription|embauche",
@@ -85,8 +83,8 @@ HEADER_PATTERNS = {
         "public_email": r"\b(e?mails?|courriels?|mel)\b",
         "public_phone": r"\b(tel|telephones?|phone|standard)\b",
         "public_url": r"\b(web|internet|url|website|facebook)\b",
-        "commune": r"\b(commune|ville|localite|village|town|city|gemeente)\b",
-        "address": r"\b(adresse|address|rue|voie|adres|straat|localisation)\b",
+        "commune": rf"\b({columns.COMMUNE_WORDS})\b",
+        "address": rf"\b({columns.ADDRESS_WORDS}|localisation)\b",
         "hours": r"\b(horaires?|hours|permanences?|jours? d ouverture)\b",
         "details": r"^heures? (de )?(debut|fin)\b|\b(capacite|places|lits|tarifs?|prix|quantite|conditions?|gratuit)\b",
         "starts_on": r"\b(debut|start|date d ouverture|a partir)\b",
@@ -100,13 +98,13 @@ HEADER_PATTERNS = {
         "title": r"^(nom|name|naam|intitule|titre|enseigne)\b|^(commerce|magasin|boutique|salle|entreprise|lieu d)\b",
     }.items()
 }
-HOUSE_NUMBER_HEADER = re.compile(r"(n|no|num|numero|nr|number)(?P<street> (de |dans )?(la )?(rue|voie|maison|police))?")
-STREET_HEADER = re.compile(r"(nom |libelle |type )?(de )?(la )?(rue|voie|street|adresse|straat)")
+HOUSE_NUMBER_HEADER = re.compile(rf"({columns.HOUSE_NUMBER})(?P<street> (de |dans )?(la )?(rue|voie|maison|police))?")
+STREET_HEADER = re.compile(rf"(nom |libelle |type )?(de )?(la )?({columns.ADDRESS_WORDS})")
 STREET = re.compile(r"\b(rue|avenue|av|boulevard|bd|place|chemin|route|impasse|allee|quai|chaussee|square|cours)\b")
 
 # These columns serve as the title if the file has an address column and no title column.
 PLACE_HEADERS = frozenset("lieu place site location endroit".split())
-ADDRESS_HEADERS = frozenset({"adresse", "address", "adresse complete", "adresse postale", "rue", "numero et voie"})
+ADDRESS_HEADERS = frozenset(columns.STREET.split("|"))
 
 # Filler words in headers: “Téléphone de la structure” is a telephone.
 LINKING_WORDS = frozenset("bf d de du des l la le les a au aux un une en et the of votre vos notre".split())
@@ -123,6 +121,7 @@ PHONE_WORDS = frozenset(f"{columns.PHONE_WORDS}|num|numero".split("|"))
 EMAIL_WORDS = frozenset("courriel e email mail mel".split())
 NAME_WORDS = frozenset("civilite name nom prenom prenoms".split())
 FIRST_NAME_HEADERS = frozenset(columns.FIRST_NAME.split("|"))
+PERSON_NAME_HEADERS = FIRST_NAME_HEADERS.union(columns.LAST_NAME.split("|"))
 
 # These columns identify a file that Boucle exported. EXPORT_MAPPING gives each column's target.
 EXPORT_SIGNATURE = frozenset({"reference", "kind", "state", "published_at", "review_on"})
@@ -162,6 +161,7 @@ STATUS_HEADER = re.compile(r"\b(statut|status|etat|situation|actif)\b")
 EXCLUDING_HEADER = re.compile(
     r"(a )?ne pas (publier|diffuser|afficher)|do not publish|non publi\w+|masquer?"
     r"|((adresse|lieu|fiche) )?(confidentiel(le)?|secrete?)|(confidential|secret|vertrouwelijk|geheim)( add?ress?)?"
+    r"|confidentialite"
     r"|(a )?ne pas (communiquer|divulguer)"
     r"|a (supprimer|retirer)|(fermee?|annulee?|supprimee?|closed|cancelled)( definitivement)?"
 )

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from boucle.during.mutual_aid.register import columns, parser
 from boucle.foundation.core import text
-from boucle.foundation.files.cells import scalars
+from boucle.foundation.files.cells import dates, scalars
 
 # Such a column is about consent only if one of its cells is a yes or a no. This excludes “Inscrit le” and “Type
 # d'alerte”.
@@ -37,10 +37,16 @@ def find_columns(people: Sequence[parser.ListedPerson]) -> list[str]:
 
 def is_yes(cell: str) -> bool:
     """Return whether a cell is a tick, the date of an agreement, or a yes without reservation."""
-    if text.fold(cell) in scalars.YES or DATE.fullmatch(cell):
+    if text.fold(cell) in scalars.YES or _is_date(cell):
         return True
     words = set(text.tokenize(DATE.sub("", cell)))
     return "?" not in cell and bool(words & AFFIRMATIONS) and words <= AFFIRMATIONS | NEUTRAL_WORDS
+
+
+def _is_date(cell: str) -> bool:
+    """A date that needed a guess, such as a bare number or “à définir”, is no proof of consent."""
+    parsed = dates.parse_date(cell)
+    return bool(DATE.fullmatch(cell) or (parsed.value and not parsed.note))
 
 
 def _asks_for_consent(column: str, cells: list[str]) -> bool:
@@ -54,6 +60,6 @@ def _asks_for_consent(column: str, cells: list[str]) -> bool:
     is_own_channel = any(each.search(header) for each in channels) and not columns.THIRD_PARTY.search(header)
     if is_own_channel and scalars.is_yes_no_column(cells):
         return True
-    first_words = (next(iter(text.tokenize(cell)), cell) for cell in cells if not DATE.fullmatch(cell))
+    first_words = (next(iter(text.tokenize(cell)), cell) for cell in cells if not _is_date(cell))
     has_answer = any(scalars.parse_boolean(word) is not None for word in first_words)
     return bool(columns.CONSENT.search(header) or (has_answer and POSSIBLE_CONSENT.search(header)))

@@ -5,7 +5,7 @@ from collections.abc import Callable, Container, Mapping, Sequence
 
 from django.utils.translation import gettext_lazy
 
-from boucle.commons.imports.columns import ANY_PHONE, PHONE_WORDS
+from boucle.commons.imports import columns as vocabulary
 from boucle.foundation import files
 from boucle.foundation.core import text
 
@@ -24,15 +24,16 @@ COLUMN_ROLES = {
     r"|contact (name|phone|nom|prenom)|\b(aides?|soins?|repas|visites?) a domicile"
     r"|emergency|\bkin\b|mail|courriel|naissance|dossier|secu|acces|digicode|mobilite|service|organisme"
     r"|electronique|\bmel\b|^ancien(ne)?s? |\bancien(ne)?$|curat(eur|rice)|pharmaci|\bkine|docteur|employeur",
-    "phone": rf"\b({ANY_PHONE})\b",
-    "number": r"^(n|no|num|numero|nr)( de| dans la)?( maison| rue| voie| voirie)?$|^(huis|haus)(nummer|nr)$",
+    "phone": rf"\b({vocabulary.ANY_PHONE})\b",
+    "number": rf"^({vocabulary.HOUSE_NUMBER})( de| dans la)?( maison| rue| voie| voirie)?$"
+    r"|^(huis|haus)(nummer|nr)$",
     "flat": r"^(n |no |numero )?(de |d )?(bte|boite|bus|app?t|appart|appartement|etage|bat|batiment|esc|escalier|porte"
     r"|chambre|complement( d adresse)?)$",
-    "street": r"adres|address|\b(rue|voie|domicile|lieu dit|hameau|street|straat|strasse)\b",
-    "full_name": r"\bnoms?\b.*\bprenoms?\b|\bprenoms?\b.*\bnoms?\b|nom complet|full name",
-    "first_name": r"\b(prenoms?|first name|voornaam|vorname)\b",
-    "town": r"\b(commune|ville|localite|village|cp|code postal|town|city|gemeente)\b",
-    "last_name": r"\b(noms?|name|surname|naam|achternaam|nachname|patronyme)\b"
+    "street": rf"adres|address|\b({vocabulary.ADDRESS_WORDS}|domicile|lieu dit|hameau)\b",
+    "full_name": rf"\bnoms?\b.*\bprenoms?\b|\bprenoms?\b.*\bnoms?\b|{vocabulary.FULL_NAME}",
+    "first_name": rf"\b({vocabulary.FIRST_NAME})\b",
+    "town": rf"\b({vocabulary.COMMUNE}|{vocabulary.POSTAL_CODE})\b",
+    "last_name": rf"\b({vocabulary.LAST_NAME})\b"
     r"|^(personne|beneficiaire|identite|usager|administre|habitant|resident|inscrit)s?( concernee?s?)?$",
     "remarks": r"^(remarque|note|observation|commentaire|a savoir|remark|comment)s?$",
     "unlabelled": r"^(\d*|contact|coordonnees)$",
@@ -41,7 +42,7 @@ NAME_ROLES = frozenset({"full_name", "first_name", "last_name"})
 DETAIL_ROLES = frozenset({"phone", "number", "flat", "street", "town"})
 CONSENT = re.compile(r"\b(accord|consent|souhait|voulez|desirez|accept|autoris|recevoir|opt in|rgpd)")
 EMAIL_COLUMN = re.compile(r"mail|courriel|^mel|electronique")
-CALL_COLUMN = re.compile(rf"\b(appel\w*|vocale?|telephon\w+|fixe|{PHONE_WORDS})\b")
+CALL_COLUMN = re.compile(rf"\b(appel\w*|vocale?|telephon\w+|fixe|{vocabulary.PHONE_WORDS})\b")
 SMS_COLUMN = re.compile(r"\b(sms|textos?)\b")
 ADDRESS_LINE = re.compile(r"\b(\d|suite|ligne|complement|rue|voie|lieu dit|hameau|street)\b|adresse\d")
 NOT_A_NAME = re.compile(r"civilite|titre|sexe|quartier|secteur|zone|tournee|langue|sante|etat|situation|statut|alerte")

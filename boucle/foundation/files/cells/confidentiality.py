@@ -1,6 +1,7 @@
 """Recognise French, Dutch and English words that say a row or its address must not be disclosed."""
 
 import re
+from collections.abc import Mapping
 
 from boucle.foundation.core import text
 
@@ -29,45 +30,67 @@ PHRASES = tuple(
         r"(?:rue|avenue|chemin|boulevard|impasse|route)(?P<gap> [^,.;]{1,40} )confidentiel(?:le)?\b",
     )
 )
-LABEL = re.compile(rf"(?:^|[(\[,;.:/]| [-–—]) ?((?:strictement |strictly )?{SECRET}) ?(?:$|[-–—)\],;.:!])", re.I)
-# Beside these words, a lone “confidentiel” describes the service: “gratuit, anonyme, confidentiel”.
+LABEL = re.compile(rf"(?:strictement |strictly )?{SECRET}[.! ]*", re.IGNORECASE)
+ASIDE = re.compile(r"[(\[]([^()\[\]]+)[)\]]|(?:^|\s[-–—]\s)([^-–—()\[\]]+)(?=$|\s[-–—]\s)")
+# Beside these words, a lone “confidentiel” describes the service: “Écoute gratuite (confidentiel)”.
 SERVICE = re.compile(r"\b(anon[iy]|gratuit|gratis|free\b|[ée]coute|entretien|consultation|d[ée]pistage)", re.I)
 HINT = re.compile(r"confidenti|secr|vertrouw|geheim|undisclosed|\b(?:pas|jamais|non|not|don.t|never|niet)\b", re.I)
-# Stems of folded text. The "weak" ones also have common meanings that ask for nothing.
-STEMS = re.compile(
-    r"\b(?<!non )(?<!pas )(?:confidenti\w*|secrete?s?|vertrouwelijk\w*|geheime?|liste rouge"
-    r"|diffusion (?:restr|limit)\w+"
-    r"|(?:pas|jamais|non)[ -](?:a |etre |rendre )?(?:diffus|publi[ceq]|communi[qc]|divulg)\w*"
-    r"|not (?:for )?publi\w+|(?P<weak>internes?|internal|privee?s?|private))\b"
+# A whole folded cell. The "weak" words also have common meanings that ask for nothing.
+MARK = re.compile(
+    r"(?:(?:a|sur|en|usage|garder|tenir|strictement|strictly|document|liste|fichier|donnees|infos?|informations?) )*"
+    r"(?:confidenti[ea]l(?:le)?s?|secrete?s?|vertrouwelijke?|geheime?|liste rouge|diffusion (?:restr|limit)\w+"
+    r"|(?:ne )?(?:pas|jamais|non) (?:a |etre |rendre )?(?:diffus|publi[ceq]|communi[qc]|divulg|affich)\w*"
+    r"|not (?:for )?publi\w+|(?P<weak>internes?|internal(?: use)?|privee?s?|private))(?: uniquement| only)?"
+    r"|(?:document|liste|fichier|annuaire) confidentiel(?:le)? .*"
 )
-MAX_REMARK_WORDS = 20  # in a longer text, a weak stem is part of a description: “ouvrages publics ou privés”
-HARMLESS = re.compile(
-    r"\b(?:ecole|college|lycee|clinique|creche|hopital|enseignement|secteur|parking|medecine|vie)s?"
-    r" (?:prive|interne)\w*"
-    r"|\b(?:ecoute|accueil|entretien|consultation|depistage|anonyme|gratuit|free)\w*(?:,| et| and)? confidenti\w+"
-    r"|\b(?:code|rue) secret\w*|\bpas (?:communiquer|divulguer) (?:vos|votre)"
+MARK_HINT = re.compile(rf"{HINT.pattern}|rouge|diffus|intern|priv", re.IGNORECASE)
+BARE_WEAK = re.compile(r"internes?|internal|privee?s?|private")
+# Under such a header, “privé” is the opposite of the public sector.
+SECTOR_HEADER = re.compile(
+    r"\b(priv\w+|secteur|sector|contrat|juridique|gestion\w*|propriet\w+|operator|regime|enseignement|type|nature"
+    r"|statut (?!.*(publi|diffus|fiche))\w+)\b"
 )
 
 
-def find_hint(cell: str) -> str:
-    """Return a word suggesting that the cell is confidential, such as “interne”, or "".
+def find_mark(cell: str, column: str = "") -> str:
+    """Return the words that mark a cell as confidential, such as “usage interne”, or "".
 
-    Such a word is weaker evidence than a phrase from `find_request`, so a person should review the row. To check
-    several cells at once, join them with " | ".
+    They must be the whole cell, or a label set apart in it, as in “Abri (confidentiel)”. They are weaker evidence than
+    a phrase from `find_request`, so a person should review the row. `column` is the cell's header.
     """
-    found = [
-        match
-        for part in filter(STEMS.search, map(text.fold, cell.split(" | ")))
-        for match in STEMS.finditer(HARMLESS.sub("", part))
-        if not match["weak"] or len(part.split()) <= MAX_REMARK_WORDS
-    ]
-    return min(found, key=lambda each: bool(each["weak"]))[0] if found else ""
+    if not MARK_HINT.search(cell):
+        return ""
+    words = " ".join(text.tokenize(cell))
+    if BARE_WEAK.fullmatch(words) and SECTOR_HEADER.search(" ".join(text.tokenize(column))):
+        return ""
+    if MARK.fullmatch(words):
+        return words[:60]
+    labels = (" ".join(text.tokenize(each)) for each in _list_labels(cell))
+    return next((each[:60] for each in labels if MARK.fullmatch(each) and not BARE_WEAK.fullmatch(each)), "")
 
 
-def is_weak_hint(words: str) -> bool:
-    """Return whether a result of `find_hint` also has common harmless meanings, as “interne” and “privé” do."""
-    found = STEMS.fullmatch(words)
+def find_row_mark(cells: Mapping[str, str]) -> str:
+    """Return the strongest mark among a row's cells, or ""."""
+    marks = filter(None, (find_mark(cell, column) for column, cell in cells.items()))
+    return min(marks, key=is_weak_mark, default="")
+
+
+def is_weak_mark(words: str) -> bool:
+    """Return whether a result of `find_mark` also has common harmless meanings, as “interne” and “privé” do."""
+    found = MARK.fullmatch(words)
     return bool(found and found["weak"])
+
+
+def is_confidential(cell: str) -> bool:
+    """Return whether a cell or a header leaves no doubt that it forbids disclosure."""
+    mark = find_mark(cell)
+    return bool(find_request(cell) or (mark and not is_weak_mark(mark)))
+
+
+def _list_labels(cell: str) -> list[str]:
+    if SERVICE.search(cell):
+        return []
+    return [(bracketed or dashed).strip() for bracketed, dashed in ASIDE.findall(cell)]
 
 
 def find_request(cell: str) -> str:
@@ -83,5 +106,4 @@ def find_request(cell: str) -> str:
             if any(map(str.isalnum, found.groupdict().get("gap", "")[2:])):
                 return f"{cell[found.start() : found.start('gap')]} … {cell[found.end('gap') : found.end()]}"
             return found[0]
-    label = LABEL.search(cell)
-    return label[1] if label and not SERVICE.search(cell) else ""
+    return next(filter(LABEL.fullmatch, _list_labels(cell)), "")

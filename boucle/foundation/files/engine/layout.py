@@ -55,7 +55,8 @@ def extract_table(
         title = " ".join(filter(None, sample[top - 1].cells))[:80]
         excluded = {"excluded": title} if refusals.starts_with_exclusion(title) else {}
         notes.append(Note("above", PREAMBLE_NOTE, {"line": sample[top].number, **excluded}))
-    if words := confidentiality.find_hint(" | ".join(cell for line in sample[:top] for cell in line.cells)):
+    marks = (confidentiality.find_mark(cell) for line in sample[:top] for cell in line.cells)
+    if words := next(filter(None, marks), ""):
         notes.append(Note("confidential", CONFIDENTIAL_NOTE, {"said": words}))
     if not header:
         notes.append(Note("unnamed", NO_HEADER_NOTE))

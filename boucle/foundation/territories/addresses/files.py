@@ -12,7 +12,7 @@ import zipfile
 import zlib
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import IO
 
@@ -62,7 +62,8 @@ BAL = Format("FR", "numero", "suffixe", ["voie_nom"], "commune_insee", ["commune
 BEST = Format("BE", "house_number", "", ["streetname_fr", "streetname_nl", "streetname_de"], "municipality_id",
               ["municipality_name_fr", "municipality_name_nl", "municipality_name_de"], "EPSG:4326_lat",
               "EPSG:4326_lon", "postcode", ["postname_fr", "postname_nl"], "status")  # fmt: skip
-FORMATS = (BAN, HAMLETS, BAL, BEST)
+BAL_1_5 = replace(BAL, streets=["toponyme"])
+FORMATS = (BAN, HAMLETS, BAL, BAL_1_5, BEST)
 
 # Commune code and name, postal code, locality, street names, number with suffix, latitude, longitude.
 Row = tuple[str, str, str, str, tuple[str, ...], str, str, str]
@@ -131,7 +132,7 @@ def _wrap_text(file: IO[bytes]) -> Iterator[IO[str]]:
 
 def _iter_current_rows(file_format: Format, names: list[str], rows: Iterator[list[str]]) -> Iterator[Row]:
     """Yield normalized rows, skipping the planned and retired addresses that BeSt includes."""
-    positions = {name: position for position, name in enumerate(names)}
+    positions = {name: position for position, name in enumerate(names) if name}  # "" is a column that a format lacks
     width = len(names)
 
     def position(name: str) -> int:

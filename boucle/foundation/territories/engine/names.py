@@ -65,7 +65,7 @@ def _parse_postal_queries(line: str) -> list[PlaceQuery]:
     last = matches[-1]
     code = re.sub(r"\s", "", last[1])
     name = fold(line[last.end() :]) or fold(re.split(r",", line[: last.start()])[-1])
-    both = [PlaceQuery(name=name, postal_code=code)] if name else []
+    both = [PlaceQuery(name=each, postal_code=code) for each in (name, strip_article(name)) if each]
     return [*both, PlaceQuery(postal_code=code), *([PlaceQuery(name=name)] if name else [])]
 
 

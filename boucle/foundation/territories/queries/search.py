@@ -19,6 +19,8 @@ from boucle.foundation.territories.queries import hierarchy, reverse_geocoder
 EXACT, PREFIX, WORD, FUZZY = range(4)
 MIN_FUZZY_LENGTH = 4  # in a shorter name, changing one letter gives another real name
 MIN_WORD_SEARCH_LENGTH = 4
+MIN_SIMILARITY = 0.5
+MAX_BY_POSTAL_CODE = 60  # a rural postal code has dozens of communes
 COMMUNE_LEVELS = (Level.COMMUNE,)
 BELGIAN_CODE = re.compile(r"\d{5}", re.ASCII)  # a NIS code; Belgian postal codes have four digits
 
@@ -87,10 +89,22 @@ def search_places(
         if ranked and query.postal_code and not query.name and readings[0].name:
             # The name and the postal code disagree, and either may be the mistake.
             named = _rank_territories(names.PlaceQuery(name=readings[0].name), inside, levels, limit)
+            ranked = _order_by_similarity(
+                _rank_territories(query, inside, levels, MAX_BY_POSTAL_CODE), readings[0].name
+            )
             ranked = [*[each for each in named if each[1] == EXACT][: max(1, limit // 2)], *ranked][:limit]
         if ranked:
             return PlaceSearchResult(_build_candidates(ranked, inside))
     return PlaceSearchResult()
+
+
+def _order_by_similarity(ranked: list[tuple[int, int]], name: str) -> list[tuple[int, int]]:
+    """Put first the territories whose name resembles this one. The others keep their order."""
+    scores: dict[int, float] = {}
+    known = PostalName.objects.filter(territory__in=[pk for pk, _rank in ranked])
+    for pk, folded in known.values_list("territory", "folded"):
+        scores[pk] = max(scores.get(pk, 0), OSA.normalized_similarity(folded, name, score_cutoff=MIN_SIMILARITY))
+    return sorted(ranked, key=lambda each: -scores.get(each[0], 0))
 
 
 def _rank_territories(

@@ -12,7 +12,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.commons.imports import sheets
-from boucle.commons.imports.columns import EMAIL_HEADERS, FIRST_NAME, FULL_NAME, NAME
+from boucle.commons.imports.columns import EMAIL_HEADERS, FIRST_NAME, FULL_NAME, LAST_NAME
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
@@ -44,7 +44,7 @@ VACANT = re.compile(r"(a|non|pas encore) (designer?|definir?|pourvoir|nommer?|co
 NAMED_EMAIL = re.compile(r"[^<>@]*<([^<>]+)>")  # as copied from a mail program
 COLUMN_ALIASES = {
     "first_name": FIRST_NAME.split("|"),
-    "name": f"{NAME}|{FULL_NAME}|nom de famille|last name|personne".split("|"),
+    "name": f"{LAST_NAME}|{FULL_NAME}|personne".split("|"),
     "email": EMAIL_HEADERS,
     "group": ("group", "groupe", "famille", "famille d acteurs", "college"),
 }
