@@ -6,7 +6,7 @@ from boucle.before.town.models import Holder, Person, PersonPhoneKey
 from boucle.foundation.core import phones
 from boucle.foundation.lifecycle.actions import contact
 from boucle.foundation.personal_data.actions import columns
-from boucle.foundation.personal_data.enums import Basis
+from boucle.foundation.personal_data.enums import Basis, ImportedList
 from boucle.foundation.personal_data.registry import Activity, Purge, Role, Rows, Table, declare, declare_impersonal
 
 PLANS = Activity(
@@ -38,6 +38,7 @@ def _build_role(model: str) -> Role:
         contact="contact",
         erase=_delete_private_keys if model == "Person" else None,
         is_shared=True,
+        imported_list=ImportedList.TOWN,
     )
 
 
@@ -50,7 +51,15 @@ declare(
     Table("town.Reserve", text="name skills meeting_point", territory="town"),
     Table("town.PersonPhoneKey", "key"),
     *map(_build_role, ("Stake", "Means", "Refuge", "Reserve", "Person")),
-    Role("former_holder", _("Former contact in a plan"), "town.Holder", "town", ~Holder.IS_CURRENT, contact="contact"),
+    Role(
+        "former_holder",
+        _("Former contact in a plan"),
+        "town.Holder",
+        "town",
+        ~Holder.IS_CURRENT,
+        contact="contact",
+        imported_list=ImportedList.TOWN,
+    ),
     Purge("phone keys of plans", lambda: _delete_private_keys(Person.objects.filter(contact=None))),
 )
 declare_impersonal(

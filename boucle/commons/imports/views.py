@@ -1,18 +1,21 @@
 """The page of an import: upload, preview, report, undo."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
 from typing import Any
 
 from django import forms
 from django.contrib import messages
 from django.core import signing
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.db import transaction
+from django.db.models import Model
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import render
 from django.utils.cache import add_never_cache_headers
 from django.utils.translation import gettext as _
 
-from boucle.commons.imports import sheets
+from boucle.commons.imports import actions, sheets
 from boucle.commons.imports.forms import ChoicesForm, UploadForm
 from boucle.commons.imports.importer import FileImporter
 from boucle.commons.imports.report import Outcome, Report
@@ -23,7 +26,21 @@ from boucle.foundation.territories.models import Territory
 
 MAX_PLAIN_ROWS = 50  # rows with a doubt are all shown
 MAX_PINS = 500
-UNDO_SECONDS = 24 * 60 * 60
+MAX_KEPT_NAMES = 200
+
+
+@dataclass(frozen=True)
+class Undo:
+    """How to take back an import. `remove` gets those of the report's `saved_ids` that nobody has touched since."""
+
+    model: type[Model]
+    remove: Callable[[list[int]], object]
+    describe: Callable[[Any], str] = str  # names a record that is kept
+
+    def run(self, ids: list[int]) -> list[Any]:
+        untouched, kept = actions.split_additions(self.model, ids)
+        self.remove(untouched)
+        return kept
 
 
 def import_page(
@@ -32,7 +49,7 @@ def import_page(
     *,
     back_url: str,
     form: Callable[..., forms.Form] = UploadForm,
-    undo: Callable[[list[int]], object] | None = None,
+    undo: Undo | None = None,
     map_territory: Territory | None = None,
     template: str = "imports/page.html",
     upload_page: Callable[[Any], HttpResponse] | None = None,
@@ -40,13 +57,12 @@ def import_page(
 ) -> HttpResponse:
     """Serve every step of an import at one URL. `context` gives the `title` and the `lede`.
 
-    `form` has the file's field; the others become `importer.options`. `undo` takes the report's `saved_ids`.
+    `form` has the file's field; the others become `importer.options`.
     `upload_page` renders the first step, if its form is part of another page.
     A file posted without `preview` is saved at once, unless there is a question about its columns.
     """
     if undo and "undo" in request.POST:
-        run_undo(request, undo)
-        return HttpResponseRedirect(back_url)
+        return run_undo(request, undo.run, back_url, undo.describe)
     uploads = sheets.get_uploads(request, importer.file_field)
     bound = form(data=request.POST, files=uploads) if request.method == "POST" else form()
     page = {**context, "form": bound, "back_url": back_url, "importer": importer}
@@ -61,6 +77,7 @@ def import_page(
     if "report" in page:
         page |= describe_report(page["report"], map_territory)
     if undo and "summary" in page and page["report"].saved_ids:
+        actions.record_additions(undo.model, page["report"].saved_ids)
         page["undo_token"] = sign_undo(request, page["report"].saved_ids)
     response = render(request, template, page, status=form_pages.STATUS_INVALID if bound.errors else 200)
     if bound.is_bound:
@@ -139,13 +156,31 @@ def sign_undo(request: HttpRequest, ids: object) -> str:
     return signing.dumps(ids, salt=_get_salt(request), compress=True)
 
 
-def run_undo(request: HttpRequest, undo: Callable[[Any], object]) -> None:
+def run_undo(
+    request: HttpRequest, undo: Callable[[Any], Sequence[Any]], back_url: str, describe: Callable[[Any], str] = str
+) -> HttpResponse:
+    """Call `undo` with the posted ids, and name the records that it returns as kept."""
     try:
-        undo(signing.loads(request.POST["undo"], salt=_get_salt(request), max_age=UNDO_SECONDS))
+        with transaction.atomic():
+            kept = undo(signing.loads(request.POST["undo"], salt=_get_salt(request), max_age=actions.UNDO_PERIOD))
     except signing.BadSignature:
         messages.error(request, _("This import can no longer be undone."))
     except NotAllowedError as error:
         messages.error(request, str(error))
     else:
+        if kept:
+            return _render_kept(request, kept, describe, back_url)
         partly = _("What this import added is removed. Its other changes are kept.")
         messages.success(request, partly if "partly" in request.POST else _("The import is undone."))
+    return HttpResponseRedirect(back_url)
+
+
+def _render_kept(
+    request: HttpRequest, kept: Sequence[Any], describe: Callable[[Any], str], back_url: str
+) -> HttpResponse:
+    """Names go in the page, since a message would put them in a cookie."""
+    names = [describe(each) for each in kept[:MAX_KEPT_NAMES]]
+    page = {"names": names, "more": len(kept) - len(names), "back_url": back_url}
+    response = render(request, "imports/undone.html", page)
+    add_never_cache_headers(response)
+    return response

@@ -15,6 +15,7 @@ from boucle.foundation.lifecycle.data_inventory import (
     CONTRIBUTION_HOLDS,
     build_author_role,
 )
+from boucle.foundation.personal_data.actions import suppression
 from boucle.foundation.personal_data.enums import Basis
 from boucle.foundation.personal_data.registry import (
     Activity,
@@ -62,7 +63,7 @@ ALERTS = Activity(
     recipients=_("Crisis staff, and the provider that carries the message"),
     basis=Basis.CONSENT,
     retention=_("Until you unsubscribe. A hash then stops an import from adding you again, for %(hash)d days"),
-    periods={"hash": subscriptions.UNSUBSCRIPTION_RETENTION},
+    periods={"hash": suppression.RETENTION},
 )
 
 ROOM = "room__situation__territory"
@@ -168,7 +169,6 @@ declare(
 declare(
     ALERTS,
     Table("watch.AlertSubscriber", "destination push_keys name other_numbers address lat lon", "remarks", "territory"),
-    Table("watch.Unsubscription", "digest"),
     Role(
         "subscriber",
         _("Subscription to alerts"),

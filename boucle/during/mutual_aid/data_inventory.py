@@ -17,7 +17,7 @@ from boucle.foundation.lifecycle.data_inventory import (
     build_author_role,
 )
 from boucle.foundation.personal_data.actions import columns
-from boucle.foundation.personal_data.enums import Basis
+from boucle.foundation.personal_data.enums import Basis, ImportedList
 from boucle.foundation.personal_data.registry import (
     OWN_TERRITORY,
     Activity,
@@ -162,6 +162,7 @@ declare(
         expired=lambda: Q(confirmed_on__lte=clock.today() - REGISTER_RETENTION),
         has_own_purge=True,
         situation=OWN_TERRITORY,
+        imported_list=ImportedList.REGISTER,
     ),
     Purge("forgotten campaigns", calls_actions.end_forgotten_campaigns),
     Purge("register", register_actions.purge_register),

@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.lifecycle.actions import contact, expiry
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.personal_data.actions import columns
-from boucle.foundation.personal_data.enums import Basis
+from boucle.foundation.personal_data.enums import Basis, ImportedList
 from boucle.foundation.personal_data.registry import (
     Activity,
     Hold,
@@ -63,6 +63,7 @@ declare(
         "contributor",
         _("Contact of a listing"),
         Q(purpose=Purpose.CLAIMANT) | Q(purpose=Purpose.AUTHOR) & ~Q(contribution__kind__in=PERSONAL_KINDS),
+        imported_list=ImportedList.LISTINGS,
     ),
     Purge("contacts purge", contact.purge_contacts),
 )

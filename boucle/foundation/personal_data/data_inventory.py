@@ -2,7 +2,7 @@
 
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.personal_data.actions import erasure
+from boucle.foundation.personal_data.actions import erasure, suppression
 from boucle.foundation.personal_data.enums import Basis
 from boucle.foundation.personal_data.registry import Activity, Purge, Table, declare, declare_impersonal
 
@@ -15,14 +15,16 @@ OPERATION = Activity(
     basis=Basis.PUBLIC_TASK,
     retention=_(
         "Erased data stays in nightly backups for 12 months, and in the last three made for an upgrade or a "
-        "restore. Log of requests: %(log)d days"
+        "restore. Log of requests: %(log)d days. Hashes that keep erased people out of imports: %(hash)d days"
     ),
-    periods={"log": erasure.LOG_RETENTION},
+    periods={"log": erasure.LOG_RETENTION, "hash": suppression.RETENTION},
 )
 
 declare(
     OPERATION,
     Table("personal_data.PendingErasure", "terms"),
+    Table("personal_data.Suppression", "digest"),
+    Purge("suppressions", suppression.purge),
     # Before the purge of contacts, because it reads their names.
     Purge("expired records", erasure.purge_expired),
     Purge("log of data requests", erasure.purge_log),

@@ -1,4 +1,4 @@
-"""The log of searches, exports and erasures, and the erasures that must wait."""
+"""The log of searches, exports and erasures, the erasures that must wait, and whom imports keep out."""
 
 from django.conf import settings
 from django.db import models
@@ -35,6 +35,19 @@ class PendingErasure(models.Model):
 
     class Meta:
         ordering = ["id"]
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
+class Suppression(models.Model):
+    """A keyed hash of somebody who unsubscribed or was erased, so that an import does not add them again."""
+
+    digest = models.CharField(max_length=64, unique=True)
+    at = models.DateTimeField()
+
+    class Meta:
+        db_table = "watch_unsubscription"  # its released name
 
     def __str__(self) -> str:
         return str(self.pk)

@@ -12,7 +12,7 @@ from django.apps import apps
 from django.db.models import Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.personal_data.enums import Basis
+from boucle.foundation.personal_data.enums import Basis, ImportedList
 
 Rows = QuerySet[Any]
 HOUR_SECONDS, DAY_SECONDS = 60 * 60, 24 * 60 * 60
@@ -68,6 +68,7 @@ class Role:
     expired: Callable[[], Q] | None = None
     has_own_purge: bool = False  # if True, expiry only masks the person in the archives
     situation: str = ""  # path of the crisis whose archives may mention the person
+    imported_list: ImportedList | None = None  # an erased person is kept out of this list's imports
 
     def list_paths(self, detail: str) -> list[str]:
         shared = [f"{self.contact}__{'street' if detail == 'address' else detail}"] if self.contact else []

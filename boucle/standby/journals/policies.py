@@ -18,7 +18,7 @@ from boucle.standby.copies import tables
 Combine = Callable[[Any, Any], Any]  # (the site's value, the laptop's value)
 
 # These tables are not handed back: the laptop changes only their indexes, counters and sign-in times.
-LOCAL_APPS, LOCAL_MODELS = {"search", "territories"}, {"accounts.User"}
+LOCAL_APPS, LOCAL_MODELS = {"search", "territories"}, {"accounts.User", "imports.Addition"}
 # Of those, the tables that the laptop still receives while in use, and sends to a restored site.
 REFERENCE_MODELS = ("territories.Territory", "territories.Within", "accounts.User")
 OWN_COLUMNS = {"territories.Territory": "revision", "accounts.User": "last_login"}  # each side keeps its value
@@ -158,7 +158,7 @@ POLICIES = {
     ),
     "watch.DoorTeam": Policy({"streets": _union, "link_key": keep_site}),
     "watch.AlertSubscriber": PERSONAL,
-    "watch.Unsubscription": BOOKKEEPING,
+    "personal_data.Suppression": BOOKKEEPING,
     "watch.AlertDispatch": Policy(
         {"last_subscriber_id": keep_site, "finished_at": _least, "is_stopped": _greatest},
         is_in_progress=lambda row: row["finished_at"] is None,

@@ -10,7 +10,7 @@ from boucle.foundation.lifecycle.data_inventory import (
 )
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.personal_data.actions import columns
-from boucle.foundation.personal_data.enums import Basis
+from boucle.foundation.personal_data.enums import Basis, ImportedList
 from boucle.foundation.personal_data.registry import (
     HOUR_SECONDS,
     Activity,
@@ -70,7 +70,9 @@ declare(
     # Ballots are secret and sealed by their receipts, so they are neither searched nor altered.
     Table("consultations.Answer", "value reason"),
     Table("consultations.Draw", "pool found", "people", TERRITORY),
-    build_contact_role("panellist", _("Invitation to a consultation"), Q(purpose=Purpose.PANEL)),
+    build_contact_role(
+        "panellist", _("Invitation to a consultation"), Q(purpose=Purpose.PANEL), imported_list=ImportedList.PANEL
+    ),
     Purge("names of draws", draw_actions.purge_drawn_names, HOUR_SECONDS),
 )
 declare(

@@ -5,15 +5,16 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Model, Q, QuerySet
 
 from boucle.before.dominos import rules
 from boucle.before.dominos.files.parsed_rows import ParsedFiles
 from boucle.before.dominos.inventory.actions import bump_revision, check_gates, delete_service, record_provenance
-from boucle.before.dominos.models import Cut, Dependency, Inventory, Service
+from boucle.before.dominos.models import Cut, Dependency, Inventory, Part, Service
 from boucle.before.dominos.queries import figures
 from boucle.before.dominos.queries.figures import FigureSource
 from boucle.before.dominos.schedules.actions import create_schedule
+from boucle.commons.imports import actions as imports_actions
 from boucle.foundation.accounts.models import User
 
 SERVICE_FIELDS = (
@@ -22,6 +23,7 @@ SERVICE_FIELDS = (
 )  # fmt: skip
 DEPENDENCY_FIELDS = ("gate", "need", "low", "likely", "high", "failure", "refill", "by_rule")
 BATCH_SIZE = 500
+UNDONE: dict[str, type[Model]] = {"services": Service, "needs": Dependency, "cuts": Cut}
 
 
 @dataclass
@@ -42,30 +44,47 @@ def import_files(*, inventory: Inventory, user: User, parsed: ParsedFiles) -> Im
     _import_services(parsed, user, counts)
     _import_dependencies(inventory, parsed, user, counts)
     _import_cuts(inventory, parsed, user, counts)
+    for name, model in UNDONE.items():
+        imports_actions.record_additions(model, counts.created.get(name, []))
     if any(vars(counts).values()):
         bump_revision(inventory)
     return counts
 
 
 @transaction.atomic
-def remove_created(created: dict[str, list[int]], *, inventory: Inventory, user: User) -> None:
-    """Delete what an import created, or nothing if one of its services is contested."""
+def remove_created(created: dict[str, list[int]], *, inventory: Inventory, user: User) -> list[Service]:
+    """Delete what an import created and nobody has touched since, or nothing if one of its services is contested.
+
+    Return the services that are kept, or whose dependencies or cuts are.
+    """
     rules.check_manage(inventory, user)
-    Cut.objects.filter(schedule__inventory=inventory, pk__in=created.get("cuts", [])).delete()
+    split = {name: imports_actions.split_additions(model, created.get(name, [])) for name, model in UNDONE.items()}
+    Cut.objects.filter(schedule__inventory=inventory, pk__in=split["cuts"][0]).delete()
     inventory.schedules.filter(pk__in=created.get("schedules", []), cuts=None).delete()
-    for service in inventory.services.filter(pk__in=created.get("services", [])):
-        delete_service(service=service, user=user)
-    needs = Dependency.objects.filter(service__inventory=inventory, pk__in=created.get("needs", []))
-    dependants = list(inventory.services.filter(pk__in=needs.values("service")))
+    needs = Dependency.objects.filter(service__inventory=inventory, pk__in=split["needs"][0])
+    dependants = set(needs.values_list("service", flat=True))
     needs.delete()
-    for service in dependants:
+    for service in _select_unused(inventory).filter(pk__in=split["services"][0]):
+        delete_service(service=service, user=user)
+    for service in inventory.services.filter(pk__in=dependants):
         check_gates(service)
     bump_revision(inventory)
+    kept = [*created.get("services", []), *(each.service_id for each in (*split["needs"][1], *split["cuts"][1]))]
+    return list(inventory.services.filter(pk__in=list(filter(None, kept))))
+
+
+def _select_unused(inventory: Inventory) -> QuerySet[Service]:
+    """Select the services whose deletion would take no dependency, cut or part of a measure with it."""
+    services = inventory.services.filter(needs=None, feeds=None)
+    for model, name in ((Cut, "service"), (Part, "service"), (Part, "supplier")):
+        services = services.exclude(pk__in=model._default_manager.exclude(**{name: None}).values(name))
+    return services
 
 
 def _import_services(parsed: ParsedFiles, user: User, counts: ImportCounts) -> None:
     new = [service for service in parsed.services if service.pk is None]
     changed = [service for service in parsed.services if service.pk is not None and service.code in parsed.former]
+    imports_actions.confirm(Service, [service.pk for service in parsed.services if service.pk])
     Service.objects.bulk_create(new, batch_size=BATCH_SIZE)
     Service.objects.bulk_update(changed, SERVICE_FIELDS, batch_size=BATCH_SIZE)
     counts.new_services, counts.changed_services = len(new), len(changed)
@@ -88,17 +107,20 @@ def _import_dependencies(inventory: Inventory, parsed: ParsedFiles, user: User, 
     }
     new: list[tuple[Dependency, FigureSource]] = []
     changed: list[tuple[Dependency, FigureSource, dict[str, str]]] = []
+    confirmed: list[int] = []
     for new_dependency in parsed.needs:
         dependency = Dependency(
             service_id=ids[new_dependency.service], supplier_id=ids[new_dependency.supplier], **new_dependency.fields
         )
         former = existing.get(_get_dependency_key(dependency))
+        confirmed += [former.pk] if former else []
         if former is None:
             new.append((dependency, new_dependency.source))
         elif any(getattr(former, name) != getattr(dependency, name) for name in DEPENDENCY_FIELDS):
             changed.append((former, new_dependency.source, figures.serialize_figures(former)))
             for name in DEPENDENCY_FIELDS:
                 setattr(former, name, getattr(dependency, name))
+    imports_actions.confirm(Dependency, confirmed)
     Dependency.objects.bulk_create([dependency for dependency, _source in new], batch_size=BATCH_SIZE)
     Dependency.objects.bulk_update(
         [dependency for dependency, _source, _previous in changed], DEPENDENCY_FIELDS, batch_size=BATCH_SIZE
@@ -120,10 +142,12 @@ def _import_cuts(inventory: Inventory, parsed: ParsedFiles, user: User, counts: 
         schedule = inventory.schedules.filter(named).first() or create_schedule(
             inventory=inventory, user=user, name=new_schedule.name, day=new_schedule.day, season=new_schedule.season
         )
-        existing = set(schedule.cuts.values_list("tranche", "service__code", "start", "end"))
-        new = [
-            cut for cut in new_schedule.cuts if (cut.tranche, cut.service or None, cut.start, cut.end) not in existing
-        ]
+        existing = {
+            row[1:]: row[0] for row in schedule.cuts.values_list("pk", "tranche", "service__code", "start", "end")
+        }
+        listed = [((cut.tranche, cut.service or None, cut.start, cut.end), cut) for cut in new_schedule.cuts]
+        new = [cut for key, cut in listed if key not in existing]
+        imports_actions.confirm(Cut, [existing[key] for key, _cut in listed if key in existing])
         cuts = Cut.objects.bulk_create(
             (Cut(schedule=schedule, tranche=cut.tranche, service_id=ids.get(cut.service), start=cut.start, end=cut.end)
              for cut in new),

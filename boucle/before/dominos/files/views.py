@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
+from operator import attrgetter
 from typing import Any, BinaryIO
 
 from django.core.cache import cache
@@ -96,8 +97,8 @@ def preview_import(request: MemberRequest, slug: str, token: str) -> HttpRespons
     """Preview what the uploaded files would change, and import them on POST. Uploads expire after an hour."""
     inventory, user = access.get_managed_inventory(request, slug)
     if "undo" in request.POST:
-        imports_views.run_undo(request, partial(actions.remove_created, inventory=inventory, user=user))
-        return access.redirect_to("dashboard", inventory)
+        undo = partial(actions.remove_created, inventory=inventory, user=user)
+        return imports_views.run_undo(request, undo, reverse("dominos:dashboard", args=[slug]), attrgetter("name"))
     cached = or_404(cache.get(key := _get_cache_key(inventory, user, token)))
     choices = {
         name: form for name in READERS if name in cached and (form := _build_choices(request, name, cached[name]))

@@ -40,15 +40,20 @@ def index_holders(people: Iterable[tuple[str, ContactDetails]]) -> dict[frozense
 
 def build_deputy(principal: Entry, cell: str, contacts: Contacts) -> EntryDraft:
     """Build the entry of the deputy named in `cell`. A deputy who has their own row reuses its contact details."""
-    name = _parse_deputy_name(cell)
+    name, numbers = split_deputy(cell)
     own = contacts.get(frozenset(tokenize(name)), ContactDetails(name=name[:80]))
-    phone = ", ".join(PHONE.findall(cell))[:100] or own.phone
+    phone = numbers[:100] or own.phone
     fields = {"function": _format_deputy_function(principal), "stands_in_for": principal}
     return EntryDraft(fields, ContactDetails(name=own.name, phone=phone, email=own.email))
 
 
 def _format_deputy_function(principal: Entry) -> str:
     return (_("Deputy: %(function)s") % {"function": principal})[:120]
+
+
+def split_deputy(cell: str) -> tuple[str, str]:
+    """Return the name and the phone numbers in a deputy's cell."""
+    return _parse_deputy_name(cell), ", ".join(PHONE.findall(cell))
 
 
 def _parse_deputy_name(cell: str) -> str:

@@ -148,8 +148,11 @@ def guess_column_mapping(columns: Sequence[str], content: str, rows: column_cont
 def _complete_as_listings(
     own: Mapping[str, str], columns: Sequence[str], content: str, rows: column_content.Rows
 ) -> dict[str, str]:
-    """Fill the missing fields from the columns that an import of listings would use, so that one file serves both."""
-    guessed = column_content.guess_mapping(columns, rows, synonyms.HEADERS)
+    """Fill the missing fields from the columns that an import of listings would use, so that one file serves both.
+
+    Without rows to check the guesses against, only the point is looked for.
+    """
+    guessed = column_content.guess_mapping(columns, rows, synonyms.HEADERS if rows else POINT_TARGETS)
     guessed = {each: target for each, target in guessed.items() if not is_private_header(each)}
     axes = [each for each in guessed if guessed[each] in ("lat", "lon")]
     position = axes if len(axes) == 2 else [each for each in guessed if guessed[each] == "point"]

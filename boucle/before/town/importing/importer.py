@@ -12,6 +12,7 @@ from boucle.before.town.models import Person
 from boucle.before.town.records.actions import contacts, editing, locking, ordering
 from boucle.before.town.records.sets import EntrySet
 from boucle.before.town.records.types import EntryType
+from boucle.commons.imports import actions as imports_actions
 from boucle.commons.imports import sheets
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
@@ -63,6 +64,8 @@ def import_sheet(
         report.notes.append(_("These people are not added to the call order. Give a rank to those who must be called."))
     report.changes_others = bool(row_importer.moved)
     _save_rows(row_importer, drafts, user, report, is_dry_run=is_dry_run)
+    if not is_dry_run:
+        imports_actions.confirm(type_.model, row_importer.list_confirmed_ids())
     quoted = (getattr(each.entry, "contact", None) for each in row_importer.corrections if each.quotes_contact)
     lifecycle_actions.log_contact_access(contacts=filter(None, quoted), reader=user)
     return report

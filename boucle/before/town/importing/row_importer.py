@@ -23,6 +23,7 @@ from boucle.before.town.importing.row_parser import (
     revise_name,
 )
 from boucle.before.town.models import Entry, Means, Person
+from boucle.before.town.records import queries
 from boucle.before.town.records.actions import editing
 from boucle.before.town.records.sets import EntrySet
 from boucle.commons.imports import sheets
@@ -30,6 +31,8 @@ from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.foundation import files
 from boucle.foundation.core import text
 from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.foundation.personal_data.enums import ImportedList
+from boucle.foundation.personal_data.suppressions import SuppressionList
 
 IDENTIFIER = re.compile(r"(?=.*\d)(?=.*[A-Z])[A-Z\d][A-Z\d ./-]{1,19}")  # a plate or a serial number
 
@@ -77,6 +80,7 @@ class RowImporter:
         self.moved: list[Person] = []  # people whose rank changes though the file gives them none
         self.corrections: list[corrections.Correction] = []
         self.is_staff = False  # whether the report may quote stored values
+        self.suppressed = SuppressionList(ImportedList.TOWN)
         self.suffixes = self.find_suffixes(rows) if type_.model is Means else {}
 
     def find_suffixes(self, rows: Sequence[files.Row]) -> dict[int, str]:
@@ -105,6 +109,38 @@ class RowImporter:
         first, *others = values
         return _fold_values([first.partition(REMARK_SEPARATOR)[0] if self.type.model is Means else first, *others])
 
+    def parse(self, row: files.Row) -> ParsedRow:
+        """Parse a row without the people who were erased. Their role or their place is still imported."""
+        parsed = self.parser.parse(row)
+        note = _("Somebody in this row was erased, so their details are left out. Add them by hand if they ask.")
+        fields = [f"contact_{part}" for part in corrections.CONTACT_PARTS]
+        if self.is_erased(*(parsed.data.get(name, "") for name in fields)):
+            parsed.data |= dict.fromkeys(fields, "")
+            parsed.notes.append(note)
+        for index, cell in enumerate(parsed.deputies):
+            if self.is_erased(*directory_import.split_deputy(cell)):
+                parsed.deputies[index] = ""
+                parsed.notes.append(note)
+        return parsed
+
+    def is_erased(self, name: str, phone: str, email: str = "") -> bool:
+        if not (name or phone or email) or not self.suppressed.has(name, phone, email):
+            return False
+        return not name or frozenset(text.tokenize(name)) not in self.current_names
+
+    @cached_property
+    def current_names(self) -> set[frozenset[str]]:
+        """The names of the town's contacts, among whom may be an erased person who was entered again by hand."""
+        return {frozenset(text.tokenize(each.name)) for each in queries.index_contacts(self.entry_set.town).values()}
+
+    def list_confirmed_ids(self) -> list[int]:
+        """Return the stored entries that the file lists, as a row or as a row's deputy."""
+        return [
+            entry.pk
+            for key, entry in self.existing.items()
+            if key in self.first_lines or getattr(entry, "stands_in_for_id", None) in self.with_deputy
+        ]
+
     def build_draft(self, row: files.Row, report: EntryReport) -> editing.EntryDraft | None:
         """Report the row's outcome. Return its new entry, or None if it is rejected or matches an existing one."""
         if row.problem:
@@ -112,7 +148,7 @@ class RowImporter:
                 row.line, Display(" · ".join(row.cells.values())), Outcome.LEFT_OUT, sheets.describe_problem(row)
             )
             return None
-        parsed = self.parser.parse(row)
+        parsed = self.parse(row)
         if (suffix := self.suffixes.get(row.line)) and parsed.data.get("name"):
             parsed.data["name"] = add_suffix(parsed.data["name"], suffix)
             parsed.notes.append(_("“%(words)s” is added to the name.") % {"words": suffix})
@@ -216,7 +252,7 @@ class RowImporter:
 
     @cached_property
     def file_people(self) -> list[tuple[str, ContactDetails]]:
-        forms = (self.build_form(self.parser.parse(row).data, []) for row in self.rows if not row.problem)
+        forms = (self.build_form(self.parse(row).data, []) for row in self.rows if not row.problem)
         return [(form.cleaned_data["function"], form.get_contact_details()) for form in forms if not form.errors]
 
     @cached_property

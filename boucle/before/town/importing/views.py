@@ -20,7 +20,7 @@ from boucle.before.town.records.types import EntryType
 from boucle.commons.imports import sheets
 from boucle.commons.imports.importer import FileImporter
 from boucle.commons.imports.report import Display, Outcome, Report
-from boucle.commons.imports.views import import_page
+from boucle.commons.imports.views import Undo, import_page
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest
@@ -111,6 +111,11 @@ class EntryImporter(FileImporter):
 
     def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]:
         return importer.guess_mapping(sheet, self.type.content)
+
+    def find_rivals(self, sheet: sheets.Sheet, guessed: Mapping[str, str]) -> dict[str, list[str]]:
+        """Only headers compete, since cells would always suggest another name. A point given twice is the same."""
+        rivals = super().find_rivals(replace(sheet, rows=[]), guessed)
+        return {name: headers for name, headers in rivals.items() if name != "point"}
 
     def list_targets(self, header: str) -> Mapping[str, Any]:
         extra = EXTRA_LABELS.get(self.type.content, {})
@@ -206,7 +211,7 @@ def import_list(request: MemberRequest, entry_set: EntrySet, **context: Any) -> 
         else EntryImporter(entry_set, user, ChoicesForm.parse(request)),
         back_url=entry_set.build_url(),
         form=NationalUploadForm if is_national else UploadForm,
-        undo=partial(editing.undo_entries, entry_set=entry_set, user=user),
+        undo=Undo(entry_set.type.model, partial(editing.undo_entries, entry_set=entry_set, user=user)),
         map_territory=entry_set.town,
         context={"title": _("Import a list"), "lede": lede if is_national else "", **context},
     )

@@ -3,6 +3,7 @@
 import hashlib
 from collections.abc import Collection
 from dataclasses import dataclass, replace
+from datetime import datetime
 from typing import Any
 
 import orjson
@@ -77,20 +78,22 @@ class FicheWriter:
         return _("Its listing, imported earlier, was taken offline. A referent can restore it.")
 
     def close(self, fiche: Contribution) -> None:
-        """Archive a fiche until its followed source stops saying that it is closed."""
-        if (
-            self.run.followed
-            and not self.is_dry_run
-            and fiche.state in (State.PROPOSED, State.RETURNED, State.PUBLISHED)
-        ):
+        """Archive a fiche until its source stops saying that it is closed."""
+        if not self.is_dry_run and fiche.state in (State.PROPOSED, State.RETURNED, State.PUBLISHED):
             lifecycle_actions.archive(contribution=fiche, by=self.by)
-            self.run.followed.closed.add(fiche)
+            if self.run.followed:
+                self.run.followed.closed.add(fiche)
 
     def _reopen(self, fiche: Contribution) -> None:
-        if self.run.followed and not self.is_dry_run and fiche.pk in self.closed_ids:
+        if self.is_dry_run or fiche.state != State.ARCHIVED:
+            return
+        # A followed file remembers what it closed, since it deletes its earlier runs.
+        if self.run.followed and fiche.pk in self.closed_ids:
             lifecycle_actions.undo_archive(contribution=fiche, since=fiche.created_at, note="")
             self.run.followed.closed.remove(fiche)
-            fiche.refresh_from_db()
+        elif self.run.user and (since := _find_closing_time(fiche)):
+            lifecycle_actions.undo_archive(contribution=fiche, since=since, note="")
+        fiche.refresh_from_db()
 
     def _create(self, draft: Draft, content: Content, place: Territory, *, publishes: bool) -> Contribution:
         fields: dict[str, Any] = {
@@ -170,6 +173,13 @@ def _publish_fullness(fiche: Contribution, content: Content, by: lifecycle_rules
     if public.get("is_full") != content.get("is_full"):
         lifecycle_actions.revise(contribution=fiche, content=public | {"is_full": content["is_full"]}, by=by)
         lifecycle_actions.publish(contribution=fiche, by=by)
+
+
+def _find_closing_time(fiche: Contribution) -> datetime | None:
+    """Return when the fiche was archived, if an import did so as it skipped the fiche's row."""
+    archived_at = fiche.transitions.order_by("-number").values_list("at", flat=True)[0]
+    rows = ImportRow.objects.filter(contribution=fiche, outcome=Outcome.SKIPPED, run__created_at__lte=archived_at)
+    return archived_at if rows.filter(run__finished_at__gte=archived_at).exists() else None
 
 
 def _is_unchanged(fiche: Contribution, content: Content, digest: str) -> bool:

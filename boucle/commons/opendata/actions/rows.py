@@ -13,6 +13,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.commons.imports import sheets
+from boucle.commons.opendata.actions import contacts
 from boucle.commons.opendata.actions.doubts import RowChecker
 from boucle.commons.opendata.actions.fiches import FicheWriter, RowResult
 from boucle.commons.opendata.engine import cells, checks, drafts, mapping, privacy, schedules
@@ -26,6 +27,8 @@ from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.cells import confidentiality, statuses, weekly_hours
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.personal_data.enums import ImportedList
+from boucle.foundation.personal_data.suppressions import SuppressionList
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
@@ -67,6 +70,7 @@ class RowImporter:
         self.hours_columns = [column for column, target in columns.items() if target == "hours"]
         keys = {draft.key for draft in self.drafts.values()}
         self.writer = FicheWriter(run, self.drafts.values())
+        self.suppressed = SuppressionList(ImportedList.LISTINGS)
         self.first_by_key: dict[str, ImportRow] = {}
         earlier = run.rows.filter(key__in=keys, number__lt=rows[0].number) if rows else run.rows.none()
         for row in earlier.select_related("contribution").order_by("-number"):
@@ -94,6 +98,13 @@ class RowImporter:
         if error := self.communes.resolve(draft.postal_code, draft.commune).error:
             return self._skip_invalid(draft, error)
         notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.parser_notes)]
+        if self._is_erased(draft):
+            if self.run.lists_people:
+                return RowResult(Outcome.SKIPPED, _("This person was erased or removed. Add them by hand if they ask."))
+            draft.contact = {}
+            notes.append(
+                _("Somebody in this row was erased, so their details are left out. Add them by hand if they ask.")
+            )
         notes += _list_contact_warnings(draft.contact)
         notes += _list_hours_notes(
             draft.data.get("hours", ""), [row.cells.get(each, "") for each in self.hours_columns]
@@ -108,6 +119,10 @@ class RowImporter:
         if self.form.errors:
             return self._skip_invalid(draft, self.format_errors(self.form, draft))
         return self._save_row(row, draft, notes)
+
+    def _is_erased(self, draft: drafts.Draft) -> bool:
+        details = contacts.build_details(draft.contact)
+        return bool(draft.contact) and self.suppressed.has(details.name, details.phone, details.email, details.street)
 
     def _skip_invalid(self, draft: drafts.Draft, error: str) -> RowResult:
         matcher, title = self.writer.matcher, draft.data["title"]
@@ -152,7 +167,7 @@ class RowImporter:
         return self.writer.matcher.find(draft, content if self.form.errors else self.form.content())
 
     def _skip_closed(self, draft: drafts.Draft, message: str) -> RowResult:
-        fiche = self._find_fiche(draft) if self.run.followed else None
+        fiche = self._find_fiche(draft) if self.run.followed or self.run.user else None
         if fiche:
             self.writer.close(fiche)
             message = _("Closed according to its source: the listing leaves the lists until it reopens.")

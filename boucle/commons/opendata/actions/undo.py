@@ -47,6 +47,9 @@ def _undo_row(run: ImportRun, row: ImportRow, fiche: Contribution) -> str:
     is_claimed = Contribution.objects.filter(pk=fiche.pk, claims__is_approved=True).exists()
     if is_claimed or fiche.revisions.filter(created_at__gt=run.finished_at or run.created_at).exists():
         return _("Not undone: the listing has been edited or claimed since.")
+    later = ImportRow.objects.filter(contribution=fiche, run__gt=run.pk, is_undone=False).exclude(digest="")
+    if later.exists():
+        return _("Not undone: a later import confirmed this listing.")
     if row.outcome == Outcome.IMPORTED:
         author = lifecycle_rules.Principal(user=run.user, author_of=fiche.uid)
         lifecycle_actions.withdraw(contribution=fiche, by=author)

@@ -17,7 +17,6 @@ from boucle.during.crisis.models.subscribers import (
     AlertPush,
     AlertSubscriber,
     ReplacedSubscriber,
-    Unsubscription,
 )
 from boucle.during.crisis.models.transfers import Transfer
 from boucle.during.crisis.models.zones import Zone
@@ -66,7 +65,6 @@ __all__ = [
     "Strike",
     "Tick",
     "Transfer",
-    "Unsubscription",
     "Worsening",
     "Zone",
 ]

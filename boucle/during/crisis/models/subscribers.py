@@ -111,16 +111,3 @@ class AlertCall(models.Model):
 
     def __str__(self) -> str:
         return str(self.pk)
-
-
-class Unsubscription(models.Model):
-    """Records that somebody unsubscribed, so that an import does not enrol them again.
-
-    Only a keyed hash of the number or email address is stored.
-    """
-
-    digest = models.CharField(max_length=64, unique=True)
-    at = models.DateTimeField()
-
-    def __str__(self) -> str:
-        return str(self.pk)

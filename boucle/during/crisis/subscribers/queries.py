@@ -15,12 +15,13 @@ from boucle.during.crisis.models import (
     AlertPush,
     AlertSubscriber,
     PublicAlert,
-    Unsubscription,
 )
 from boucle.during.crisis.subscribers import audience
 from boucle.foundation.core import clock, phones, tokens
 from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.personal_data.models import Suppression
+from boucle.foundation.personal_data.suppressions import compute_digest
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType, Status
 from boucle.foundation.sms.models import OptOut, OutgoingSms
@@ -145,13 +146,9 @@ def find_subscriber(signer: tokens.TokenSigner, token: str) -> AlertSubscriber |
     return AlertSubscriber.objects.select_related("territory").filter(pk=pk).first() if pk else None
 
 
-def hash_destination(destination: str) -> str:
-    return salted_hmac("boucle.unsubscription", destination.lower(), algorithm="sha256").hexdigest()
-
-
 def has_unsubscribed(destination: str) -> bool:
     """Return whether this number or email address unsubscribed and has not subscribed again since."""
-    has_left = Unsubscription.objects.filter(digest=hash_destination(destination)).exists()
+    has_left = Suppression.objects.filter(digest=compute_digest(destination)).exists()
     return has_left and not AlertSubscriber.objects.filter(destination=destination, confirmed_at__isnull=False).exists()
 
 

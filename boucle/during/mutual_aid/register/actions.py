@@ -12,6 +12,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
+from boucle.commons.imports import actions as imports_actions
 from boucle.during.mutual_aid.enums import SAFE_OUTCOMES, Access
 from boucle.during.mutual_aid.models import Callee, RegisterAccess, RegisteredPerson, RegisterPhoneKey
 from boucle.during.mutual_aid.models.calls import REGISTER_RETENTION
@@ -22,6 +23,9 @@ from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.personal_data.actions import suppression
+from boucle.foundation.personal_data.enums import ImportedList
+from boucle.foundation.personal_data.suppressions import SuppressionList
 from boucle.foundation.territories.models import Territory
 
 CALLS_RETENTION = timedelta(days=30)  # after the end of a campaign
@@ -70,6 +74,7 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
         entries[person.pk], namesakes[person.pk] = person, matching.build_profile(to_listed_person(person), country)
         in_file.setdefault(person.pk, []).append(profile)
         sources.setdefault(person.pk, listed.source)
+    imports_actions.confirm(RegisteredPerson, [row.person.pk for row in rows if not row.is_new])
     log_access(territory=territory, user=user, action=Access.IMPORT, contacts=[row.person.contact for row in rows])
     return rows
 
@@ -92,7 +97,14 @@ def save_person(*, person: RegisteredPerson, listed: ListedPerson, user: User) -
 
 @transaction.atomic
 def remove_person(*, person: RegisteredPerson, user: User) -> None:
-    """Delete a register entry. Raise NotAllowedError if welfare calls to this person are still under way."""
+    """Delete an entry, and keep its person out of imports. Raise NotAllowedError if calls to them are under way."""
+    listed = to_listed_person(person)
+    _delete_person(person, user)
+    suppressed = SuppressionList(ImportedList.REGISTER)
+    suppression.suppress(suppressed.list_digests(listed.name, ", ".join(listed.phones), address=listed.address))
+
+
+def _delete_person(person: RegisteredPerson, user: User) -> None:
     if _select_running_calls().filter(contact=person.contact).exclude(outcome__in=SAFE_OUTCOMES).exists():
         raise NotAllowedError(_("A campaign has still to reach this person: record the outcome there first."))
     log_access(territory=person.territory, user=user, action=Access.REMOVE, contacts=[person.contact])
@@ -101,9 +113,9 @@ def remove_person(*, person: RegisteredPerson, user: User) -> None:
 
 @transaction.atomic
 def remove_people(ids: Sequence[int], *, territory: Territory, user: User) -> None:
-    """Remove all these entries or none."""
+    """Undo the import of all these entries, or of none."""
     for person in RegisteredPerson.objects.filter(territory=territory, pk__in=ids).select_related("contact"):
-        remove_person(person=person, user=user)
+        _delete_person(person, user)
 
 
 def log_access(*, territory: Territory, user: User | None, action: Access, contacts: Iterable[Contact]) -> None:

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, BinaryIO
 
@@ -91,6 +91,7 @@ class RegisterImporter(PeopleImporter):
                 _("To import them, rename that sheet or heading and import the file again."),
                 _("Those who are already in the register stay in it until you remove them."),
             ]
+        parsed = self.hold_erased(parsed, report)
         save = actions.preview_import if is_dry_run else actions.import_people
         rows = save(territory=self.territory, user=self.user, people=parsed.people)
         for row in rows:
@@ -103,6 +104,14 @@ class RegisterImporter(PeopleImporter):
         self.people = list(dict.fromkeys(row.person for row in rows))
         self.row_count = len(rows)
         return report
+
+    def hold_erased(self, parsed: parser.ParsedRegister, report: Report[None]) -> parser.ParsedRegister:
+        erased = refusals.list_erased(parsed.people, self.territory)
+        reason = _("This person was erased or removed. Add them by hand if they ask.")
+        for person in erased:
+            report.add(person.line, Display(person.name), Outcome.LEFT_OUT, reason, source=person.source)
+        held = set(erased)
+        return replace(parsed, people=[each for each in parsed.people if each not in held])
 
     def summarize(self, count: int) -> str:
         counts = {"rows": self.row_count, "people": len(self.people)}

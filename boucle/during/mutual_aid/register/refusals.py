@@ -1,13 +1,20 @@
-"""Leave out of an imported register the people who refuse to be registered."""
+"""Leave out of an imported register the people who refuse to be registered, or who were erased."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from django.utils.translation import gettext as _
 
+from boucle.during.mutual_aid.models import RegisteredPerson
+from boucle.during.mutual_aid.register import matching
+from boucle.during.mutual_aid.register.actions import to_listed_person
 from boucle.during.mutual_aid.register.parser import ListedPerson, ParsedRegister
 from boucle.foundation.core import text
 from boucle.foundation.files.cells import refusals, scalars
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.personal_data.enums import ImportedList
+from boucle.foundation.personal_data.suppressions import SuppressionList
+from boucle.foundation.territories.models import Territory
 
 # A header with any other word, such as “Accord SMS”, is about something else: dropping the person would endanger them.
 CONSENT_WORDS = frozenset("accord consentement consent rgpd inscription inscrit inscrite inscrire figurer".split())
@@ -35,6 +42,19 @@ def drop_refusals(parsed: ParsedRegister) -> ParsedRegister:
     call_warnings = [each for each in parsed.call_warnings if not each.startswith(labels)]
     warnings += parsed.describe_sections(people)
     return replace(parsed, people=people, warnings=warnings + parsed.warnings, call_warnings=call_warnings)
+
+
+def list_erased(people: Sequence[ListedPerson], territory: Territory) -> list[ListedPerson]:
+    """Return those who were erased or removed, and whom nobody has entered again by hand."""
+    suppressed = SuppressionList(ImportedList.REGISTER)
+    erased = [each for each in people if suppressed.has(each.name, ", ".join(each.phones), address=each.address)]
+    entries = RegisteredPerson.objects.filter(territory=territory).select_related("contact") if erased else []
+    stored = {each.pk: matching.build_profile(to_listed_person(each), territory.country) for each in entries}
+    return [
+        each
+        for each in erased
+        if matching.find_match(matching.build_profile(each, territory.country), stored, {}) is None
+    ]
 
 
 def _find_refusing_column(person: ListedPerson) -> str:

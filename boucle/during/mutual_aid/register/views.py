@@ -12,7 +12,7 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.commons.imports.views import describe_report, import_page
+from boucle.commons.imports.views import Undo, describe_report, import_page
 from boucle.during.mutual_aid.board.access import get_board_territory
 from boucle.during.mutual_aid.enums import Access
 from boucle.during.mutual_aid.models import Campaign, RegisterAccess, RegisteredPerson
@@ -36,15 +36,21 @@ EXPIRY_WARNING = timedelta(days=90)
 def register_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List the register of vulnerable people, and import a file into it."""
     territory = get_board_territory(request, slug)
+    remove = partial(actions.remove_people, territory=territory, user=request.user)
     return import_page(
         request,
         RegisterImporter(territory, request.user),
         back_url=request.path,
         form=ImportForm,
-        undo=partial(actions.remove_people, territory=territory, user=request.user),
+        undo=Undo(RegisteredPerson, remove, partial(_read_name, request)),
         upload_page=partial(_render_register, request, territory),
         context={"title": _("Import a list"), "back_label": _("Register of vulnerable people")},
     )
+
+
+def _read_name(request: MemberRequest, person: RegisteredPerson) -> str:
+    actions.log_view(people=[person], user=request.user)
+    return person.contact.name
 
 
 def _render_register(request: MemberRequest, territory: Territory, form: ImportForm) -> HttpResponse:

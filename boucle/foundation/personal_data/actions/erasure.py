@@ -12,10 +12,11 @@ from django.db import transaction
 from boucle.foundation.core import clock, phones
 from boucle.foundation.core.identity import Identity
 from boucle.foundation.personal_data import engine, patterns, queries, registry
-from boucle.foundation.personal_data.actions import columns
+from boucle.foundation.personal_data.actions import columns, suppression
 from boucle.foundation.personal_data.enums import Operation
 from boucle.foundation.personal_data.models import Access, PendingErasure
 from boucle.foundation.personal_data.registry import Role
+from boucle.foundation.personal_data.suppressions import SuppressionList
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory, Within
 
@@ -118,6 +119,7 @@ def _advance(pending: PendingErasure) -> int:
 def _erase(keys: Sequence[str], terms: engine.Terms) -> None:
     for source, rows in queries.select_by_keys(keys):
         if isinstance(source, Role):
+            _suppress(source, rows)
             _erase_records(source, rows)
         else:
             columns.mask(rows, terms.mask)
@@ -125,6 +127,15 @@ def _erase(keys: Sequence[str], terms: engine.Terms) -> None:
         if table.copies is not None:
             resembles = patterns.match_any(table.text.split(), patterns.for_terms(terms))
             columns.mask(registry.select_all(table.model).filter(table.copies, resembles), terms.mask)
+
+
+def _suppress(role: Role, rows: registry.Rows) -> None:
+    if role.imported_list is None:
+        return
+    suppressed, digests = SuppressionList(role.imported_list), []
+    for each in queries.list_details(queries.load_records(role, rows, "")):
+        digests += suppressed.list_digests(each.who.name, each.who.phone, each.who.email, each.address)
+    suppression.suppress(digests)
 
 
 def _erase_records(role: Role, rows: registry.Rows) -> int:

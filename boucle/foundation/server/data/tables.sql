@@ -176,6 +176,7 @@ CREATE TABLE "watch_situationreport" ("id" integer NOT NULL PRIMARY KEY AUTOINCR
 CREATE TABLE "watch_escalation_emails" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "escalation_id" bigint NOT NULL REFERENCES "watch_escalation" ("id") DEFERRABLE INITIALLY DEFERRED, "outgoingemail_id" bigint NOT NULL REFERENCES "outgoing_letter" ("id") DEFERRABLE INITIALLY DEFERRED);
 CREATE TABLE "watch_observation" ("contribution_id" bigint NOT NULL PRIMARY KEY REFERENCES "lifecycle_contribution" ("id") DEFERRABLE INITIALLY DEFERRED, "topic" varchar(8) NOT NULL, "photo" BLOB NULL, "awaits_erasure" bool NOT NULL);
 CREATE TABLE "outgoing_letter" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "uid" char(32) NOT NULL UNIQUE, "template" varchar(20) NOT NULL, "language" varchar(5) NOT NULL, "context" text NOT NULL CHECK ((JSON_VALID("context") OR "context" IS NULL)), "once" text NOT NULL CHECK ((JSON_VALID("once") OR "once" IS NULL)), "dedupe" varchar(120) NOT NULL UNIQUE, "created_at" datetime NOT NULL, "next_at" datetime NULL, "sent_at" datetime NULL, "attempts" smallint unsigned NOT NULL CHECK ("attempts" >= 0), "error" varchar(120) NOT NULL, "contact_id" bigint NULL REFERENCES "lifecycle_contact" ("id") DEFERRABLE INITIALLY DEFERRED, "reply_to_id" bigint NULL REFERENCES "lifecycle_contact" ("id") DEFERRABLE INITIALLY DEFERRED, "user_id" bigint NULL REFERENCES "accounts_user" ("id") DEFERRABLE INITIALLY DEFERRED, "taken_by" varchar(120) NOT NULL, "trouble" varchar(7) NOT NULL, "is_bulk" bool NOT NULL, CONSTRAINT "letter_one_recipient" CHECK ((("contact_id" IS NULL OR "user_id" IS NULL) AND 1 = (CASE WHEN "contact_id" IS NULL THEN 1 ELSE 0 END + CASE WHEN "user_id" IS NULL THEN 1 ELSE 0 END))), CONSTRAINT "letter_sent_once" CHECK (("sent_at" IS NULL OR "next_at" IS NULL)), CONSTRAINT "letter_trouble_known" CHECK ("trouble" IN ('', 'post', 'server', 'mailbox', 'letter')));
+CREATE TABLE "imports_addition" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "model" varchar(60) NOT NULL, "record_id" bigint NOT NULL, "digest" varchar(32) NOT NULL, "at" datetime NOT NULL);
 CREATE TABLE "initiatives_openspan" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "opens" smallint unsigned NOT NULL CHECK ("opens" >= 0), "closes" smallint unsigned NOT NULL CHECK ("closes" >= 0), "initiative_id" bigint NOT NULL REFERENCES "initiatives_initiative" ("contribution_id") DEFERRABLE INITIALLY DEFERRED, CONSTRAINT "open_span_in_week" CHECK (("closes" <= 10080 AND "opens" < ("closes"))));
 CREATE TABLE "initiatives_initiative" ("contribution_id" bigint NOT NULL PRIMARY KEY REFERENCES "lifecycle_contribution" ("id") DEFERRABLE INITIALLY DEFERRED, "variety" varchar(10) NOT NULL, "side" varchar(4) NOT NULL, "audiences" smallint unsigned NOT NULL CHECK ("audiences" >= 0), "starts_on" date NULL, "ends_on" date NULL, "hours" varchar(300) NOT NULL, "access" varchar(500) NOT NULL, "organisation" varchar(120) NOT NULL, "public_phone" varchar(30) NOT NULL, "public_email" varchar(254) NOT NULL, "public_url" varchar(300) NOT NULL, "is_full" bool NOT NULL, "has_varying_hours" bool NOT NULL, "photo_key" varchar(64) NOT NULL, CONSTRAINT "initiative_words_known" CHECK (("side" IN ('need', 'give', 'both') AND "variety" IN ('initiative', 'resource'))), CONSTRAINT "initiative_dates_in_order" CHECK (("starts_on" IS NULL OR "ends_on" IS NULL OR "ends_on" >= ("starts_on"))));
 CREATE TABLE "initiatives_claim" ("id" integer NOT NULL PRIMARY KEY AUTOINCREMENT, "organisation" varchar(120) NOT NULL, "reason" varchar(1000) NOT NULL, "at" datetime NOT NULL, "form_key" char(32) NOT NULL UNIQUE, "is_approved" bool NULL, "decided_at" datetime NULL, "contact_id" bigint NULL UNIQUE REFERENCES "lifecycle_contact" ("id") DEFERRABLE INITIALLY DEFERRED, "contribution_id" bigint NOT NULL REFERENCES "lifecycle_contribution" ("id") DEFERRABLE INITIALLY DEFERRED, "decided_by_id" bigint NULL REFERENCES "accounts_user" ("id") DEFERRABLE INITIALLY DEFERRED, CONSTRAINT "claim_decided_at" CHECK ((("decided_at" IS NULL AND "is_approved" IS NULL) OR ("decided_at" IS NOT NULL AND "is_approved" IS NOT NULL))));
@@ -721,6 +722,7 @@ CREATE INDEX "letter_trouble" ON "outgoing_letter" ("trouble") WHERE NOT ("troub
 CREATE INDEX "letter_next" ON "outgoing_letter" ("is_bulk", "next_at", "id") WHERE "next_at" IS NOT NULL;
 CREATE INDEX "need_urgent" ON "exchange_need" ("stage", "urgent_since") WHERE "urgent_since" IS NOT NULL;
 CREATE INDEX "need_latest_urgent" ON "exchange_need" ("urgent_since") WHERE "urgent_since" IS NOT NULL;
+CREATE INDEX "addition_record" ON "imports_addition" ("model", "record_id");
 CREATE INDEX "initiatives_openspan_initiative_id_d17ba707" ON "initiatives_openspan" ("initiative_id");
 CREATE INDEX "open_span_week" ON "initiatives_openspan" ("initiative_id", "opens", "closes");
 CREATE INDEX "initiatives_claim_contribution_id_4cf9e1b5" ON "initiatives_claim" ("contribution_id");
@@ -1154,6 +1156,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('outgoing', '0016_ren
 INSERT INTO django_migrations (app, name, applied) VALUES ('outgoing', '0017_bulk_emails', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('exchange', '0020_standard_field_names', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('exchange', '0021_rush_indexes', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('imports', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('initiatives', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('initiatives', '0002_hours_photos_claims', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('initiatives', '0003_nights_and_appointments', CURRENT_TIMESTAMP);
@@ -1239,6 +1242,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('opendata', '0009_dou
 INSERT INTO django_migrations (app, name, applied) VALUES ('outgoing', '0018_standard_field_names', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('personal_data', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('personal_data', '0002_masking', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('personal_data', '0003_suppression', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('town', '0002_owners', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('town', '0003_merge_duplicates', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('town', '0004_without_sections', CURRENT_TIMESTAMP);
@@ -1266,6 +1270,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('socialaccount', '000
 INSERT INTO django_migrations (app, name, applied) VALUES ('socialaccount', '0006_alter_socialaccount_extra_data', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('standby', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('standby', '0002_restores_and_presence', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('watch', '0038_shared_suppressions', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('workshops', '0006_decisions', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('workshops', '0007_number_cards', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('workshops', '0008_standing_panel', CURRENT_TIMESTAMP);

@@ -10,6 +10,7 @@ from typing import Any
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from boucle.commons.imports import actions as imports_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -82,6 +83,7 @@ def import_projects(
             raise NotAllowedError(_("Two projects are called “%(title)s”: rename one.") % {"title": project.title[:60]})
         else:
             rows.append(_save_project(locked, user, project, existing.get(key), images.get(project.image_name)))
+    imports_actions.confirm(Item, [row.item.pk for row in rows if row.item and row.before is not None])
     transaction.set_rollback(is_dry_run)
     return rows
 

@@ -12,10 +12,10 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from boucle.commons.imports import sheets
 from boucle.commons.imports.importer import FileImporter
 from boucle.commons.imports.report import Display, Outcome, Report
-from boucle.commons.imports.views import import_page
+from boucle.commons.imports.views import Undo, import_page
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.together.consultations.models import Consultation
+from boucle.together.consultations.models import Consultation, Panellist
 from boucle.together.consultations.panel import actions, imports, views
 from boucle.together.consultations.views.facilitate import layout
 
@@ -71,6 +71,10 @@ class PanelImporter(FileImporter):
         actions.cancel_invitations(consultation=self.consultation, user=self.user, ids=ids)
 
 
+def _name_panellist(panellist: Panellist) -> str:
+    return (panellist.contact.name or panellist.contact.email) if panellist.contact else "–"
+
+
 def _add_row(report: Report[None], row: imports.InvitedRow) -> None:
     person, outcome = row.person, Outcome.NEW if row.is_new else Outcome.UPDATED if row.is_updated else Outcome.KNOWN
     group = str(row.panellist.group or "") if row.panellist else person.group
@@ -92,7 +96,7 @@ def import_people(request: MemberRequest, reference: str) -> HttpResponseBase:
         importer,
         back_url=reverse("consultations:panel", args=[reference]),
         form=views.ImportPeopleForm,
-        undo=importer.undo,
+        undo=Undo(Panellist, importer.undo, _name_panellist),
         upload_page=lambda form: views.render_panel(request, consultation, user, list_form=form),
         context={"title": _("Invite a list"), "back_label": consultation.contribution.title},
     )

@@ -11,6 +11,7 @@ from django.core.validators import validate_email
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from boucle.commons.imports import actions as imports_actions
 from boucle.commons.imports import sheets
 from boucle.commons.imports.columns import EMAIL_HEADERS, FIRST_NAME, FULL_NAME, LAST_NAME
 from boucle.foundation import files
@@ -22,6 +23,8 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.personal_data.enums import ImportedList
+from boucle.foundation.personal_data.suppressions import SuppressionList
 from boucle.together.consultations import rules
 from boucle.together.consultations.models import Consultation, Group, Panellist
 from boucle.together.consultations.panel import actions, corrections
@@ -265,9 +268,13 @@ def invite_many(
     matcher = corrections.Matcher(consultation, identities, corrects=corrects)
     rows: list[InvitedRow] = []
     first_rows: dict[corrections.Identity, InvitedRow] = {}
+    suppressed = SuppressionList(ImportedList.PANEL)
     for person, identity in zip(people, identities, strict=True):
         if person.problem:
             rows.append(InvitedRow(person, notes=_withdraw_or_warn(person, identity, matcher, user)))
+        elif suppressed.has(person.name, email=person.email) and not matcher.find_same(identity):
+            problem = _("This person was erased or removed. Add them by hand if they ask.")
+            rows.append(InvitedRow(replace(person, problem=problem)))
         elif first := first_rows.get(identity):
             note = _("Same person as line %(line)d.") % {"line": first.person.line}
             rows.append(InvitedRow(replace(person, problem=first.person.problem), first.panellist, notes=(note,)))
@@ -276,6 +283,7 @@ def invite_many(
             row = _import_row(consultation, user, person, matcher, groups)
             first_rows[identity] = replace(row, is_updated=before != _list_namesake_details(matcher, identity))
             rows.append(first_rows[identity])
+    imports_actions.confirm(Panellist, [row.panellist.pk for row in rows if row.panellist and not row.is_new])
     return rows
 
 

@@ -7,9 +7,11 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
+from boucle.commons.imports import actions as imports_actions
 from boucle.commons.imports import sheets
 from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.during.crisis.enums import AlertChannel
+from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers import changes, consent, queries, refusals, rows
 from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.during.mutual_aid.register import matching, names, parser
@@ -54,6 +56,9 @@ class SubscriberImporter(PeopleImporter):
             subscriptions.unsubscribe(queries.select_subscribers(self.territory).filter(pk__in=findings.withdrawn))
             for pk, language in findings.languages.items():
                 queries.select_subscribers(self.territory).filter(pk=pk).update(language=language)
+            destinations = [each for _person, row in accepted for each in row.destinations]
+            listed = queries.select_subscribers(self.territory).filter(destination__in=destinations)
+            imports_actions.confirm(AlertSubscriber, listed.values_list("pk", flat=True))
         seen: set[tuple[str, ...]] = set()
         for person, row in accepted:
             wanted = _list_details(person, row, self.territory)

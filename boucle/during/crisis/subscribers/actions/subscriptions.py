@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.enums import AlertChannel
-from boucle.during.crisis.models import AlertSubscriber, Unsubscription
+from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers import queries
 from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.during.mutual_aid.register import names, remarks
@@ -25,12 +25,13 @@ from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
+from boucle.foundation.personal_data.actions import suppression
+from boucle.foundation.personal_data.suppressions import compute_digest
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue, receive
 from boucle.foundation.territories.models import Territory
 
 MAX_CODES_A_DAY = 5  # to one number or address
-UNSUBSCRIPTION_RETENTION = timedelta(days=3 * 365)
 MAX_WRONG_CODES = 5
 MAX_UNCONFIRMED_SMS = 500  # per day for the whole site, so that a bot cannot use up the SMS credit
 CODE_SMS_VALIDITY = timedelta(hours=1)
@@ -214,15 +215,11 @@ def remove_subscribers(subscribers: QuerySet[AlertSubscriber]) -> int:
 
 @transaction.atomic
 def unsubscribe(subscribers: QuerySet[AlertSubscriber]) -> None:
-    for destination in subscribers.values_list("destination", flat=True):
-        Unsubscription.objects.update_or_create(
-            digest=queries.hash_destination(destination), defaults={"at": clock.now()}
-        )
+    suppression.suppress(map(compute_digest, subscribers.values_list("destination", flat=True)))
     remove_subscribers(subscribers)
 
 
 def purge_unconfirmed() -> int:
-    Unsubscription.objects.filter(at__lt=clock.now() - UNSUBSCRIPTION_RETENTION).delete()
     return remove_subscribers(
         AlertSubscriber.objects.filter(confirmed_at=None, created_at__lt=clock.now() - queries.CODE_VALIDITY)
     )

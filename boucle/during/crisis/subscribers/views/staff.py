@@ -9,10 +9,11 @@ from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
-from boucle.commons.imports.views import import_page
+from boucle.commons.imports.views import Undo, import_page
 from boucle.during.crisis.alerts import display
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.enums import AlertChannel
+from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers import queries
 from boucle.during.crisis.subscribers.actions import dispatch, importer, subscriptions
 from boucle.during.crisis.subscribers.forms import EnrolForm, ImportForm
@@ -56,7 +57,7 @@ def subscriber_list(request: HttpRequest, slug: str) -> HttpResponseBase:
         people,
         back_url=request.path,
         form=ImportForm,
-        undo=people.remove,
+        undo=Undo(AlertSubscriber, people.remove, lambda each: each.name or each.destination),
         map_territory=territory,
         upload_page=partial(_render_list, request, territory, form),
         context={"title": _("Import a list"), "back_label": _("Alert subscribers")},

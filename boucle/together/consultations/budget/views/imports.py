@@ -14,7 +14,7 @@ from django.utils.translation import gettext_lazy, ngettext
 from boucle.commons.imports import sheets
 from boucle.commons.imports.importer import FileImporter
 from boucle.commons.imports.report import Report
-from boucle.commons.imports.views import import_page
+from boucle.commons.imports.views import Undo, import_page
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import text
@@ -22,7 +22,7 @@ from boucle.foundation.core.fields import ImageField
 from boucle.foundation.files.forms import SpreadsheetField
 from boucle.together.consultations.budget import actions, import_report, queries, spreadsheets
 from boucle.together.consultations.enums import Method
-from boucle.together.consultations.models import Consultation
+from boucle.together.consultations.models import Consultation, Item
 from boucle.together.consultations.views.facilitate import layout
 
 TARGETS = {
@@ -128,7 +128,7 @@ def import_projects(request: MemberRequest, reference: str) -> HttpResponseBase:
         importer,
         back_url=reverse("consultations:items", args=[reference]),
         form=ProjectsForm,
-        undo=importer.undo,
+        undo=Undo(Item, importer.undo, lambda item: item.text),
         map_territory=consultation.contribution.territory,
         context={"title": _("Import projects"), "back_label": consultation.contribution.title},
     )

@@ -15,7 +15,7 @@ from django.utils.translation import gettext_lazy, ngettext
 from boucle.commons.imports import sheets
 from boucle.commons.imports.importer import FileImporter
 from boucle.commons.imports.report import Display, Outcome, Report
-from boucle.commons.imports.views import import_page
+from boucle.commons.imports.views import Undo, import_page
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
@@ -173,7 +173,8 @@ class BallotImporter(FileImporter):
         return message % {"count": self.ballot_count}
 
     def undo(self, ids: list[int]) -> None:
-        actions.withdraw_import(round_=validators.require_open_round(self.open_round), user=self.user, import_id=ids[0])
+        for pk in ids:
+            actions.withdraw_import(round_=validators.require_open_round(self.open_round), user=self.user, import_id=pk)
 
     def list_match_warnings(self, name: str, ballots: list[PaperBallot]) -> list[str]:
         numbers = {ballot.number for ballot in ballots}
@@ -232,6 +233,6 @@ def import_paper_ballots(request: MemberRequest, reference: str) -> HttpResponse
         importer,
         back_url=reverse("consultations:paper", args=[reference]),
         form=UploadForm,
-        undo=importer.undo,
+        undo=Undo(PaperImport, importer.undo, _describe),
         context={"title": _("Import paper ballots"), "back_label": consultation.contribution.title},
     )
