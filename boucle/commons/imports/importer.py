@@ -10,7 +10,7 @@ from django.db import models
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.commons.imports import sheets
+from boucle.commons.imports import actions, sheets
 from boucle.commons.imports.columns import Column, match_headers
 from boucle.commons.imports.report import Display, Outcome, Record, Report, Row
 from boucle.foundation import files
@@ -88,6 +88,7 @@ class Importer(FileImporter, Generic[Record]):
     max_rows: ClassVar[int] = 5000
     has_headings: ClassVar[bool] = False  # whether a row of one cell may be a section's title
     report: Report[Record]
+    confirmed: Sequence[models.Model] = ()  # the stored records that the file lists
 
     @abstractmethod
     def parse(self, row: Row[Record]) -> Record:
@@ -104,7 +105,8 @@ class Importer(FileImporter, Generic[Record]):
     def find_known(self, keys: list[Any]) -> Container[Any]:
         """Return those of the keys that are already stored.
 
-        With a mapping from each key to its stored record, a row that differs from it is pointed out.
+        With a mapping from each key to its stored record, a row that differs from it is pointed out, and undoing the
+        import that added the record keeps it.
         """
 
     @abstractmethod
@@ -136,6 +138,8 @@ class Importer(FileImporter, Generic[Record]):
         report = self.review(sheet, self.mapping, self.options)
         if not is_dry_run:
             report.saved_ids = list(self.commit())
+            if self.confirmed:
+                actions.confirm(type(self.confirmed[0]), [each.pk for each in self.confirmed])
         return report
 
     def review(self, sheet: sheets.Sheet, mapping: Mapping[str, str], options: Mapping[str, Any]) -> Report[Record]:
@@ -189,6 +193,8 @@ class Importer(FileImporter, Generic[Record]):
     def _mark_known(self, rows: list[Row[Record]]) -> None:
         keys = [self.get_key(row.record) for row in rows]
         known = self.find_known(keys)
+        if isinstance(known, Mapping):
+            self.confirmed = [each for each in map(known.get, keys) if isinstance(each, models.Model)]
         first: dict[Hashable, Row[Record]] = {}
         for row, key in zip(rows, keys, strict=True):
             if key in known:

@@ -227,6 +227,18 @@ def test_sectors_a_date_column_and_figures_without_a_confidence(made: Inventory)
     assert contents.needs[0].source.confidence == "assumed" and contents.schedules[0].day == date(2027, 1, 12)
 
 
+def test_an_undo_keeps_an_edited_dependency_with_both_its_services(client, made) -> None:
+    client.force_login(dominos.manager(made))
+    sent = {
+        "services": SimpleUploadedFile("s.csv", b"Nom;Type\na;other\nb;other\nc;other"),
+        "needs": SimpleUploadedFile("d.csv", b"Service;Fournisseur\na;b"),
+    }
+    page = client.post(client.post(reverse("dominos:import", args=[made.slug]), sent)["Location"])
+    made.services.get(code="a").needs.update(group="pompes")
+    assert sorted(import_pages.undo(client, page).context["names"]) == ["a", "b"]
+    assert made.services.count() == 2 and made.services.get(code="a").needs.exists()
+
+
 def test_each_file_has_its_worksheet_and_columns_and_the_import_is_undone(client, made) -> None:
     client.force_login(dominos.manager(made))
     services = [["Nom", "Type", "Foule"], ["a", "other", 7], ["b", "other", 9]]

@@ -102,9 +102,11 @@ def test_a_postal_code_with_an_inexact_name_gives_the_nearest_name_first(sevres)
     [
         "commune_insee;commune_nom;toponyme;numero;suffixe;long;lat\n79049;Bressuire;Rue Basse;1;bis;-0.4;46.8",
         ",numero,rep,nom_voie,code_insee,nom_commune,lon,lat\n0,1,bis,Rue Basse,79049,Bressuire,-0.4,46.8",
+        "sep=;\nNuméros\nCommune INSEE;Commune nom;TOPONYME;Numero;Suffixe;Long;Lat\n"
+        "79049; Bressuire;Rue Basse;1.0;bis;-0.4;46.8",
     ],
 )
-def test_address_files_of_version_1_5_or_with_row_numbers_are_read(tmp_path, text):
+def test_address_files_of_version_1_5_or_from_a_spreadsheet_are_read(tmp_path, text):
     (path := tmp_path / "addresses.csv").write_text(text)
     assert list(address_files.read_addresses(path)[1]) == [
         ("79049", "Bressuire", "", "", ("Rue Basse",), "1bis", "46.8", "-0.4")

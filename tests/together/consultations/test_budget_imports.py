@@ -278,6 +278,9 @@ def test_projects_are_mapped_and_undone_until_the_vote_and_ballots_are_undone(ro
         "updated": 1,
         "known": 2,
     }
+    assert len(import_pages.undo(client, report).context["names"]) == row.items.count() == 3
+    row.items.all().delete()
+    report = upload(row, "projects_import", PROJECTS)
     consultations.open_round(row, [row.items.last()])
     assert "already been asked" in import_pages.undo(client, report).text and row.items.count() == 3
     import_pages.undo(client, upload(row, "paper_import", "N°;Abri à vélos\n1;x"))

@@ -124,7 +124,9 @@ class FicheWriter:
         if fiche.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED) or fiche.merged_into_id:
             message = _("Already imported; status: %(state)s.") % {"state": fiche.get_state_display().lower()}
             return RowResult(Outcome.KNOWN, message, content["title"], fiche)
-        is_changed, note = contacts.update_contact(run=self.run, row=row, fiche=fiche, cells=draft.contact)
+        is_changed, note = False, ""
+        if not draft.has_erased_contact:
+            is_changed, note = contacts.update_contact(run=self.run, row=row, fiche=fiche, cells=draft.contact)
         number, was_published = fiche.number, fiche.state == State.PUBLISHED
         result = self._revise(fiche, content, draft, digest, publishes=publishes)
         # Undoing must not publish a version that nobody has reviewed.

@@ -101,7 +101,7 @@ class RowImporter:
         if self._is_erased(draft):
             if self.run.lists_people:
                 return RowResult(Outcome.SKIPPED, _("This person was erased or removed. Add them by hand if they ask."))
-            draft.contact = {}
+            draft.contact, draft.has_erased_contact = {}, True
             notes.append(
                 _("Somebody in this row was erased, so their details are left out. Add them by hand if they ask.")
             )

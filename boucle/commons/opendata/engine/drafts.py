@@ -76,6 +76,7 @@ class Draft:
     parser_notes: list[ParsedCell[str]] = field(default_factory=list)
     has_stable_identifier: bool = False
     spare_key: str = ""  # used if another fiche of the source has the same identifier
+    has_erased_contact: bool = False  # the row names somebody who was erased: the stored contact is left alone
 
 
 def build_draft(cells: Mapping[str, str], mapping: Mapping[str, str], shared: Container[str] = ()) -> Draft:

@@ -10,6 +10,7 @@ from django.db import connection, transaction
 from django.db.models import Max, Model
 
 from boucle.foundation.core import actions as core_actions
+from boucle.foundation.core import text
 from boucle.foundation.territories import actions
 from boucle.foundation.territories.addresses import files, house_numbers, tokens
 from boucle.foundation.territories.engine import codes, names
@@ -106,6 +107,7 @@ def _match_communes(content: ParsedAddresses, report: ImportReport) -> dict[Comm
     found: dict[CommuneKey, int] = {}
     for commune, (name, postal_code) in content.communes.items():
         country, code = commune
+        code = _clean_code(code, 5)
         code = codes.DISTRICT_COMMUNES.get(code, code)  # Paris, Lyon and Marseille are listed by district
         territory = known.get((country, f"BE-{code}" if country == "BE" else code))
         if territory is None:
@@ -118,6 +120,11 @@ def _match_communes(content: ParsedAddresses, report: ImportReport) -> dict[Comm
         if key[0] not in found:
             report.unknown[content.communes[key[0]][0]] += houses.count(b"\n")
     return found
+
+
+def _clean_code(code: str, length: int) -> str:
+    """Restore a code that a spreadsheet took for a number: `1053`, `79 049`, `79049.0`."""
+    return code and "".join(filter(str.isalnum, code.removesuffix(".0"))).zfill(length)
 
 
 def _find_merged_commune(name: str, postal_code: str, country: str) -> Territory | None:
@@ -174,10 +181,11 @@ def _merge_spellings(
         commune, postal_code, locality, street_names = key
         if commune not in territories:
             continue
+        postal_code = _clean_code(postal_code, 5 if commune[0] == "FR" else 4)[:10]
         old_name = content.communes[commune][0]
         place = locality or (old_name if old_name in report.merged else "")
         street_tokens = "\n".join(" ".join(tokens.tokenize_street(name)) for name in street_names)
-        street = (territories[commune], postal_code[:10], place[:80], street_tokens, key in content.hamlets)
+        street = (territories[commune], postal_code, place[:80], street_tokens, key in content.hamlets)
         before = keys.setdefault(street, key)
         if before != key:
             longest = max(before, key, key=lambda one: len(one[-1][0]))
@@ -199,15 +207,16 @@ def _iter_street_rows(
         if not houses:
             continue
         lat, lon, packed = house_numbers.pack_houses(houses)
+        street_names = "\n".join(map(text.clean_line, key[-1]))
         last += 1
         report.streets += 1
         report.addresses += packed.count(" ") + 1 if packed else 0
-        yield last, territory, postal_code, place, "\n".join(key[-1]), street_tokens, lat, lon, packed, is_hamlet
+        yield last, territory, postal_code, place, street_names, street_tokens, lat, lon, packed, is_hamlet
 
 
 def _parse_houses(written: bytearray) -> Iterator[house_numbers.House]:
     """Yield a street's houses. Skip any without a valid position, such as those at 0,0 in Belgian BeSt files."""
-    for line in written.decode().splitlines():
+    for line in written.decode().replace(",", ".").replace("−", "-").splitlines():  # as a spreadsheet saves them
         number, lat, lon = line.split("\t")
         try:
             point = float(lat), float(lon)

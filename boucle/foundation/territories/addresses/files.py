@@ -19,6 +19,7 @@ from typing import IO
 # RuntimeError: encrypted ZIP.
 DAMAGED_FILE_ERRORS = (OSError, EOFError, zlib.error, zipfile.BadZipFile, RuntimeError, csv.Error)
 MAX_HEADER_LENGTH = 10_000  # so that a file without line breaks is not read whole
+MAX_LINES_BEFORE_HEADER = 10
 NO_NUMBER = "99999"  # marks a lieu-dit in a Base Adresse Locale
 
 
@@ -35,7 +36,7 @@ class AddressFileError(ValueError):
 
 @dataclass(frozen=True)
 class Format:
-    """The column names of one address file format. A sequence holds one column per language."""
+    """The lower-case column names of one address file format. A sequence holds one column per language."""
 
     country: str
     number: str
@@ -60,8 +61,8 @@ HAMLETS = Format("FR", "", "", ["nom_lieu_dit"], "code_insee", ["nom_commune"], 
 BAL = Format("FR", "numero", "suffixe", ["voie_nom"], "commune_insee", ["commune_nom"], "lat", "long", "",
                   ["commune_deleguee_nom"])  # fmt: skip
 BEST = Format("BE", "house_number", "", ["streetname_fr", "streetname_nl", "streetname_de"], "municipality_id",
-              ["municipality_name_fr", "municipality_name_nl", "municipality_name_de"], "EPSG:4326_lat",
-              "EPSG:4326_lon", "postcode", ["postname_fr", "postname_nl"], "status")  # fmt: skip
+              ["municipality_name_fr", "municipality_name_nl", "municipality_name_de"], "epsg:4326_lat",
+              "epsg:4326_lon", "postcode", ["postname_fr", "postname_nl"], "status")  # fmt: skip
 BAL_1_5 = replace(BAL, streets=["toponyme"])
 FORMATS = (BAN, HAMLETS, BAL, BAL_1_5, BEST)
 
@@ -72,23 +73,35 @@ Row = tuple[str, str, str, str, tuple[str, ...], str, str, str]
 def read_addresses(path: Path) -> tuple[Format, Iterator[Row]]:
     """Return a file's format and rows; AddressFileError may also be raised during iteration."""
     rows = _read_lines(path)
-    header = next(rows, None)
-    if not header:
-        raise AddressFileError(path, "empty")
-    names = [name.strip().strip('"') for name in header]
-    for file_format in FORMATS:
-        if file_format.required_columns() <= set(names):
-            return file_format, _iter_current_rows(file_format, names, rows)
-    raise AddressFileError(path, "columns")
+    names = next(rows)
+    file_format = _list_formats(names)[0]
+    return file_format, _iter_current_rows(file_format, names, rows)
+
+
+def _list_formats(names: Sequence[str]) -> list[Format]:
+    return [each for each in FORMATS if each.required_columns() <= set(names)]
+
+
+def _find_header(file: IO[str], path: Path) -> tuple[list[str], str]:
+    """Read up to a known header, past any title, and return its names and its separator."""
+    reason = "empty"
+    for _index in range(MAX_LINES_BEFORE_HEADER + 1):
+        line = file.readline(MAX_HEADER_LENGTH)
+        separator = max(";,\t", key=line.count)
+        cells = next(csv.reader([line], delimiter=separator), [])
+        names = ["_".join(cell.strip(' "').lower().split()) for cell in cells]
+        if _list_formats(names):
+            return names, separator
+        reason = "columns" if line.strip() else reason
+    raise AddressFileError(path, reason)
 
 
 def _read_lines(path: Path) -> Iterator[list[str]]:
     try:
         with _open_text(path) as file:
-            first = file.readline(MAX_HEADER_LENGTH)
-            separator = max(";,\t", key=first.count)
-            yield from csv.reader([first], delimiter=separator)
-            yield from csv.reader(file, delimiter=separator)
+            names, separator = _find_header(file, path)
+            yield names
+            yield from csv.reader(file, delimiter=separator, skipinitialspace=True)
     except (FileNotFoundError, IsADirectoryError):
         raise AddressFileError(path, "missing") from None
     except DAMAGED_FILE_ERRORS:
@@ -151,13 +164,14 @@ def _iter_current_rows(file_format: Format, names: list[str], rows: Iterator[lis
         if row[status] not in ("", "current"):
             continue
         street_names = tuple([row[place] for place in streets if row[place]])
+        house = row[number].removesuffix(".0")  # as pandas writes a column with blanks
         yield (
             row[commune],
             next((row[place] for place in commune_names if row[place]), ""),
             row[postal_code],
             next((row[place] for place in localities if row[place]), ""),
             street_names,
-            "" if row[number] == NO_NUMBER else row[number] + row[suffix],
+            "" if house == NO_NUMBER else house + row[suffix],
             row[lat],
             row[lon],
         )

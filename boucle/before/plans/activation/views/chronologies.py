@@ -15,10 +15,9 @@ from boucle.before.plans.activation.actions import injects
 from boucle.before.plans.activation.forms import MAX_EXERCISE_MINUTES
 from boucle.before.plans.activation.views import activations
 from boucle.before.plans.models import Inject, Scenario
-from boucle.commons.imports import actions as imports_actions
 from boucle.commons.imports.columns import DAY, EVENT, HOUR, LINK, PLACE, TEXT, Column
 from boucle.commons.imports.importer import Importer
-from boucle.commons.imports.report import Display, Outcome, Row
+from boucle.commons.imports.report import Display, Row
 from boucle.commons.imports.views import Undo, import_page
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
@@ -121,14 +120,11 @@ class ChronologyImporter(Importer[Inject]):
     def get_key(self, record: Inject) -> tuple[int, str, str]:
         return record.minutes, record.title, record.text
 
-    def find_known(self, keys: list[Any]) -> set[Any]:
-        stored = set(queries.list_injects(self.scenario).values_list("minutes", "title"))
-        return {key for key in keys if key[:2] in stored}
+    def find_known(self, keys: list[Any]) -> dict[Any, Inject]:
+        stored = {(each.minutes, each.title): each for each in queries.list_injects(self.scenario)}
+        return {key: stored[key[:2]] for key in keys if key[:2] in stored}
 
     def save(self, rows: list[Row[Inject]]) -> list[int]:
-        known = {self.get_key(row.record)[:2] for row in self.report.select(Outcome.KNOWN)}
-        stored = queries.list_injects(self.scenario)
-        imports_actions.confirm(Inject, [each.pk for each in stored if self.get_key(each)[:2] in known])
         new = [row.record for row in sorted(rows, key=lambda row: self.dates[row.line])]
         return injects.create_injects(scenario=self.scenario, user=self.user, injects=new)
 
