@@ -32,6 +32,8 @@ HALLS = [
     "Titre;Adresse postale;Standard;Capacity;geo_point_2d\nDojo;3 rue Basse;0536490001;90;46.834, -0.4933",
     "nom_du_lieu;Localisation;num_tel;Capacité;geom\nDojo;3 rue Basse;0536490001;90;POINT (-0.4933 46.834)",
     "Lieu;Adresse;Tél.;Capacité;Y WGS84;X WGS84\nDojo;3 rue Basse;0536490001;90;46,834;-0,4933",
+    '{"records": [{"record": {"fields": {"nom": "Dojo", "adresse_1": "3 rue Basse", "telephone": "0536490001",'
+    ' "mail": "aucun.fr", "capacite": 90, "position": {"lon": -0.4933, "lat": 46.834}}}}]}',
     "name;addr:housenumber;addr:street;phone;capacity;lat;lng\nDojo;3;rue Basse;0536490001;90;46.834;-0.4933",
 ]
 

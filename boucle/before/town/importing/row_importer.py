@@ -271,12 +271,13 @@ class RowImporter:
     def build_form(self, data: dict[str, str], notes: list[str]) -> Any:
         """Return the entry form, bound to a row's data.
 
-        An invalid phone number is kept, and invalid coordinates are dropped. Both add a warning to `notes`.
+        An invalid phone number is kept, and a place's invalid point or email is dropped. Each adds to `notes`.
         """
         form = self.form_class(data, entry_set=self.entry_set)
-        if "point" in form.errors:
-            notes.append(f"{form.fields['point'].label} : {form.errors['point'][0]}")
-            data = {**data, "point": ""}
+        optional = ("point",) if self.type.model is Person else ("point", "contact_email")
+        if invalid := [name for name in optional if name in form.errors]:
+            notes += [f"{form.fields[name].label} : {form.errors[name][0]}" for name in invalid]
+            data = data | dict.fromkeys(invalid, "")
             form = self.form_class(data, entry_set=self.entry_set)
         kept = {}
         for name in sorted(PHONE_FIELDS & set(form.errors)):

@@ -97,18 +97,11 @@ class RowImporter:
             return self._skip_closed(draft, closure_message)
         if error := self.communes.resolve(draft.postal_code, draft.commune).error:
             return self._skip_invalid(draft, error)
-        notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.parser_notes)]
         if self._is_erased(draft):
             if self.run.lists_people:
                 return RowResult(Outcome.SKIPPED, _("This person was erased or removed. Add them by hand if they ask."))
             draft.contact, draft.has_erased_contact = {}, True
-            notes.append(
-                _("Somebody in this row was erased, so their details are left out. Add them by hand if they ask.")
-            )
-        notes += _list_contact_warnings(draft.contact)
-        notes += _list_hours_notes(
-            draft.data.get("hours", ""), [row.cells.get(each, "") for each in self.hours_columns]
-        )
+        notes = self._list_notes(row, draft)
         data = self.build_form_data(draft, notes)
         if any(cells.FULL_STATUS.fullmatch(row.cells.get(column, "")) for column in self.status_columns):
             data["is_full"] = "true"
@@ -119,6 +112,14 @@ class RowImporter:
         if self.form.errors:
             return self._skip_invalid(draft, self.format_errors(self.form, draft))
         return self._save_row(row, draft, notes)
+
+    def _list_notes(self, row: ImportRow, draft: drafts.Draft) -> list[str]:
+        notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.parser_notes)]
+        if draft.has_erased_contact:
+            note = _("Somebody in this row was erased, so their details are left out. Add them by hand if they ask.")
+            notes.append(note)
+        written = [row.cells.get(each, "") for each in self.hours_columns]
+        return notes + _list_contact_warnings(draft.contact) + _list_hours_notes(draft.data.get("hours", ""), written)
 
     def _is_erased(self, draft: drafts.Draft) -> bool:
         details = contacts.build_details(draft.contact)

@@ -21,7 +21,7 @@ CONTAINER_KEYS = (
     "services",
 )
 UNPREFIXED_KEYS = frozenset(
-    {"geo", "address", "fields", "properties", "location", "coordinates", "position", "adresse"}
+    {"geo", "address", "record", "fields", "properties", "location", "coordinates", "position", "adresse"}
 )
 IGNORED_KEYS = frozenset(
     "contributions pendingcontribution modifiedelement reports votes images files history subscriberemails".split()
