@@ -41,8 +41,8 @@ SITES = {
 def draft_village(country: str) -> Plan:
     place, user = open_town(country)
     client = plan_pages.client_for(user)
-    KnownRisk.objects.create(territory=place, code="18", label="Radon")
-    answer(client, place, "risks", hazards=["flood", "fire", "drought", "nuclear", "dam", "transport"])
+    KnownRisk.objects.create(territory=place, code="18", label="Radon", hazard="radon")
+    answer(client, place, "risks", hazards=["flood", "fire", "drought", "water", "nuclear", "dam", "transport"])
     answer(client, place, "team", person1_name="Anne Roy", person1_phone="+33 6 39 98 00 01")
     answer(client, place, "roles", director="person1", coordinator=f"member{user.pk}", deputy=f"member{user.pk}")
     answer(client, place, "places", meeting="Salle du conseil", shelter1_name="Gymnase")
@@ -98,8 +98,8 @@ def read_section_line(plan: Plan, title: str) -> str:
 
 
 def test_each_section_says_what_it_holds_and_lacks(pcs: Plan) -> None:
-    gaps = "5 rôles sans suppléant · 1 passage à compléter · 19 contacts"
-    assert read_section_line(pcs, "Annuaire de crise").endswith(f"10 contacts sans numéro · {gaps}")
+    gaps = "5 rôles sans suppléant · 20 contacts"
+    assert read_section_line(pcs, "Annuaire de crise").endswith(f"11 contacts sans numéro · {gaps}")
     with clock.freeze(clock.now() + timedelta(days=370)):
         assert "9 numéros à confirmer" in read_section_line(pcs, "Annuaire de crise")
     Person.objects.update(checked_on=clock.today())
@@ -202,7 +202,7 @@ def test_a_pack_lists_the_services_and_sites_of_its_role(pcs: Plan) -> None:
 def test_a_role_unknown_to_the_model_gets_every_service_and_site(pcs: Plan) -> None:
     pcs.sections.get(hazard="flood").measures.create(title="Faire une ronde", role="Garde champêtre")
     pack = build_pack(pcs, "Garde champêtre")
-    assert (len(pack.services), [str(row.entry) for row in pack.sites]) == (6, list(SITES))
+    assert (len(pack.services), [str(row.entry) for row in pack.sites]) == (7, list(SITES))
 
 
 def test_a_belgian_mayor_first_calls_the_rescue_zone_and_does_not_begin_by_ending_the_crisis(pgui: Plan) -> None:
@@ -241,7 +241,7 @@ def test_every_risk_has_its_scenario_alert_and_advice(pcs: Plan) -> None:
     assert first_steps["Radon"].startswith("Aérez") and "restrictions" in first_steps["Sécheresse"]
 
 
-@pytest.mark.parametrize("hazard", ["", "drought"])
+@pytest.mark.parametrize("hazard", ["", "water"])
 def test_a_water_cut_still_tells_residents_to_use_bottled_water(pcs: Plan, hazard: str) -> None:
     name = "Coupure d’eau potable"
     steps = instructions.list_first_instructions(territory=pcs.territory, template=None, hazard=hazard, name=name)
@@ -252,7 +252,9 @@ def test_a_text_with_blanks_cannot_be_published(pcs: Plan) -> None:
     user = pcs.created_by
     actions.open_to_public(plan=pcs, user=user)
     with pytest.raises(NotAllowedError, match="à compléter"):
-        sections_actions.publish_section(section=pcs.sections.get(content="directory"), user=user)
+        sections_actions.publish_section(
+            section=pcs.sections.get(contribution__text__contains="Lieu de repli"), user=user
+        )
     section = sections_actions.publish_section(section=pcs.sections.get(content="means"), user=user)
     with pytest.raises(NotAllowedError, match="à compléter"):
         sections_actions.revise_section(section=section, user=user, content={"text": "Stock : [à compléter]"})
@@ -284,6 +286,6 @@ def test_a_blank_takes_its_label_with_it_but_no_sentence(text: str, public: str)
     assert blanks.strip_blanks(text) == public
 
 
-def test_the_back_of_the_dicrim_has_numbers_a_kit_and_a_household_plan(pcs: Plan) -> None:
-    _front, back = read_pdf(get(Plan.objects.get(regimes__code="dicrim"), "staff/plan.pdf"))
-    assert all(each in back for each in ("SAMU", "Six litres d’eau", "Point de rendez-vous"))
+def test_the_dicrim_has_numbers_a_kit_and_a_household_plan(pcs: Plan) -> None:
+    front, back = read_pdf(get(Plan.objects.get(regimes__code="dicrim"), "staff/plan.pdf"))
+    assert "SAMU" in front and "Six litres d’eau" in back and "Point de rendez-vous" in back

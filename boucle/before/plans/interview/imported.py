@@ -12,8 +12,9 @@ from boucle.before.plans.entries.presets import ACTIVE_STATES
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Attachment, Plan, Regime, Scenario, Section
 from boucle.before.town.enums import Content
+from boucle.before.town.findings import engine as findings_engine
 from boucle.before.town.models import Person
-from boucle.before.town.records.queries import select_records
+from boucle.before.town.records.queries import find_town_hall, select_records
 from boucle.foundation.core.text import fold, tokenize
 from boucle.foundation.territories.models import Territory
 
@@ -26,6 +27,7 @@ SERVICE_ALIASES = {
     "water": ("Veolia", "Saur", "Suez", "SWDE", "Vivaqua", "Syndicat des eaux"),
     "power": ("Enedis", "ERDF", "ORES", "RESA", "Sibelga"),
 }
+SERVICE_KEYS = {"police": "police", "fire": "rescue", "prefecture": "authority"}  # by kind of public finding
 
 
 def list_plans(territory: Territory) -> QuerySet[Plan]:
@@ -124,10 +126,19 @@ class ImportedPlan:
 
     def list_missing_services(self) -> dict[str, str]:
         """Return {key: label} for the model plan's services that have no phone number in the directory."""
-        reachable = [each for each in self.directory if each.public_phone or (each.contact and each.contact.phone)]
-        names = [name for each in reachable for name in (each.function, each.organisation)]
-        return {
-            key: label
-            for key, label in self.country["services"].items()
-            if not any(is_named(name, alias) for name in names for alias in (label, *SERVICE_ALIASES.get(key, ())))
-        }
+        return {key: label for key, label in self.country["services"].items() if not self.find_service(key)}
+
+    def find_service(self, key: str) -> Person | None:
+        """Return the first row of the directory that gives a number for this service of the model plan."""
+        if key == "hall":  # many people work there, but only its own number may be printed for residents
+            return find_town_hall(self.territory)
+        aliases = (self.country["services"][key], *SERVICE_ALIASES[key])
+        national = {name for name, _number in self.country["numbers"]}
+        for row in self.directory:
+            is_reachable = row.public_phone or (row.contact and row.contact.phone)
+            if not is_reachable or row.function in national:
+                continue
+            has_alias = any(is_named(name, alias) for name in (row.function, row.organisation) for alias in aliases)
+            if has_alias or SERVICE_KEYS.get(findings_engine.find_service(row.function)) == key:
+                return row
+        return None
