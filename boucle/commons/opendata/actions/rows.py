@@ -13,6 +13,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from boucle.commons.imports import sheets
+from boucle.commons.opendata.actions import contacts
 from boucle.commons.opendata.actions.doubts import RowChecker
 from boucle.commons.opendata.actions.fiches import FicheWriter, RowResult
 from boucle.commons.opendata.engine import cells, checks, drafts, mapping, privacy, schedules
@@ -26,6 +27,8 @@ from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.cells import confidentiality, statuses, weekly_hours
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.personal_data.enums import ImportedList
+from boucle.foundation.personal_data.suppressions import SuppressionList
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
@@ -67,6 +70,7 @@ class RowImporter:
         self.hours_columns = [column for column, target in columns.items() if target == "hours"]
         keys = {draft.key for draft in self.drafts.values()}
         self.writer = FicheWriter(run, self.drafts.values())
+        self.suppressed = SuppressionList(ImportedList.LISTINGS)
         self.first_by_key: dict[str, ImportRow] = {}
         earlier = run.rows.filter(key__in=keys, number__lt=rows[0].number) if rows else run.rows.none()
         for row in earlier.select_related("contribution").order_by("-number"):
@@ -93,11 +97,11 @@ class RowImporter:
             return self._skip_closed(draft, closure_message)
         if error := self.communes.resolve(draft.postal_code, draft.commune).error:
             return self._skip_invalid(draft, error)
-        notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.parser_notes)]
-        notes += _list_contact_warnings(draft.contact)
-        notes += _list_hours_notes(
-            draft.data.get("hours", ""), [row.cells.get(each, "") for each in self.hours_columns]
-        )
+        if self._is_erased(draft):
+            if self.run.lists_people:
+                return RowResult(Outcome.SKIPPED, _("This person was erased or removed. Add them by hand if they ask."))
+            draft.contact, draft.has_erased_contact = {}, True
+        notes = self._list_notes(row, draft)
         data = self.build_form_data(draft, notes)
         if any(cells.FULL_STATUS.fullmatch(row.cells.get(column, "")) for column in self.status_columns):
             data["is_full"] = "true"
@@ -108,6 +112,18 @@ class RowImporter:
         if self.form.errors:
             return self._skip_invalid(draft, self.format_errors(self.form, draft))
         return self._save_row(row, draft, notes)
+
+    def _list_notes(self, row: ImportRow, draft: drafts.Draft) -> list[str]:
+        notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.parser_notes)]
+        if draft.has_erased_contact:
+            note = _("Somebody in this row was erased, so their details are left out. Add them by hand if they ask.")
+            notes.append(note)
+        written = [row.cells.get(each, "") for each in self.hours_columns]
+        return notes + _list_contact_warnings(draft.contact) + _list_hours_notes(draft.data.get("hours", ""), written)
+
+    def _is_erased(self, draft: drafts.Draft) -> bool:
+        details = contacts.build_details(draft.contact)
+        return bool(draft.contact) and self.suppressed.has(details.name, details.phone, details.email, details.street)
 
     def _skip_invalid(self, draft: drafts.Draft, error: str) -> RowResult:
         matcher, title = self.writer.matcher, draft.data["title"]
@@ -152,7 +168,7 @@ class RowImporter:
         return self.writer.matcher.find(draft, content if self.form.errors else self.form.content())
 
     def _skip_closed(self, draft: drafts.Draft, message: str) -> RowResult:
-        fiche = self._find_fiche(draft) if self.run.followed else None
+        fiche = self._find_fiche(draft) if self.run.followed or self.run.user else None
         if fiche:
             self.writer.close(fiche)
             message = _("Closed according to its source: the listing leaves the lists until it reopens.")
@@ -179,12 +195,13 @@ class RowImporter:
         The fiche stays online if the wording is ambiguous (“interne”, “privé”) or an earlier import already flagged it.
         """
         surrounding_text = (str(values.get("said", "")) for _message, values in self.run.notes)
-        words = confidentiality.find_hint(" | ".join([*row.cells.values(), *surrounding_text]))
+        marks = [confidentiality.find_row_mark(row.cells), *map(confidentiality.find_mark, surrounding_text)]
+        words = min(filter(None, marks), key=confidentiality.is_weak_mark, default="")
         warning = _("The file may mark this row as confidential (“%(words)s”).") % {"words": words or "…"}
         fiche, effect = result.contribution, _("A referent decides whether to publish it.")
         if fiche and fiche.state == State.PUBLISHED:
             was_reviewed = ImportRow.objects.filter(contribution=fiche, problem=ImportRow.SECRET).exclude(digest="")
-            is_kept = confidentiality.is_weak_hint(words) or was_reviewed.exists()
+            is_kept = confidentiality.is_weak_mark(words) or was_reviewed.exists()
             effect = _("Its listing stays online: check it.") if is_kept else self.writer.withdraw(fiche)
         return replace(result, message=f"{warning} {effect} {result.message}".strip())
 

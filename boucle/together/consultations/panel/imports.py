@@ -11,8 +11,9 @@ from django.core.validators import validate_email
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from boucle.commons.imports import actions as imports_actions
 from boucle.commons.imports import sheets
-from boucle.commons.imports.columns import EMAIL_HEADERS, FIRST_NAME, FULL_NAME, NAME
+from boucle.commons.imports.columns import EMAIL_HEADERS, FIRST_NAME, FULL_NAME, LAST_NAME
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
@@ -22,6 +23,8 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.personal_data.enums import ImportedList
+from boucle.foundation.personal_data.suppressions import SuppressionList
 from boucle.together.consultations import rules
 from boucle.together.consultations.models import Consultation, Group, Panellist
 from boucle.together.consultations.panel import actions, corrections
@@ -44,7 +47,7 @@ VACANT = re.compile(r"(a|non|pas encore) (designer?|definir?|pourvoir|nommer?|co
 NAMED_EMAIL = re.compile(r"[^<>@]*<([^<>]+)>")  # as copied from a mail program
 COLUMN_ALIASES = {
     "first_name": FIRST_NAME.split("|"),
-    "name": f"{NAME}|{FULL_NAME}|nom de famille|last name|personne".split("|"),
+    "name": f"{LAST_NAME}|{FULL_NAME}|personne".split("|"),
     "email": EMAIL_HEADERS,
     "group": ("group", "groupe", "famille", "famille d acteurs", "college"),
 }
@@ -265,9 +268,13 @@ def invite_many(
     matcher = corrections.Matcher(consultation, identities, corrects=corrects)
     rows: list[InvitedRow] = []
     first_rows: dict[corrections.Identity, InvitedRow] = {}
+    suppressed = SuppressionList(ImportedList.PANEL)
     for person, identity in zip(people, identities, strict=True):
         if person.problem:
             rows.append(InvitedRow(person, notes=_withdraw_or_warn(person, identity, matcher, user)))
+        elif suppressed.has(person.name, email=person.email) and not matcher.find_same(identity):
+            problem = _("This person was erased or removed. Add them by hand if they ask.")
+            rows.append(InvitedRow(replace(person, problem=problem)))
         elif first := first_rows.get(identity):
             note = _("Same person as line %(line)d.") % {"line": first.person.line}
             rows.append(InvitedRow(replace(person, problem=first.person.problem), first.panellist, notes=(note,)))
@@ -276,6 +283,7 @@ def invite_many(
             row = _import_row(consultation, user, person, matcher, groups)
             first_rows[identity] = replace(row, is_updated=before != _list_namesake_details(matcher, identity))
             rows.append(first_rows[identity])
+    imports_actions.confirm(Panellist, [row.panellist.pk for row in rows if row.panellist and not row.is_new])
     return rows
 
 

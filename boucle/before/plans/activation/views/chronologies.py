@@ -18,7 +18,7 @@ from boucle.before.plans.models import Inject, Scenario
 from boucle.commons.imports.columns import DAY, EVENT, HOUR, LINK, PLACE, TEXT, Column
 from boucle.commons.imports.importer import Importer
 from boucle.commons.imports.report import Display, Row
-from boucle.commons.imports.views import import_page
+from boucle.commons.imports.views import Undo, import_page
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import text
@@ -64,7 +64,7 @@ def upload_chronology(request: MemberRequest, slug: str, number: int) -> HttpRes
         request,
         ChronologyImporter(scenario, user),
         form=ChronologyForm,
-        undo=lambda ids: injects.remove_injects(scenario=scenario, user=user, ids=ids),
+        undo=Undo(Inject, lambda ids: injects.remove_injects(scenario=scenario, user=user, ids=ids)),
         back_url=reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects",
         context={"title": _("Replay a past crisis"), "lede": lede},
     )
@@ -120,9 +120,9 @@ class ChronologyImporter(Importer[Inject]):
     def get_key(self, record: Inject) -> tuple[int, str, str]:
         return record.minutes, record.title, record.text
 
-    def find_known(self, keys: list[Any]) -> set[Any]:
-        stored = set(queries.list_injects(self.scenario).values_list("minutes", "title"))
-        return {key for key in keys if key[:2] in stored}
+    def find_known(self, keys: list[Any]) -> dict[Any, Inject]:
+        stored = {(each.minutes, each.title): each for each in queries.list_injects(self.scenario)}
+        return {key: stored[key[:2]] for key in keys if key[:2] in stored}
 
     def save(self, rows: list[Row[Inject]]) -> list[int]:
         new = [row.record for row in sorted(rows, key=lambda row: self.dates[row.line])]
