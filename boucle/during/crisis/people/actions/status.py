@@ -2,16 +2,15 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
-from datetime import timedelta
 from itertools import islice
 
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
-from boucle.during.crisis.enums import Instruction, PartyKind, PartyStatus, StatusSource
+from boucle.during.crisis.enums import PartyKind, PartyStatus, StatusSource
 from boucle.during.crisis.models import Party, Room, Shelter, StatusUpdate
 from boucle.during.crisis.models.people import COMPUTED
-from boucle.during.crisis.people import engine
+from boucle.during.crisis.people.engine import standing
 from boucle.during.crisis.shelters.queries import match_evacuated
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.foundation.core import clock
@@ -64,71 +63,36 @@ def _refresh_chunk(ids: list[int]) -> list[Party]:
     evacuated = (
         dict(Shelter.objects.filter(match_evacuated(), pk__in=occupied).values_list("pk", "name")) if occupied else {}
     )
+    now = clock.now()
     for pk in root_ids:
         root = rows[pk]
-        _compute(root, groups[pk], updates[pk], hours.get(root.situation_id, DEFAULT_ROUND_HOURS))
-        _discount_occupants(root, groups[pk], evacuated)
+        facts = _gather_facts(root, groups[pk], hours.get(root.situation_id, DEFAULT_ROUND_HOURS), evacuated)
+        computed = standing.compute_standing(facts, updates[pk], now)
         for row in groups[pk]:
             for name in COMPUTED:
-                setattr(row, name, getattr(root, name))
+                setattr(row, name, getattr(computed, name))
     bulk_update(list(rows.values()), COMPUTED)
     return [rows[pk] for pk in sorted(root_ids)]
 
 
-def _compute(root: Party, group: list[Party], updates: list[StatusUpdate], hours: int) -> None:
-    is_site = root.kind == PartyKind.SITE
+def _gather_facts(root: Party, group: list[Party], hours: int, evacuated: dict[int, str]) -> standing.Facts:
     stays = [row.stay for row in group if row.stay and not row.stay.is_superseded]
-    since = max(filter(None, (row.since for row in group)), default=None)
-    state = engine.resolve((each for each in updates if not is_site or each.source != StatusSource.SHELTER), since)
-    current = state.current
-    root.status, root.status_at = (current.status, current.at) if current else (PartyStatus.TO_WARN, None)
-    root.source, root.place = (current.source, current.place) if current else ("", "")
-    is_asked_again = root.source == (StatusSource.ROUND if root.is_evacuating else StatusSource.ORDER)
-    if root.instruction and is_asked_again:  # they are probably still where they went
-        root.place = next((each.place for each in reversed(updates) if each.status and each.place), "")
-    root.rival, root.counts = state.rival.status if state.rival else "", state.counts if is_site else None
-    root.unanswered, root.tried_at = state.unanswered, state.tried_at
-    if root.status == PartyStatus.WELL and root.is_evacuating:
-        root.status = PartyStatus.WARNED  # being well at home is not being safe
-    people = sum(row.size for row in group if row.kind == PartyKind.PERSON)
-    others = [row.size for row in group if row.stay_id is None]
-    root.headcount = max(people, sum(stay.size for stay in stays), *others, 0)
-    if is_site and root.instruction != Instruction.RETURN:
-        _count_site(root, sum(stay.size for stay in stays if stay.left_at is None))
-    is_followed = root.kind == PartyKind.PERSON and not root.is_evacuating and not state.is_lasting
-    root.expires_at = None
-    if is_followed and current and root.status != PartyStatus.TO_WARN:
-        root.expires_at = current.at + timedelta(hours=hours / 2 if root.is_fragile else hours)
-    if not root.instruction or (root.is_evacuating and not is_asked_again):  # neither a round nor the return lowers it
-        shares = engine.split_site(root.headcount, root.status, root.counts)
-        out = sum(shares[status] for status in (*engine.OUT, "hospital")) if root.is_evacuating else 0
-        root.evacuated = max(out, sum(stay.size for stay in stays), root.headcount if stays and not is_site else 0)
-
-
-def _discount_occupants(root: Party, group: list[Party], evacuated: dict[int, str]) -> None:
-    """Whatever else is said of them, those whom an evacuated shelter's register still lists are not safe."""
-    stays = (row.stay for row in group if row.stay and row.stay.shelter_id in evacuated)
-    present = [stay for stay in stays if stay.left_at is None and not stay.is_superseded]
-    if not present:
-        return
-    if root.counts:
-        count = sum(stay.size for stay in present)
-        root.counts = {**root.counts, **{name: max(0, root.counts[name] - count) for name in engine.OUT}}
-    if root.status not in engine.GRAVITY:
-        root.status, root.source, root.expires_at = PartyStatus.TO_WARN, StatusSource.SHELTER, None
-        root.place = evacuated[present[0].shelter_id]
-
-
-def _count_site(site: Party, sheltered: int) -> None:
-    """Add the site's people who are in a shelter's register to its counts."""
-    if not sheltered:
-        return
-    known = site.counts or {"left": site.headcount * (site.status in engine.OUT), "arrived": 0, "missing": 0}
-    arrived = site.headcount if site.status == PartyStatus.ARRIVED else max(known["arrived"], sheltered)
-    site.counts = {**known, "arrived": arrived, "left": max(known["left"], arrived)}
-    if site.status not in engine.GRAVITY:
-        site.status = engine.get_site_status(site.headcount, site.counts, site.status)
-        site.status_at = site.status_at or clock.now()
+    return standing.Facts(
+        kind=root.kind,
+        instruction=root.instruction,
+        since=max(filter(None, (row.since for row in group)), default=None),
+        is_fragile=root.is_fragile,
+        round_hours=hours,
+        registered=sum(row.size for row in group if row.kind == PartyKind.PERSON),
+        largest_entry=max((row.size for row in group if row.stay_id is None), default=0),
+        stays=[
+            standing.Stay(
+                size=each.size, is_present=each.left_at is None, unsafe_shelter=evacuated.get(each.shelter_id, "")
+            )
+            for each in stays
+        ],
+        evacuated=root.evacuated,
+    )
 
 
 @transaction.atomic

@@ -1,6 +1,5 @@
-"""Compute a party's status from its updates. `docs/reference/statuses.md` states the rules."""
+"""Replay a party's updates, and share a site's people between statuses."""
 
-import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
@@ -8,23 +7,7 @@ from datetime import datetime
 from itertools import accumulate
 from typing import Any, Protocol
 
-# A status with a gravity lasts until somebody who has seen it replaces it. A call for help outranks a reported death,
-# because a mistake the other way would stop a rescue.
-GRAVITY = {"help": 6, "missing": 5, "transport": 4, "refuses": 3, "deceased": 2, "hospital": 1}
-EMERGENCIES = ("help", "missing", "transport")
-GRAVE = (*EMERGENCIES, "refuses")
-CASUALTIES = ("deceased", "hospital")
-OUT = ("left", "arrived")
-SAFE = (*OUT, "well")
-SELF_DECLARED = ("self", "sms")
-RESETS = ("order", "round")
-# In folded remarks of the register, in French, Dutch and German.
-CANNOT_LEAVE_ALONE = re.compile(
-    r"fauteuil|alite|grabataire|deambulateur|mobilite|\bpmr\b|aveugle|malvoyant|alzheimer|desorient|plegi|dependan"
-    r"|handicap|ne (?:\w+ ){1,3}(?:pas|plus)\b.{0,12}(?:seule?|sortir|marcher|deplacer)"
-    r"|ne (?:conduit|marche|se deplace)"
-    r"|(?:sans|pas de|ni|aucune?) (?:voiture|vehicule|moyen)|chaise roulante|rolstoel|bedlegerig|rollstuhl"
-)
+from boucle.during.crisis.people.engine.statuses import CASUALTIES, GRAVITY, OUT, RESETS, SAFE
 
 
 class Update(Protocol):
@@ -62,8 +45,7 @@ def resolve(updates: Iterable[Update], since: datetime | None) -> Resolution:
     for update in sorted(updates, key=lambda each: (each.at, each.pk)):
         if update.is_unanswered:
             state.unanswered, state.tried_at = state.unanswered + 1, update.at
-        is_reset = update.source in RESETS and update.status == "to_warn" and update.seen_at is None
-        if update.status and not (is_reset and state.is_lasting):
+        if update.status and not (is_reset(update) and state.is_lasting):
             _apply(state, update)
     if state.current and since and state.current.at < since and not state.is_lasting:
         state.current = state.rival = state.counts = None
@@ -72,18 +54,32 @@ def resolve(updates: Iterable[Update], since: datetime | None) -> Resolution:
 
 def _apply(state: Resolution, update: Update) -> None:
     current = state.current
-    has_seen = current is None or update.seen_at == current.at
-    if current is not None and not has_seen and GRAVITY.get(update.status, 0) < GRAVITY.get(current.status, 0):
+    if current is not None and is_outranked(update, current):
         if update.status not in ("to_warn", "warned"):
             state.rival = update
         return
-    is_denied = current is not None and current.status in (*OUT, *CASUALTIES) and current.status != update.status
-    state.rival = current if is_denied and not has_seen and update.status in GRAVITY else None
+    state.rival = current if current is not None and contradicts(update, current) else None
     if update.counts is not None or update.status in ("to_warn", *SAFE):
         state.counts = update.counts
     state.current = update
     if not update.is_unanswered:
         state.unanswered, state.tried_at = 0, None
+
+
+def is_reset(update: Update) -> bool:
+    """An order or a round asks everybody again, without having looked at anybody's status."""
+    return update.source in RESETS and update.status == "to_warn" and update.seen_at is None
+
+
+def is_outranked(update: Update, current: Update) -> bool:
+    """A grave status gives way only to a graver one, or to somebody who has seen it."""
+    return update.seen_at != current.at and GRAVITY.get(update.status, 0) < GRAVITY.get(current.status, 0)
+
+
+def contradicts(update: Update, current: Update) -> bool:
+    """Bad news of somebody who was said to be elsewhere wins, but staff must see both."""
+    was_located = current.status in (*OUT, *CASUALTIES) and current.status != update.status
+    return was_located and update.status in GRAVITY and update.seen_at != current.at
 
 
 def get_site_status(expected: int, counts: Mapping[str, int], otherwise: str) -> str:

@@ -1,0 +1,28 @@
+"""Decide who is safe, without the database. `docs/reference/statuses.md` states the rules."""
+
+from boucle.during.crisis.people.engine.history import find_peak_missing, get_site_status, resolve, split_site
+from boucle.during.crisis.people.engine.statuses import (
+    CANNOT_LEAVE_ALONE,
+    CASUALTIES,
+    EMERGENCIES,
+    GRAVE,
+    GRAVITY,
+    OUT,
+    SAFE,
+    SELF_DECLARED,
+)
+
+__all__ = [
+    "CANNOT_LEAVE_ALONE",
+    "CASUALTIES",
+    "EMERGENCIES",
+    "GRAVE",
+    "GRAVITY",
+    "OUT",
+    "SAFE",
+    "SELF_DECLARED",
+    "find_peak_missing",
+    "get_site_status",
+    "resolve",
+    "split_site",
+]

@@ -1,0 +1,160 @@
+"""The rules that turn a party's history into its standing: its status, where it is, and how many it counts for."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+
+from boucle.during.crisis.people.engine import history
+from boucle.during.crisis.people.engine.history import Update
+from boucle.during.crisis.people.engine.statuses import GRAVITY, OUT
+
+
+@dataclass(frozen=True, kw_only=True)
+class Stay:
+    size: int
+    is_present: bool = True
+    unsafe_shelter: str = ""  # its name, if it lies in an evacuated zone
+
+
+@dataclass(frozen=True, kw_only=True)
+class Facts:
+    """What is known of a party and of the entries linked to it, besides its history."""
+
+    kind: str
+    instruction: str = ""  # "leave", "return" or none
+    since: datetime | None = None  # the last order or round
+    is_fragile: bool = False
+    round_hours: int = 24
+    registered: int = 0  # individual people
+    largest_entry: int = 0  # apart from stays
+    stays: Sequence[Stay] = ()
+    evacuated: int = 0  # as last computed
+
+    @property
+    def is_site(self) -> bool:
+        return self.kind == "site"
+
+    @property
+    def must_leave(self) -> bool:
+        return self.instruction == "leave"
+
+    @property
+    def sheltered(self) -> int:
+        return sum(stay.size for stay in self.stays)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Standing:
+    status: str = "to_warn"
+    status_at: datetime | None = None
+    source: str = ""
+    place: str = ""
+    expires_at: datetime | None = None
+    rival: str = ""
+    headcount: int = 1
+    counts: Mapping[str, int] | None = None
+    evacuated: int = 0
+    unanswered: int = 0
+    tried_at: datetime | None = None
+
+
+def compute_standing(facts: Facts, updates: Sequence[Update], now: datetime) -> Standing:
+    """Apply each rule in turn. `updates` are in the order in which they happened."""
+    state = history.resolve(list_own_updates(facts, updates), facts.since)
+    standing = _start_from(state, facts)
+    standing = keep_last_place(standing, facts, updates)
+    standing = treat_well_as_warned(standing, facts)
+    standing = add_sheltered_to_site(standing, facts, now)
+    if not state.is_lasting:
+        standing = let_good_news_expire(standing, facts)
+    standing = count_evacuated(standing, facts)
+    return distrust_unsafe_shelter(standing, facts)
+
+
+def _start_from(state: history.Resolution, facts: Facts) -> Standing:
+    standing = Standing(
+        rival=state.rival.status if state.rival else "",
+        counts=state.counts if facts.is_site else None,
+        headcount=count_heads(facts),
+        unanswered=state.unanswered,
+        tried_at=state.tried_at,
+    )
+    if (news := state.current) is None:
+        return standing
+    return replace(standing, status=news.status, status_at=news.at, source=news.source, place=news.place)
+
+
+def list_own_updates(facts: Facts, updates: Sequence[Update]) -> list[Update]:
+    """One camper who reaches a shelter does not make the campsite safe."""
+    return [each for each in updates if not (facts.is_site and each.source == "shelter")]
+
+
+def count_heads(facts: Facts) -> int:
+    """Linked entries describe the same people, so they count as the largest, not as the sum."""
+    return max(facts.registered, facts.sheltered, facts.largest_entry)
+
+
+def is_asked_again(standing: Standing, facts: Facts) -> bool:
+    """Return whether the status was only reset: by a round during an evacuation, or by the order to return."""
+    return standing.source == ("round" if facts.must_leave else "order")
+
+
+def keep_last_place(standing: Standing, facts: Facts, updates: Sequence[Update]) -> Standing:
+    """Somebody who is asked again is probably still where they went."""
+    if not (facts.instruction and is_asked_again(standing, facts)):
+        return standing
+    places = [each.place for each in updates if each.status and each.place]
+    return replace(standing, place=places[-1] if places else "")
+
+
+def treat_well_as_warned(standing: Standing, facts: Facts) -> Standing:
+    """Under an order to leave, being well at home is not being safe."""
+    if standing.status == "well" and facts.must_leave:
+        return replace(standing, status="warned")
+    return standing
+
+
+def add_sheltered_to_site(standing: Standing, facts: Facts, now: datetime) -> Standing:
+    """A site's people who are in a shelter's register have left and arrived, whatever its own counts say."""
+    present = sum(stay.size for stay in facts.stays if stay.is_present)
+    if not facts.is_site or facts.instruction == "return" or not present:
+        return standing
+    has_left = standing.status in OUT
+    known = standing.counts or {"left": standing.headcount if has_left else 0, "arrived": 0, "missing": 0}
+    arrived = standing.headcount if standing.status == "arrived" else max(known["arrived"], present)
+    counts = {**known, "arrived": arrived, "left": max(known["left"], arrived)}
+    if standing.status in GRAVITY:
+        return replace(standing, counts=counts)
+    status = history.get_site_status(standing.headcount, counts, standing.status)
+    return replace(standing, counts=counts, status=status, status_at=standing.status_at or now)
+
+
+def let_good_news_expire(standing: Standing, facts: Facts) -> Standing:
+    """News of a person who stays at home lasts one round, or half a round on life support."""
+    if facts.kind != "person" or facts.must_leave or standing.status_at is None or standing.status == "to_warn":
+        return standing
+    hours = facts.round_hours / 2 if facts.is_fragile else facts.round_hours
+    return replace(standing, expires_at=standing.status_at + timedelta(hours=hours))
+
+
+def count_evacuated(standing: Standing, facts: Facts) -> Standing:
+    """Count those who left on an order, or came to a shelter. Neither a round nor the return lowers the count."""
+    if facts.instruction == "return" or (facts.must_leave and is_asked_again(standing, facts)):
+        return replace(standing, evacuated=facts.evacuated)
+    shares = history.split_site(standing.headcount, standing.status, standing.counts)
+    gone = sum(shares[status] for status in (*OUT, "hospital")) if facts.must_leave else 0
+    whole_household = standing.headcount if facts.stays and not facts.is_site else 0
+    return replace(standing, evacuated=max(gone, facts.sheltered, whole_household))
+
+
+def distrust_unsafe_shelter(standing: Standing, facts: Facts) -> Standing:
+    """Whatever else is said of them, those whom an evacuated shelter's register still lists are not safe."""
+    exposed = [stay for stay in facts.stays if stay.is_present and stay.unsafe_shelter]
+    if not exposed:
+        return standing
+    if counts := standing.counts:
+        size = sum(stay.size for stay in exposed)
+        standing = replace(standing, counts={**counts, **{name: max(0, counts[name] - size) for name in OUT}})
+    if standing.status in GRAVITY:
+        return standing
+    return replace(standing, status="to_warn", source="shelter", expires_at=None, place=exposed[0].unsafe_shelter)
