@@ -99,8 +99,11 @@ def _register_redaction() -> None:
 def _register_people() -> None:
     from django.db.models.signals import post_save
 
+    from boucle.before.town.events import entries_changed
+    from boucle.before.town.models import Stake
+    from boucle.during.crisis.events import subscribed
     from boucle.during.crisis.people import open_items
-    from boucle.during.crisis.people.actions import listing, orders, sources, status
+    from boucle.during.crisis.people.actions import newcomers, orders, sources, status
     from boucle.during.mutual_aid import events
     from boucle.during.mutual_aid.calls import views as calls_views
     from boucle.during.mutual_aid.models import RegisteredPerson
@@ -108,7 +111,10 @@ def _register_people() -> None:
 
     events.callees_added.connect(sources.add_callees)
     events.callee_changed.connect(sources.record_welfare_call)
-    post_save.connect(listing.update_registered, sender=RegisteredPerson)
+    events.people_saved.connect(newcomers.add_people)
+    subscribed.connect(newcomers.add_subscriber)
+    entries_changed.connect(newcomers.add_sites, sender=Stake)
+    post_save.connect(newcomers.update_registered, sender=RegisteredPerson)
     calls_views.CALL_PAGE_FINDERS.append(open_items.find_call_page)
     register_periodic(PeriodicTask("rounds of calls", MINUTE_SECONDS, status.expire_statuses))
     register_periodic(PeriodicTask("earlier evacuations", MINUTE_SECONDS, orders.list_earlier_evacuations))

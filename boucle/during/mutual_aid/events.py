@@ -13,3 +13,6 @@ callees_added = Signal()
 
 # Sent with `callee` and, for a call, `user`, `note` and `is_unanswered`, inside the transaction.
 callee_changed = Signal()
+
+# Sent with the `people` of one territory's register who were added or saved, inside the transaction.
+people_saved = Signal()

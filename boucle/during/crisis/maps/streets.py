@@ -69,3 +69,23 @@ def load_street_words(territory: Territory) -> frozenset[str]:
     """Return the key words of the streets in a territory's address base. The set is empty if none is loaded."""
     rows = Street.objects.filter(territory__outward__outside=territory, is_hamlet=False)
     return frozenset(word for names in rows.values_list("names", flat=True) for word in list_key_words(names))
+
+
+def get_road_type(words: list[str]) -> str:
+    expanded = (tokens.EXPANSIONS.get(word, word) for word in words)
+    return next(("rue" if word == "r" else word for word in expanded if word in ROAD_TYPES), "")
+
+
+def names_street(address: str, street: str) -> bool:
+    """Return whether an address plainly names this street, perhaps shortened or with a typo.
+
+    "rue Dormoy" names the rue Marx Dormoy. "allée du Moulin" does not name the avenue Jean Moulin.
+    """
+    words, key_words = text.tokenize(address), list_key_words(street)
+    types = {get_road_type(words), get_road_type(text.tokenize(street))}
+    if len(types - {""}) > 1 or not is_in_street(words, key_words):
+        return False
+    if all(is_in_street(words, [each]) for each in key_words):
+        return True
+    own = parse_street(address)
+    return bool(own) and all(is_in_street(key_words, [each]) for each in own)

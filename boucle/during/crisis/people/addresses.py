@@ -32,11 +32,13 @@ class StreetIndex:
         return cls(situation.parties.exclude(street="").order_by().values_list("street", flat=True).distinct())
 
     def place(self, party: Party) -> None:
+        """A doubtful address keeps its own street: a team must not look for it in one that only resembles it."""
         words = text.tokenize(party.address)
         names = [name for word in words for name in self.by_word.get(word, ())]
         if not names:  # perhaps misspelt
             names = [name for key in self.by_word if streets.is_in_street(words, [key]) for name in self.by_word[key]]
-        best = max(names, key=lambda name: len(set(text.tokenize(name)) & set(words)), default="")
+        named = (name for name in names if streets.names_street(party.address, name.partition(" (")[0]))
+        best = max(named, key=lambda name: len(set(text.tokenize(name)) & set(words)), default="")
         party.street = best or privacy_addresses.strip_house_number(party.address)
         match = HOUSE_NUMBER.search(party.address)
         party.number = int(match[1] or match[2]) if match else 0

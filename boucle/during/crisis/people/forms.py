@@ -1,6 +1,5 @@
 """Forms of the list of people: a status, a site's counts, a new entry, a round, a team, and a resident's own word."""
 
-import re
 from collections.abc import Sequence
 from typing import Any
 
@@ -14,8 +13,10 @@ from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.people import engine
 from boucle.during.crisis.people.actions.reports import PartyDraft, Report
 from boucle.during.crisis.people.display import UNANSWERED
+from boucle.during.crisis.shelters.head_counts import parse_head_count
 from boucle.during.mutual_aid.calls.views import CampaignForm
 from boucle.foundation.core.fields import LineField, TextField, UncheckedPhoneField, textarea
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import Level
@@ -24,7 +25,7 @@ from boucle.foundation.territories.models import Territory
 
 MAX_PEOPLE = 100_000
 MAX_STREET_LENGTH = 150  # leaves room for the commune
-MAX_HOUSEHOLD = 50
+MAX_HOUSEHOLD = 999
 MAX_NOTE_LENGTH = 2000
 STAFF_SOURCES = (StatusSource.CALL, StatusSource.DOOR, StatusSource.STAFF)
 
@@ -223,15 +224,21 @@ class DeclarationForm(HelpRequestForm):
             if name in self.errors and any(map(data.get, fallbacks)):
                 del self.errors[name]
                 data[name] = ""
+        may_call_for_help = data.get("status") == PartyStatus.TRANSPORT or data.get("note")
+        if data.get("size") and self._read_size() is None and not may_call_for_help:
+            self.add_error("size", _("Write how many you are, as a number. Any problem goes in the last box."))
         return data
+
+    def _read_size(self) -> int | None:
+        size = parse_head_count(self.cleaned_data["size"])
+        return size if size and size <= MAX_HOUSEHOLD else None
 
     def build_draft(self) -> PartyDraft:
         data = self.cleaned_data
-        size = sum(map(int, re.findall(r"\d{1,3}", data["size"])))  # "2 adults and 3 children"
         return PartyDraft(
             kind=PartyKind.HOUSEHOLD,
             name=data["name"],
-            size=min(max(size, 1), MAX_HOUSEHOLD),
+            size=self._read_size() or 1,
             phone=data["phone"][:60],
             address=data["address"][:MAX_STREET_LENGTH],
         )
@@ -240,6 +247,13 @@ class DeclarationForm(HelpRequestForm):
         data = self.cleaned_data
         # Somebody who only wrote a note must be read by a person.
         status = data["status"] or PartyStatus.HELP
-        size = "" if data["size"].isdecimal() else data["size"]  # such as "2 adults and a baby"
-        note = f"{data['note']} {size}".strip()[:MAX_NOTE_LENGTH]
-        return Report(source=StatusSource.SELF, status=status, place=data["place"][:200], note=note)
+        note, details = data["note"], ""
+        if data["size"] and self._read_size() is None:
+            question = site_gettext("Number of people to check: “%(text)s”.") % {"text": data["size"][:200]}
+            note = f"{question} {note}".strip()
+        elif not data["size"].isdecimal():
+            details = data["size"][:200]  # such as "2 adults and a baby"
+        place = data["place"][:200]
+        return Report(
+            source=StatusSource.SELF, status=status, place=place, note=note[:MAX_NOTE_LENGTH], details=details
+        )

@@ -12,7 +12,7 @@ from django.db.models.functions import Coalesce
 from boucle.during.crisis.enums import Instruction, PartyKind, PartyStatus, StatusSource
 from boucle.during.crisis.models import AlertCall, Party, StatusUpdate
 from boucle.during.crisis.people import engine
-from boucle.during.crisis.shelters.queries import MIN_PHONE_DIGITS, build_name_key
+from boucle.during.crisis.shelters import matching
 from boucle.during.mutual_aid.enums import Outcome
 from boucle.during.mutual_aid.models import Callee, Need
 from boucle.during.mutual_aid.queries.needs import select_open_needs
@@ -188,12 +188,16 @@ def select_to_call(situation: Situation) -> QuerySet[Party]:
 
 
 def search(situation: Situation, query: str) -> QuerySet[Party]:
-    """Select the parties that match by all the words of a name, by an address or by the digits of a phone number."""
-    matches = Q(*(Q(name_key__contains=word) for word in build_name_key(query).split())) | Q(address__icontains=query)
-    digits = "".join(filter(str.isdecimal, query)).lstrip("0")[-9:]
-    if len(digits) >= MIN_PHONE_DIGITS:
-        matches |= Q(phones__contains=digits)
-    found = Party.objects.filter(matches, situation=situation).values(root=Coalesce("merged_into", "id"))
+    """Select the parties that match a name, an address or the digits of a phone number."""
+    wanted = matching.Query(query)
+    listed = Party.objects.filter(situation=situation).order_by()
+    # Plain addresses are many and share few streets, so each street is compared once.
+    streets = listed.filter(IS_ADDRESS, name="").values_list("street", flat=True).distinct()
+    candidates = listed.filter(
+        ~Q(IS_ADDRESS, name="") | Q(street__in=[each for each in streets if wanted.may_be_in(each)])
+    )
+    rows = candidates.values_list(Coalesce("merged_into", "id"), "name", "address", "phones")
+    found = {pk for pk, *described in rows if wanted.finds(*described)}
     return rank(select_parties(situation).filter(pk__in=found))
 
 
@@ -280,6 +284,6 @@ def list_similar_requests(party: Party) -> list[tuple[Need, Contact]]:
     return [
         (needs[each.contribution_id or 0], each)
         for each in Contact.objects.authors().filter(contribution__in=needs)
-        if (each.name and build_name_key(each.name) == party.name_key)
+        if matching.Name(each.name).is_same(matching.Name(party.name))
         or numbers.intersection(phones.list_numbers(each.phone, territory.country))
     ]

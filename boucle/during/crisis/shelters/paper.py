@@ -2,13 +2,12 @@
 
 import re
 
+from boucle.during.crisis.shelters.head_counts import COUNT, SUM, add_up
 from boucle.foundation.core import text
 from boucle.foundation.privacy.access import STREET_TYPES
 
 MAX_LINE_LENGTH = 5000
-COUNT = r"[0-9]{1,4}(?![0-9])"
-PEOPLE = r" *(?:p|pers(?:onnes?|ons?)?|people|adulte?s?|ad|enfants?|enf|child(?:ren)?|b[ée]b[ée]s?|ados?)\b\.?"
-SIZE = rf"\(?(?P<size>(?!0)(?:{COUNT}{PEOPLE}(?:(?:[ ,+]|et |and )*{COUNT}{PEOPLE}){{0,4}}|{COUNT}))\)?"
+SIZE = rf"\(?(?P<size>(?!0)(?:{SUM}|{COUNT}))\)?"
 COLUMNS = re.compile(rf"(?P<name>[^;\t]+)[;\t]\s*{SIZE} *(?:[;\t](?P<rest>.*))?", re.IGNORECASE)
 SENTENCE = re.compile(rf"(?P<name>[^;\t0-9]*[^\s,;(0-9])[\s,;]+{SIZE}(?P<rest>(?:[\s,;].*)?)", re.IGNORECASE)
 PHONE_NUMBER = re.compile(r"\+?\d[\d ./]{7,}\d")
@@ -34,8 +33,7 @@ def parse_line(line: str) -> dict[str, str]:
     rest = match["rest"] or ""
     if match.re is SENTENCE:
         rest = re.sub(r"^ *[;,]?", "", rest)
-    size = sum(map(int, re.findall(r"[0-9]+", match["size"])))
-    return {"name": match["name"], "size": str(size), **_parse_details(rest)}
+    return {"name": match["name"], "size": str(add_up(match["size"])), **_parse_details(rest)}
 
 
 def _is_doubtful(match: re.Match[str]) -> bool:

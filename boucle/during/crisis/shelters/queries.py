@@ -18,7 +18,7 @@ from django.db.models import (
     Sum,
     Value,
 )
-from django.db.models.functions import Cast, Concat, Replace
+from django.db.models.functions import Cast, Concat
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
@@ -29,6 +29,7 @@ from boucle.before.town.models import Refuge
 from boucle.during.crisis.enums import Instruction
 from boucle.during.crisis.models import Household, Party, Room, Shelter
 from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.shelters import matching
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -37,9 +38,6 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import cache_by_group, match_overlapping
 
-MIN_PHONE_DIGITS = 6
-# Not `core.honorifics`: name keys are stored, so this list cannot change without a migration.
-TITLES = frozenset({"famille", "family", "m", "mr", "mrs", "mme", "mlle", "monsieur", "madame", "et"})
 # This includes households that have left, because they may still need help, for example to find a relative.
 HAS_UNMET_NEEDS = Q(needs_met_at=None, is_superseded=False) & ~Q(needs="")
 NEED_DEADLINE = timedelta(minutes=30)
@@ -158,7 +156,7 @@ def list_alternatives(shelter: Shelter) -> list[Shelter]:
 def build_name_key(name: str) -> str:
     """Return a comparison key that ignores case, accents, titles and word order (“Mme Léa MARTIN”, “martin lea”)."""
     words = re.findall(r"\w+", text.fold(name))
-    return " ".join(sorted([word for word in words if word not in TITLES] or words)) or name
+    return " ".join(sorted([word for word in words if word not in matching.TITLES] or words)) or name
 
 
 def find_duplicate_shelter(shelter: Shelter) -> Shelter | None:
@@ -190,13 +188,11 @@ def find_similar_stay(household: Household, excluded: Collection[int] = ()) -> H
 
 
 def search_households(shelters: list[Shelter], query: str) -> QuerySet[Household]:
-    """Select the stays that match the query, by all the words of the name or by the digits of the phone number."""
-    matches = Q(*(Q(name_key__contains=word) for word in build_name_key(query).split()))
-    digits = "".join(filter(str.isdecimal, query)).lstrip("0")[-9:]
-    if len(digits) >= MIN_PHONE_DIGITS:
-        matches |= Q(digits__contains=digits)
-    stays = Household.objects.alias(digits=Replace("phone", Value(" ")))
-    found = stays.filter(matches, shelter__in=shelters, is_superseded=False).exclude(name="")
+    """Select the stays that match a name, an address or the digits of a phone number."""
+    stays = Household.objects.filter(shelter__in=shelters, is_superseded=False).exclude(name="")
+    wanted = matching.Query(query)
+    rows = stays.values_list("pk", "name", "address", "phone")
+    found = Household.objects.filter(pk__in=[pk for pk, *described in rows if wanted.finds(*described)])
     return found.select_related("shelter").order_by(F("left_at").desc(nulls_first=True), "name_key", "id")
 
 

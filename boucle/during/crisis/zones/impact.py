@@ -24,6 +24,7 @@ from boucle.foundation.territories.addresses import coverage, geocoder
 from boucle.foundation.territories.models import Territory, Within
 
 T = TypeVar("T")
+DOUBT_METRES = 300  # a located place that names no street may be in one that passes this near
 
 
 @dataclass
@@ -56,11 +57,16 @@ class Impact:
     def __init__(self, zone: Zone, user: User | None = None) -> None:
         self.zone, self.user, self.territory = zone, user, zone.room.situation.territory
         self.shape = shapes.load_shape(zone.geometry) if zone.geometry else None
-        self.area = shapes.add_margin(self.shape) if self.shape else None
         self.is_outage, self.is_drawn = zone.kind == ZoneKind.OUTAGE, zone.is_drawn
-        named = [streets.list_key_words(shapes.extract_street_name(name)) for name in zone.streets]
+        self._street_names = [shapes.extract_street_name(name) for name in zone.streets]
+        named = [streets.list_key_words(name) for name in self._street_names]
         # Cached, because thousands of addresses share the same words.
         self._names_a_street = cache(lambda word: any(streets.is_in_street([word], each) for each in named))
+        self._street_verdicts: dict[tuple[str, int], bool | None] = {}
+
+    @cached_property
+    def area(self) -> shapes.Shape | None:
+        return shapes.add_margin(self.shape) if self.shape else None
 
     @cached_property
     def cascade(self) -> cascade.Cascade:
@@ -85,26 +91,24 @@ class Impact:
 
     @cached_property
     def people(self) -> Group[RegisteredPerson]:
-        rows = RegisteredPerson.objects.filter(territory__outward__outside=self.territory)
-        people = rows.select_related("contact").prefetch_related("territory").order_by("contact__street", "pk")
+        people = self.select_people()
         return _group_by_verdict((each, self.contains_address(each.contact.street, each.territory)) for each in people)
+
+    def select_people(self) -> QuerySet[RegisteredPerson]:
+        rows = RegisteredPerson.objects.filter(territory__outward__outside=self.territory)
+        return rows.select_related("contact").prefetch_related("territory").order_by("contact__street", "pk")
 
     @cached_property
     def sites(self) -> Group[Stake]:
+        return _group_by_verdict((each, self.judge_site(each)) for each in self.select_sites())
+
+    def select_sites(self) -> QuerySet[Stake]:
         places = Within.objects.filter(outside=self.territory).values("inside")
         shared = Stake.objects.filter(
             section__plan__shared_with__in=places, section__contribution__state__in=ACTIVE_STATES
         )
         stakes = Stake.objects.filter(Q(town__in=places) | Q(pk__in=shared.values("pk")), is_retired=False)
-        return _group_by_verdict(
-            (
-                each,
-                self.contains_address(each.address, each.town)
-                if each.lat is None
-                else self.contains_place(each.address, each.town_id, each.lat, each.lon),
-            )
-            for each in stakes.select_related("town", "contact").order_by("name", "pk")
-        )
+        return stakes.select_related("town", "contact").order_by("name", "pk")
 
     @cached_property
     def subscribers(self) -> Group[str]:
@@ -112,7 +116,7 @@ class Impact:
 
         A subscriber with several street addresses is inside the zone if any of those addresses is inside.
         """
-        rows = self._select_subscribers().order_by()
+        rows = self.select_subscribers().order_by()
         verdicts: list[tuple[str, bool | None]] = []
         if self.is_drawn and self.area is not None and not self.is_outage:  # faster to test all points at once
             located = list(rows.exclude(lat=None).values_list("destination", "lon", "lat"))
@@ -124,9 +128,15 @@ class Impact:
         inside_last = sorted(verdicts, key=lambda each: (False, None, True).index(each[1]))
         return _group_by_verdict(dict(inside_last).items())
 
-    def list_subscribers_inside(self) -> list[AlertSubscriber]:
-        rows = self._select_subscribers()
-        return [each for each in rows if self.contains_place(each.address, each.territory_id, each.lat, each.lon)]
+    def judge_subscriber(self, subscriber: AlertSubscriber) -> bool | None:
+        """Somebody who gave no address wants every alert, but is not known to live anywhere."""
+        verdict = self.contains_place(subscriber.address, subscriber.territory_id, subscriber.lat, subscriber.lon)
+        return verdict if subscriber.address else bool(verdict)
+
+    def judge_site(self, site: Stake) -> bool | None:
+        if site.lat is None:
+            return self.contains_address(site.address, site.town)
+        return self.contains_place(site.address, site.town_id, site.lat, site.lon)
 
     def list_houses(self) -> list[address_base.House]:
         """Return the zone's houses. A named street that the address base lacks is one house."""
@@ -142,7 +152,7 @@ class Impact:
                 houses.append(address_base.House(name, name, 0, None, None))
         return houses
 
-    def _select_subscribers(self) -> QuerySet[AlertSubscriber]:
+    def select_subscribers(self) -> QuerySet[AlertSubscriber]:
         related = Q(territory__in=_select_inside([self.territory])) | Q(territory__in=_select_around([self.territory]))
         return AlertSubscriber.objects.filter(related, confirmed_at__isnull=False)
 
@@ -173,12 +183,59 @@ class Impact:
         """Return whether this place is in the zone, or None if that cannot be known."""
         if self.is_outage:
             return self._verdict_by_territory.get(territory_id, False)
-        if lat is not None and self.area is not None and (self.is_drawn or not address):
+        if lat is not None and (self.is_drawn or not address) and self.area is not None:
             return bool(shapely.contains_xy(self.area, lon, lat))
+        if self.is_drawn:
+            return True if self._is_named(address) else None
+        key = address.lstrip("0123456789, "), territory_id  # the house does not matter
+        if key not in self._street_verdicts:
+            self._street_verdicts[key] = self._lies_in_named_streets(address, territory_id)
+        verdict = self._street_verdicts[key]
+        if verdict is None and lat is not None and self.area is not None:  # such as a campsite in a hamlet
+            return None if shapely.contains_xy(self._surroundings, lon, lat) else False
+        return verdict
+
+    @cached_property
+    def _surroundings(self) -> shapes.Shape:
+        assert self.shape is not None
+        return shapes.add_margin(self.shape.convex_hull, metres=DOUBT_METRES)
+
+    def _is_named(self, address: str) -> bool:
+        return any(streets.names_street(address, name) for name in self._street_names)
+
+    def _lies_in_named_streets(self, address: str, territory_id: int) -> bool | None:
+        """The address base decides when it can. An address that is neither plainly in nor plainly out is to check."""
         words = text.tokenize(address)
-        if any(map(self._names_a_street, words)):
+        if not words:
+            return None
+        if not any(map(self._names_a_street, words)) and self._names_a_known_street(address):
+            return False
+        position = self._locator.locate(address, self._territories.get(territory_id, self.territory))
+        if position is None:
+            return True if self._is_named(address) else None
+        houses, is_complete = self._named_houses
+        if houses is not None and shapely.contains_xy(houses, position.lon, position.lat):
             return True
-        return None if self.is_drawn or not words else False
+        # A name that the base lacks, or has twice, is compared as it is written.
+        return not is_complete and self._is_named(address)
+
+    def _names_a_known_street(self, address: str) -> bool:
+        own = streets.parse_street(address)
+        return bool(own) and (not self._known_words or own[0] in self._known_words)
+
+    @cached_property
+    def _known_words(self) -> frozenset[str]:
+        return streets.load_street_words(self.territory)
+
+    @cached_property
+    def _named_houses(self) -> tuple[shapes.Shape | None, bool]:
+        """The houses of the named streets, and whether the address base knows all those streets."""
+        houses, unknown = address_base.locate_streets(self.territory, self.zone.streets)
+        return shapes.add_margin(houses, metres=1) if houses else None, not unknown
+
+    @cached_property
+    def _territories(self) -> dict[int, Territory]:
+        return Territory.objects.filter(outward__outside=self.territory).in_bulk()
 
 
 def _select_inside(places: list[Territory]) -> QuerySet[Within, int]:

@@ -12,6 +12,7 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
+from boucle.during.mutual_aid import events
 from boucle.during.mutual_aid.enums import SAFE_OUTCOMES, Access
 from boucle.during.mutual_aid.models import Callee, RegisterAccess, RegisteredPerson, RegisterPhoneKey
 from boucle.during.mutual_aid.models.calls import REGISTER_RETENTION
@@ -71,6 +72,7 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
         in_file.setdefault(person.pk, []).append(profile)
         sources.setdefault(person.pk, listed.source)
     log_access(territory=territory, user=user, action=Access.IMPORT, contacts=[row.person.contact for row in rows])
+    events.people_saved.send(RegisteredPerson, people=list({row.person.pk: row.person for row in rows}.values()))
     return rows
 
 
@@ -88,6 +90,7 @@ def preview_import(*, territory: Territory, user: User, people: Sequence[ListedP
 def save_person(*, person: RegisteredPerson, listed: ListedPerson, user: User) -> None:
     _save_person_and_callees(person, listed)
     log_access(territory=person.territory, user=user, action=Access.EDIT, contacts=[person.contact])
+    events.people_saved.send(RegisteredPerson, people=[person])
 
 
 @transaction.atomic

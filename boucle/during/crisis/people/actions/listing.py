@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from datetime import timedelta
+from functools import cache
 from typing import Any
 
 from django.db import transaction
@@ -14,6 +15,7 @@ from boucle.during.crisis.enums import AlertChannel, PartyKind
 from boucle.during.crisis.models import AlertSubscriber, Party, PartyAccess
 from boucle.during.crisis.people import queries
 from boucle.during.crisis.people.actions import status
+from boucle.during.crisis.shelters import matching
 from boucle.during.crisis.shelters.queries import build_name_key
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.during.mutual_aid.models.calls import LIFE_SUPPORT
@@ -91,23 +93,25 @@ def propose_links(situation: Situation, parties: Sequence[Party]) -> None:
     """
     if not any(party.name or party.phones for party in parties):
         return
-    index = defaultdict(list)
+    index, read_name = defaultdict(list), cache(matching.Name)
     named = Party.objects.filter(situation=situation).exclude(name="", phones="")
-    for row in named.values_list("pk", "key", "name_key", "phones", "merged_into", named=True):
-        for token in {*row.name_key.split(), *row.phones.splitlines()}:
+    for row in named.values_list("pk", "key", "name", "phones", "merged_into", named=True):
+        for token in {*read_name(row.name).spellings, *row.phones.splitlines()}:
             index[token].append(row)
     new_ids = {party.pk for party in parties}
     sites = list(Party.objects.filter(situation=situation, kind=PartyKind.SITE))
     for party in parties:
-        words, numbers = set(party.name_key.split()), set(party.phones.splitlines())
+        name, numbers = read_name(party.name), set(party.phones.splitlines())
         scores = {
             row.merged_into or row.pk: score
-            for token in words | numbers
+            for token in name.spellings | numbers
             for row in index[token]
             if (row.pk < party.pk or row.pk not in new_ids)
             and row.merged_into != party.pk
             and _may_be_same(party.key, row.key)
-            if (score := _score(words, numbers, row))
+            if (
+                score := _score(name, read_name(row.name), shares_phone=not numbers.isdisjoint(row.phones.splitlines()))
+            )
         }
         party.similar_to_id = max(scores, key=lambda pk: (scores[pk], -pk), default=None)
         if party.stay_id and not scores:
@@ -130,10 +134,9 @@ def _may_be_same(key: str, other: str) -> bool:
     return origin in ("self", "staff") or origin != other.partition(":")[0]
 
 
-def _score(words: set[str], numbers: set[str], row: Any) -> int:
-    other = set(row.name_key.split())
-    is_within = bool(words and other) and (words <= other or other <= words)  # "Famille Roux" and "Léa Roux"
-    return 2 * (not numbers.isdisjoint(row.phones.splitlines())) + is_within + 2 * (is_within and words == other)
+def _score(name: matching.Name, other: matching.Name, *, shares_phone: bool) -> int:
+    is_within, contains = name.is_within(other), other.is_within(name)
+    return 2 * shares_phone + (is_within or contains) + 2 * (is_within and contains)
 
 
 @transaction.atomic
@@ -169,16 +172,6 @@ def separate(*, party: Party, other: Party) -> None:
     Party.objects.filter(pk__in=pair, similar_to__in=pair).update(similar_to=None)
     Party.objects.filter(pk__in=pair, merged_into__in=pair).update(merged_into=None)
     status.refresh(pair)
-
-
-def update_registered(*, instance: RegisteredPerson, created: bool, **kwargs: Any) -> None:
-    """Follow a correction of the register. This receives `post_save`."""
-    parties = Party.objects.filter(contact=instance.contact_id, situation__closed_at=None)
-    for party in () if created else parties.select_related("situation__territory"):
-        draft = build_registered(party.situation, instance.contact, instance.phones, instance.remarks)
-        _copy(draft, party, *IDENTITY)
-        party.save(update_fields=IDENTITY)
-        status.refresh([party.pk])
 
 
 def log_access(*, situation: Situation, parties: Iterable[Party], user: User | None, team: str = "") -> None:

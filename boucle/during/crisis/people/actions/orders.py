@@ -7,14 +7,12 @@ from django.db import connection, transaction
 from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import gettext as _
 
-from boucle.before.town.enums import NEVER_OPEN_STAKES, StakeType
-from boucle.before.town.models import Stake
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.enums import Instruction, PartyKind, PartyStatus, StatusSource, ZoneKind
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import DoorTeam, Party, Room, Shelter, StatusUpdate, Zone
 from boucle.during.crisis.people import addresses, engine, queries
-from boucle.during.crisis.people.actions import listing, occupants, status
+from boucle.during.crisis.people.actions import listing, occupants, residents, status
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters.queries import select_shelters
 from boucle.during.crisis.zones.impact import Impact
@@ -27,8 +25,6 @@ from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.queries import match_within
 
-CARE_SITES = (StakeType.CARE, StakeType.HOSPITAL, StakeType.VULNERABLE)  # their people cannot leave alone
-OCCUPIED_SITES = (*CARE_SITES, StakeType.SCHOOL, StakeType.CAMP, StakeType.CROWD)
 ADDRESS_COLUMNS = ("key", "address", "street", "number", "lat", "lon")
 
 
@@ -38,7 +34,7 @@ def order_evacuation(*, zone: Zone) -> None:
     room, impact = actions.lock_room(zone.room), Impact(zone)
     with occupants.follow_shelters(room):
         again = _list_addresses(zone, impact)
-        _order_parties(zone, _build_named_parties(room, impact), again)
+        order_parties(zone, _build_named_parties(room, impact), again)
 
 
 def list_earlier_evacuations() -> int:
@@ -61,13 +57,13 @@ def place_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
     holders = [zone for zone in zones if shelter in _list_shelters(Impact(zone))]
     for zone in holders:
         with occupants.follow_shelters(zone.room):
-            _order_parties(zone, [(_build_shelter(zone.room, shelter), True)], [])
+            order_parties(zone, [(_build_shelter(zone.room, shelter), True)], [])
     if zones and not holders:
         for party in Party.objects.filter(situation__in=lists, key=f"shelter:{shelter.pk}").exclude(instruction=""):
             remove_from_zone(party=party, user=user)
 
 
-def _order_parties(zone: Zone, found: list[tuple[Party, bool]], again: list[int]) -> None:
+def order_parties(zone: Zone, found: list[residents.Found], again: list[int]) -> None:
     situation = zone.room.situation
     index = addresses.StreetIndex.load(situation)
     for draft, _cannot_leave in found:
@@ -132,25 +128,13 @@ def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
     return again
 
 
-def _build_named_parties(room: Room, impact: Impact) -> list[tuple[Party, bool]]:
-    """Return (draft, whether it cannot leave alone) for the zone's sites, registered people and subscribers."""
-    situation, is_real = room.situation, not is_exercise(room)
-    found = [
-        (_build_site(room, site, is_unlocated=is_unlocated), site.variety in CARE_SITES)
-        for sites, is_unlocated in ((impact.sites.inside, False), (impact.sites.unlocated, True))
-        for site in sites
-        if (site.people or site.variety in OCCUPIED_SITES) and (is_real or site.variety not in NEVER_OPEN_STAKES)
+def _build_named_parties(room: Room, impact: Impact) -> list[residents.Found]:
+    return [
+        *residents.iter_sites(impact, impact.select_sites()),
+        *((_build_shelter(room, shelter), True) for shelter in _list_shelters(impact)),
+        *residents.iter_people(impact, impact.select_people()),
+        *residents.iter_subscribers(impact, impact.select_subscribers()),
     ]
-    found += [(_build_shelter(room, shelter), True) for shelter in _list_shelters(impact)]
-    if not is_real:  # an exercise names no real person
-        return found
-    for people, is_unlocated in ((impact.people.inside, False), (impact.people.unlocated, True)):
-        for person in people:
-            draft = listing.build_registered(situation, person.contact, person.phones, person.remarks)
-            draft.is_unlocated = is_unlocated
-            found.append((draft, _cannot_leave_alone(draft) or not person.phones))
-    subscribers = (listing.build_subscriber(situation, each) for each in impact.list_subscribers_inside())
-    return found + [(each, _cannot_leave_alone(each)) for each in subscribers if each.name or each.phones]
 
 
 def _list_shelters(impact: Impact) -> list[Shelter]:
@@ -163,19 +147,6 @@ def _build_shelter(room: Room, shelter: Shelter) -> Party:
     remarks = site_gettext("This shelter is inside the zone. Close it, and transfer its occupants.")
     identity = listing.describe(room.situation, shelter.name, [shelter.phone], shelter.address, remarks)
     return Party(key=f"shelter:{shelter.pk}", kind=PartyKind.ADDRESS, size=0, **identity)
-
-
-def _build_site(room: Room, site: Stake, *, is_unlocated: bool) -> Party:
-    numbers = [site.contact.phone] if site.contact and not is_exercise(room) else []
-    identity = listing.describe(room.situation, site.name, numbers, site.address, site.need)
-    # By name, so that a site that was entered twice is evacuated once.
-    key = f"site:{text.fold(f'{site.name} {site.address}')}"[:240]
-    place = {"lat": site.lat, "lon": site.lon, "is_unlocated": is_unlocated}
-    return Party(key=key, kind=PartyKind.SITE, size=site.people or 1, **place, **identity)
-
-
-def _cannot_leave_alone(party: Party) -> bool:
-    return party.is_fragile or bool(engine.CANNOT_LEAVE_ALONE.search(text.fold(party.remarks)))
 
 
 @transaction.atomic

@@ -37,6 +37,7 @@ class Report:
     team: str = ""
     place: str = ""
     note: str = ""
+    details: str = ""  # kept with the note, but already understood, so they raise no alarm
     is_unanswered: bool = False
     counts: dict[str, int] | None = None
     need: Need | None = None
@@ -87,7 +88,8 @@ def _record_on_list(root: Party, report: Report) -> Party:
     if report.team and report.status in engine.OUT and root.counts and root.counts["left"] < root.headcount:
         note = _("The team found the site empty: check its counts.")  # that does not say where the others are
         report = replace(report, status="", note=f"{note} {report.note}".strip())
-    values, now = vars(report), clock.acted_at()
+    values, now = dict(vars(report)), clock.acted_at()
+    values["note"] = f"{report.note} {values.pop('details')}".strip()
     updates = [StatusUpdate(party=root, at=now, **values)]
     # Whoever ends an emergency has read it, and may well repeat its words in their note.
     is_judged = report.status in engine.GRAVITY or (root.status in engine.GRAVE and report.seen_at == root.status_at)

@@ -1,5 +1,6 @@
 """Write what welfare calls, alert calls, shelters and SMS say about people to their status."""
 
+from collections import Counter
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
 from typing import Any
@@ -171,18 +172,25 @@ def merge_stays(*, kept: Household, other: Household, **kwargs: Any) -> None:
 def record_sms(*, number: str, message: str, is_urgent: bool, **kwargs: Any) -> None:
     """Add an SMS to the history of the parties that have its sender's number."""
     running = Party.objects.filter(situation__closed_at=None, situation__nature__in=PUBLIC_NATURES)
-    parties = running.filter(phones__contains=number, merged_into=None).exclude(kind=PartyKind.SITE)
-    answer = PartyStatus.HELP if is_urgent else SMS_ANSWERS.get(" ".join(text.tokenize(message)), "")
-    status.add_updates(
-        [
-            StatusUpdate(
-                party=party,
-                status="" if answer == PartyStatus.WARNED and party.status != PartyStatus.TO_WARN else answer,
-                source=StatusSource.SMS,
-                at=clock.now(),
-                note=message,
-            )
-            for party in parties
-            if number in party.phones.splitlines()
-        ]
-    )
+    found = running.filter(phones__contains=number, merged_into=None).exclude(kind=PartyKind.SITE)
+    parties = [party for party in found if number in party.phones.splitlines()]
+    sharers = Counter(party.situation_id for party in parties)
+    answer = PartyStatus.HELP if is_urgent else _read_answer(message)
+    status.add_updates([_build_sms_update(each, answer, message, sharers[each.situation_id] > 1) for each in parties])
+
+
+def _read_answer(message: str) -> str:
+    """A question ("Parti ?") is no news of its sender, though it may still be a call for help."""
+    answer = SMS_ANSWERS.get(" ".join(text.tokenize(message)), "")
+    return "" if "?" in message and answer not in engine.EMERGENCIES else answer
+
+
+def _build_sms_update(party: Party, answer: str, message: str, is_shared: bool) -> StatusUpdate:
+    """Good news from a shared phone may be about only one of its users. An alarm is raised for all of them."""
+    update = StatusUpdate(party=party, status=answer, source=StatusSource.SMS, at=clock.now(), note=message)
+    if answer == PartyStatus.WARNED and party.status != PartyStatus.TO_WARN:
+        update.status = ""
+    elif is_shared and answer and answer not in engine.EMERGENCIES:
+        update.status = ""
+        update.note = site_gettext("“%(text)s”, from a shared phone: ask whom it is about.") % {"text": message}
+    return update

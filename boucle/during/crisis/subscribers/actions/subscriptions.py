@@ -12,6 +12,7 @@ from django.utils.crypto import constant_time_compare
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
+from boucle.during.crisis import events
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertSubscriber, Unsubscription
@@ -149,6 +150,7 @@ def _confirm_subscriber(subscriber: AlertSubscriber) -> AlertSubscriber:
         replace_subscriber(previous, by=subscriber)
     subscriber.confirmed_at = subscriber.confirmed_at or clock.now()
     subscriber.save(update_fields=["confirmed_at", "name", "remarks", "other_numbers"])
+    events.subscribed.send(AlertSubscriber, subscriber=subscriber)
     return subscriber
 
 
@@ -177,6 +179,7 @@ def enrol(details: Details, *, user: User) -> bool:
     if same is None:
         created = _create_subscriber(details, user)
         AlertSubscriber.objects.filter(pk=created.pk).update(confirmed_at=clock.now())
+        events.subscribed.send(AlertSubscriber, subscriber=created)
         dispatch.queue_current_alerts(created.pk)
         return True
     if names.is_same(details.name, same.name):

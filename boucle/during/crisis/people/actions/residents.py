@@ -1,0 +1,61 @@
+"""Describe the sites, registered people and subscribers that an order to leave concerns."""
+
+from collections.abc import Iterable, Iterator
+
+from boucle.before.town.enums import NEVER_OPEN_STAKES, StakeType
+from boucle.before.town.models import Stake
+from boucle.during.crisis.enums import PartyKind
+from boucle.during.crisis.models import AlertSubscriber, Party, Room
+from boucle.during.crisis.people import engine
+from boucle.during.crisis.people.actions import listing
+from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.zones.impact import Impact
+from boucle.during.mutual_aid.models import RegisteredPerson
+from boucle.foundation.core import text
+
+CARE_SITES = (StakeType.CARE, StakeType.HOSPITAL, StakeType.VULNERABLE)  # their people cannot leave alone
+OCCUPIED_SITES = (*CARE_SITES, StakeType.SCHOOL, StakeType.CAMP, StakeType.CROWD)
+
+Found = tuple[Party, bool]  # a draft, and whether it cannot leave alone
+
+
+def iter_sites(impact: Impact, sites: Iterable[Stake]) -> Iterator[Found]:
+    room = impact.zone.room
+    for site in sites:
+        is_occupied = site.people or site.variety in OCCUPIED_SITES
+        is_withheld = is_exercise(room) and site.variety in NEVER_OPEN_STAKES
+        if is_occupied and not is_withheld and (verdict := impact.judge_site(site)) is not False:
+            yield _build_site(room, site, is_unlocated=verdict is None), site.variety in CARE_SITES
+
+
+def iter_people(impact: Impact, people: Iterable[RegisteredPerson]) -> Iterator[Found]:
+    """An exercise names no real person."""
+    room = impact.zone.room
+    for person in () if is_exercise(room) else people:
+        if (verdict := impact.contains_address(person.contact.street, person.territory)) is not False:
+            draft = listing.build_registered(room.situation, person.contact, person.phones, person.remarks)
+            draft.is_unlocated = verdict is None
+            yield draft, _cannot_leave_alone(draft) or not person.phones
+
+
+def iter_subscribers(impact: Impact, subscribers: Iterable[AlertSubscriber]) -> Iterator[Found]:
+    room = impact.zone.room
+    for subscriber in () if is_exercise(room) else subscribers:
+        if (verdict := impact.judge_subscriber(subscriber)) is not False:
+            draft = listing.build_subscriber(room.situation, subscriber)
+            draft.is_unlocated = verdict is None
+            if draft.name or draft.phones:
+                yield draft, _cannot_leave_alone(draft)
+
+
+def _build_site(room: Room, site: Stake, *, is_unlocated: bool) -> Party:
+    numbers = [site.contact.phone] if site.contact and not is_exercise(room) else []
+    identity = listing.describe(room.situation, site.name, numbers, site.address, site.need)
+    # By name, so that a site that was entered twice is evacuated once.
+    key = f"site:{text.fold(f'{site.name} {site.address}')}"[:240]
+    place = {"lat": site.lat, "lon": site.lon, "is_unlocated": is_unlocated}
+    return Party(key=key, kind=PartyKind.SITE, size=site.people or 1, **place, **identity)
+
+
+def _cannot_leave_alone(party: Party) -> bool:
+    return party.is_fragile or bool(engine.CANNOT_LEAVE_ALONE.search(text.fold(party.remarks)))

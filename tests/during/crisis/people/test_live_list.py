@@ -1,0 +1,176 @@
+"""Who is on the list: late arrivals, doubtful addresses, free text and searches."""
+
+import pytest
+
+from boucle.before.town.records import types
+from boucle.before.town.records.actions import editing
+from boucle.before.town.records.sets import TownEntries
+from boucle.during.crisis.enums import AlertChannel
+from boucle.during.crisis.models import Party, Shelter
+from boucle.during.crisis.people import queries
+from boucle.during.crisis.people.actions import orders, sources
+from boucle.during.crisis.shelters import queries as shelters_queries
+from boucle.during.crisis.shelters.head_counts import parse_head_count
+from boucle.during.crisis.subscribers import queries as subscribers_queries
+from boucle.during.crisis.subscribers.actions import subscriptions
+from boucle.during.mutual_aid.models import RegisteredPerson
+from boucle.during.mutual_aid.register import actions as register_actions
+from boucle.during.mutual_aid.register.parser import ListedPerson
+from tests.during.crisis.people import town
+from tests.factories import addresses
+
+pytestmark = pytest.mark.django_db
+
+
+def register(crew, *people):
+    listed = [ListedPerson(*each) for each in people]
+    register_actions.import_people(territory=crew.room.situation.territory, user=crew.mayor, people=listed)
+
+
+def correct(crew, name, address, remarks=""):
+    person = RegisteredPerson.objects.get(contact__name=name)
+    register_actions.save_person(
+        person=person, listed=ListedPerson(name, address, person.phones, remarks), user=crew.mayor
+    )
+
+
+def describe(name):
+    party = Party.objects.filter(name=name).first()
+    return party and (party.status, party.instruction, party.is_unlocated, party.street)
+
+
+def test_somebody_registered_after_the_order_is_listed_at_once(crew):
+    town.evacuate(crew)
+    register(
+        crew, ("Zoé Tardif", "3 chemin de la Court", ("0639980011",), "alitée"), ("Léo Loin", "2 rue des Tilleuls", ())
+    )
+    assert describe("Zoé Tardif") == ("transport", "leave", False, "Chemin de la Court") and not describe("Léo Loin")
+
+
+def test_a_site_added_after_the_order_is_listed_at_once(crew):
+    town.evacuate(crew)
+    stakes = TownEntries(crew.room.situation.territory, types.BY_CONTENT["stakes"])
+    editing.add_entry(
+        entry_set=stakes,
+        user=crew.mayor,
+        fields={"name": "Crèche", "variety": "school", "address": "1 chemin de la Court"},
+    )
+    assert describe("Crèche")[1] == "leave"
+
+
+def test_a_late_subscriber_is_listed_once_even_if_they_sign_up_twice(crew):
+    town.evacuate(crew)
+    details = subscriptions.Details(
+        territory=crew.room.situation.territory,
+        channel=AlertChannel.CALL,
+        destination="+33465710012",
+        language="fr",
+        name="Noé",
+        address="5 chemin de la Court",
+    )
+    subscriptions.enrol(details, user=crew.mayor)
+    again = subscriptions._create_subscriber(details)
+    subscriptions.confirm_code(subscriber=again, code=subscribers_queries.compute_code(again))
+    assert Party.objects.get(name="Noé").subscriber == again
+
+
+def test_a_corrected_address_lists_somebody_and_never_unlists_them(crew):
+    town.evacuate(crew)
+    correct(crew, "Paul Blanc", "5 chemin de la Court")
+    correct(crew, "Aimé Feraud", "2 rue des Tilleuls")
+    assert describe("Paul Blanc") == ("to_warn", "leave", False, "Chemin de la Court")
+    assert describe("Aimé Feraud") == ("to_warn", "leave", True, "rue des Tilleuls")
+    orders.remove_from_zone(party=town.find(crew, "Paul"), user=crew.mayor)
+    correct(crew, "Paul Blanc", "5 chemin de la Court", "a un chien")
+    assert describe("Paul Blanc")[1] == ""
+
+
+@pytest.mark.parametrize("has_base", [True, False])
+def test_a_street_that_only_resembles_an_evacuated_one_is_never_taken_for_it(crew, has_base):
+    names = ("Avenue Jean Moulin", "Allée du Moulin", "Rue du Bel-Air", "Rue du Bon-Air")
+    if has_base:
+        addresses.load([("1", "", name, *town.BRON, 45.73 + at / 100, 4.91) for at, name in enumerate(names)])
+    else:
+        crew.room.situation.territory.streets.all().delete()
+    homes = {
+        "Ivo": "1 allée du Moulin",
+        "Kim": "1 rue du Bon-Air",
+        "Eva": "Résidence Les Acacias",
+        "Jo": "1 av. J. Moulin",
+    }
+    register(crew, *((name, address, ("0639980021",)) for name, address in homes.items()))
+    town.evacuate(crew, "avenue Jean Moulin", "rue du Bel-Air")
+    assert describe("Eva")[2:] == (True, "Résidence Les Acacias")
+    assert not describe("Jo")[2] and describe("Jo")[3].lower() == "avenue jean moulin"
+    alike = [describe(name) and describe(name)[2:] for name in ("Ivo", "Kim")]
+    assert alike == ([None, None] if has_base else [(True, "allée du Moulin"), (True, "rue du Bon-Air")])
+
+
+@pytest.mark.parametrize(
+    ("written", "count"),
+    [
+        ("4", 4),
+        ("deux", 2),
+        ("2 adultes et 1 enfant de 8 ans", 3),
+        ("Deux adultes, 2 enfants (3 et 5 ans)", 4),
+        ("4 dont 2 enfants", 4),
+        ("2 adults and one child", 3),
+        ("moi et ma mère (92 ans)", None),
+        ("92 ans", None),
+        ("3 ou 4", None),
+        ("0", None),
+        ("06 39 98 00 01", None),
+    ],
+)
+def test_a_head_count_is_the_true_number_or_none(written, count):
+    assert parse_head_count(written) == count
+
+
+def test_a_resident_is_asked_for_a_number_unless_they_need_help(crew, client):
+    town.evacuate(crew)
+    url = f"/t/{crew.room.situation.territory.slug}/evacuation/"
+
+    def send(name, status, size):
+        shown = {field.name: field.value() for field in client.get(url).context["form"] if field.value()}
+        return client.post(
+            url, shown | {"name": name, "status": status, "size": size, "address": "1 chemin de la Court"}
+        )
+
+    assert "en chiffres" in send("Ada", "left", "moi et ma mère (92 ans)").text and not describe("Ada")
+    send("Bob", "left", "2 adultes et 1 enfant de 8 ans")
+    send("Cy", "transport", "moi et ma mère (92 ans)")
+    bob, cy = (Party.objects.get(name=name) for name in ("Bob", "Cy"))
+    assert (bob.status, bob.headcount, cy.status, cy.headcount) == ("left", 3, "transport", 1)
+    assert "8 ans" in bob.updates.get().note and "à vérifier" in cy.updates.get().note
+
+
+def test_good_news_from_a_shared_phone_or_as_a_question_makes_nobody_safe(crew):
+    register(crew, ("Jo", "1 chemin de la Court", ("0639980031",)), ("Gil", "2 route de Grimaud", ("0639980031",)))
+    town.evacuate(crew)
+    sources.record_sms(number="+33639980031", message="Partie", is_urgent=False)
+    sources.record_sms(number="+33639980001", message="Parti ?", is_urgent=False)
+    assert {describe(name)[0] for name in ("Jo", "Gil", "Aimé Feraud")} == {"to_warn"}
+    assert "téléphone partagé" in town.find(crew, "Gil").updates.get().note
+    sources.record_sms(number="+33639980031", message="transport", is_urgent=False)
+    assert {describe(name)[0] for name in ("Jo", "Gil")} == {"transport"}
+
+
+def test_one_tolerant_search_serves_relatives_the_desk_and_duplicates(crew):
+    town.evacuate(crew)
+    register(crew, ("Awa N'Diaye", "1 chemin de la Court", ()))
+    for name in ("Yann Le Goff", "Łucja Dupont"):
+        town.check_in(crew, name)
+    assert town.check_in(crew, "Famille Ndiaye").similar_to == town.find(crew, "Awa")
+    wanted = {
+        "ndiaye awa": "Awa N'Diaye",
+        "Legoff": "Yann Le Goff",
+        "Lucja": "Łucja Dupont",
+        "Mme Dupond": "Łucja Dupont",
+    }
+    for query, name in wanted.items():
+        assert [each.name for each in queries.search(crew.room.situation, query)] == [name]
+    assert shelters_queries.search_households(list(Shelter.objects.all()), "legoff").get().name == "Yann Le Goff"
+    found = queries.search(crew.room.situation, "3, chemin de la court")
+    assert sorted(each.name for each in found) == ["", "Félix Daumas"] and not queries.search(
+        crew.room.situation, "Durand"
+    )
