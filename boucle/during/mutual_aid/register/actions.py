@@ -13,6 +13,7 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.commons.imports import actions as imports_actions
+from boucle.during.mutual_aid import events
 from boucle.during.mutual_aid.enums import SAFE_OUTCOMES, Access
 from boucle.during.mutual_aid.models import Callee, RegisterAccess, RegisteredPerson, RegisterPhoneKey
 from boucle.during.mutual_aid.models.calls import REGISTER_RETENTION
@@ -76,6 +77,7 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
         sources.setdefault(person.pk, listed.source)
     imports_actions.confirm(RegisteredPerson, [row.person.pk for row in rows if not row.is_new])
     log_access(territory=territory, user=user, action=Access.IMPORT, contacts=[row.person.contact for row in rows])
+    events.people_saved.send(RegisteredPerson, people=list({row.person.pk: row.person for row in rows}.values()))
     return rows
 
 
@@ -93,6 +95,7 @@ def preview_import(*, territory: Territory, user: User, people: Sequence[ListedP
 def save_person(*, person: RegisteredPerson, listed: ListedPerson, user: User) -> None:
     _save_person_and_callees(person, listed)
     log_access(territory=person.territory, user=user, action=Access.EDIT, contacts=[person.contact])
+    events.people_saved.send(RegisteredPerson, people=[person])
 
 
 @transaction.atomic
