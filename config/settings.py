@@ -276,6 +276,7 @@ BOUCLE = {
     "METRICS_TOKEN": environment.get_str("BOUCLE_METRICS_TOKEN"),
     "CHECK_LINKS": environment.get_bool("BOUCLE_CHECK_LINKS"),
     "MAP": environment.get_str("BOUCLE_MAP"),
+    "PHOTOS": environment.get_str("BOUCLE_PHOTOS"),
     "TILES_URL": TILES.url,
     "TILES_ATTRIBUTION": TILES.attribution,
     "BEHIND_PROXY": BEHIND_PROXY,

@@ -25,6 +25,7 @@ class PlansConfig(AppConfig):
         _register_activations()
         _register_team()
         _register_records()
+        _register_map_layers()
         registry.register_periodic(
             registry.PeriodicTask("plan reminders", REMINDER_INTERVAL_SECONDS, reminders.send_reminders)
         )
@@ -137,3 +138,11 @@ def _register_records() -> None:
     events.contacts_confirmed.connect(milestones.record_yearly_check)
     events.phone_replaced.connect(team_actions.follow_contact_phone)
     registry.USE_FINDERS.append(uses.list_uses)
+
+
+def _register_map_layers() -> None:
+    from boucle.before.plans.zones import drawing
+    from boucle.commons.maps import registry
+
+    registry.ZONE_FINDERS.append(drawing.list_layer_zones)
+    registry.PLACE_FINDERS.append(drawing.list_layer_places)

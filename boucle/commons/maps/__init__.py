@@ -1,4 +1,4 @@
-"""Server-rendered maps of lists, which work without JavaScript.
+"""Every map: SVG in pages, self-contained SVG for paper, and the interactive map's data.
 
-A map shows the borders, a numbered pin for each row of the current page, and clusters for the other rows.
+A list's map has a numbered pin for each row of the current page, and clusters for the other rows.
 """

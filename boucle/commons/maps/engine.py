@@ -1,6 +1,6 @@
-"""Geometry in drawing units: simplify areas for the screen, and keep marks apart."""
+"""Simplify areas for the screen, and keep marks apart."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
 import numpy as np
@@ -11,7 +11,9 @@ from boucle.foundation.territories.engine import outlines
 
 LINE_HALF_WIDTH = 5
 OVERFLOW = 20  # an area is cut this far outside the drawing, so that the cut never shows as an edge
-MIN_TOLERANCE = 0.5
+MIN_TOLERANCE, MIN_TOLERANCE_DEGREES = 0.5, 0.00003
+MIN_POINTS = 12
+MIN_POINT_LENGTH = 3  # characters of path data
 
 
 def project_area(geometry: Mapping[str, Any], view: outlines.Viewport) -> BaseGeometry:
@@ -24,15 +26,31 @@ def project_area(geometry: Mapping[str, Any], view: outlines.Viewport) -> BaseGe
 
 
 def format_area(shape: BaseGeometry, max_length: int) -> str:
-    """Return SVG path data of at most `max_length` characters.
+    """Return SVG path data of at most `max_length` characters."""
+    paths = map(_format_rings, _coarsen(shape, MIN_TOLERANCE, max_length // MIN_POINT_LENGTH))
+    return next(path for path in paths if len(path) <= max_length)
+
+
+def simplify_geometry(geometry: dict[str, Any], max_points: int) -> dict[str, Any]:
+    """Return a GeoJSON area with at most `max_points` points. Lines and points are left as they are."""
+    shape = shapely.geometry.shape(geometry)
+    if not shape.area:
+        return geometry
+    if shapely.get_num_coordinates(shape) > max_points:
+        shape = shapely.make_valid(shape, method="structure", keep_collapsed=False)
+    return outlines.to_geojson(next(_coarsen(shape, MIN_TOLERANCE_DEGREES, max(max_points, MIN_POINTS))))
+
+
+def _coarsen(shape: BaseGeometry, tolerance: float, max_points: int) -> Iterator[BaseGeometry]:
+    """Yield ever simpler versions of an area, within `max_points`.
 
     Detail goes by growing the area: a coarse map may show a dry spot as flooded, but never drops a flooded one.
     """
-    tolerance, simple = MIN_TOLERANCE, shape
-    while len(path := _format_rings(simple)) > max_length:
-        simple = shape.buffer(tolerance, quad_segs=1).simplify(tolerance)
-        tolerance *= 2
-    return path
+    while True:
+        if shapely.get_num_coordinates(shape) <= max_points:
+            yield shape
+        shape = shape.buffer(tolerance, join_style="mitre", mitre_limit=2).simplify(tolerance)
+        tolerance *= 1.6
 
 
 def _format_rings(shape: BaseGeometry) -> str:

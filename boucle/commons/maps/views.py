@@ -1,14 +1,22 @@
-"""JSON for the interactive map: clusters in a box, and borders."""
+"""JSON for the interactive map: clusters in a box, borders, and the town's layers."""
 
+import base64
+from functools import cache
+from pathlib import Path
 from typing import Any, NamedTuple
 
 import orjson
+from django.contrib.staticfiles import finders
 from django.http import HttpRequest, HttpResponse, JsonResponse
 from django.urls import reverse
+from django.utils.translation import get_language
 from django.views.decorators.http import require_safe
 
-from boucle.commons.maps.queries import background
+from boucle.commons.maps.queries import background, drawing, layers
 from boucle.commons.search.lists import clusters, filters, parser
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.core.shortcuts import or_404
@@ -92,4 +100,44 @@ def _serialize_commune_cluster(
 def outline_detail(request: HttpRequest, slug: str) -> HttpResponse:
     """Return the borders of a territory's communes as JSON, for the interactive map."""
     place = or_404(territories_queries.find_by_slug(slug))
-    return page_cache.mark_public(JsonResponse(background.serialize_background(place)), place, seconds=DAY_SECONDS)
+    ground = background.serialize_background(place)
+    for key, route in (("layers", "maps:layer"), ("staffLayers", "maps:staff_layer")):
+        ground[key] = {name: reverse(route, args=[slug, name]) for name in layers.LAYERS}
+    return page_cache.mark_public(JsonResponse(ground), place, seconds=DAY_SECONDS)
+
+
+@require_safe
+def layer_detail(request: HttpRequest, slug: str, name: str) -> HttpResponse:
+    """Return a territory's public hazard zones or places as JSON, whoever asks."""
+    place = or_404(territories_queries.find_by_slug(slug))
+    body = _serialize_public_layer(place, name, get_language())
+    return page_cache.mark_public(HttpResponse(body, content_type="application/json"), place)
+
+
+@territories_queries.cache_by_revision
+def _serialize_public_layer(place: Territory, name: str, _language: str | None) -> bytes:
+    """Cached here too, because a query string gets past the page cache and simplifying a flood zone is slow."""
+    return orjson.dumps({"items": or_404(layers.LAYERS.get(name))(place, is_staff=False)})
+
+
+@member_view("GET")
+def staff_layer_detail(request: MemberRequest, slug: str, name: str) -> HttpResponse:
+    """Return hazard zones or places as JSON, with the private ones for those who see every theme of the territory."""
+    place = or_404(territories_queries.find_by_slug(slug))
+    is_staff = accounts_rules.can(request.user, Right.SEE, territory_id=place.pk, theme_id=None)
+    body = orjson.dumps({"items": or_404(layers.LAYERS.get(name))(place, is_staff=is_staff)})
+    return page_cache.mark_private(HttpResponse(body, content_type="application/json"))
+
+
+def build_image_response(drawn: drawing.PlanMap) -> HttpResponse:
+    """Serve a drawn map as an image. It carries the site's font, because an image can fetch nothing."""
+    response = HttpResponse(drawn.svg.replace(">", f">{_build_font_style()}", 1), content_type="image/svg+xml")
+    response["Content-Security-Policy"] = "default-src 'none'; style-src 'unsafe-inline'; font-src data:"
+    return page_cache.mark_private(response)
+
+
+@cache
+def _build_font_style() -> str:
+    font = base64.b64encode(Path(str(finders.find("site/public-sans.woff2"))).read_bytes()).decode()
+    rule = f"font-family:Public Sans;font-weight:100 900;src:url(data:font/woff2;base64,{font})"
+    return f"<style>@font-face{{{rule}}}</style>"

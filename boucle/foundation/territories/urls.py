@@ -8,6 +8,6 @@ from boucle.foundation.territories.basemap import tile_server
 app_name = "territories"
 urlpatterns = [
     path("suggest", views.suggest_communes, name="suggest"),
-    re_path(r"^streets/(?P<tile>\w+/\d+/\d+/\d+)\.svg$", tile_server.tile_detail, name="street_tile"),
+    re_path(r"^streets/(?P<tile>\w+/\d+/\d+/\d+(?:-plain)?)\.svg$", tile_server.tile_detail, name="street_tile"),
     path("address", views.suggest_addresses, name="address"),
 ]

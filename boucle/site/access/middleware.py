@@ -34,6 +34,8 @@ class AccessMiddleware:
         is_read_only = getattr(user, "is_observer", False) or getattr(request, "is_read_only", False)
         if is_read_only and isinstance(response, HttpResponse) and _is_private_page(response):
             _remove_refused_controls(request, response)
+        if provider := getattr(request, "photo_provider", None):
+            vars(response)["_csp_update"] = {"img-src": [f"https://{provider.host}"]}  # read by django-csp
         return response
 
     def process_view(self, request: HttpRequest, view: Any, *args: Any) -> HttpResponseBase | None:
@@ -49,6 +51,7 @@ class AccessMiddleware:
             if hasattr(view, "access") or match.view_name in ANSWER_SIGNED_OUT:
                 return None  # its decorator leads to the sign-in page
             raise PermissionDenied(_("Sign in to open this page."))
+        vars(request)["is_staff_route"] = access != Access.ACCOUNT
         if access == Access.ADMINISTRATOR:
             administrator.check_administrator(request)
         is_write = request.method not in current_user.SAFE_METHODS

@@ -35,7 +35,7 @@ DECLARED = {
             "all_references cite document list notebook notebook_document notebook_leaflet notebooks "
             "picture propose propose_for_notebook reuse sheet take_up versions"
         ),
-        "maps": "outline",
+        "maps": "layer outline",
         "messages": "mailbox mailbox_mail subscribe subscription_pending",
         "moderation": "situation_archive situation_public",
         "offline": "manifest saved token worker",

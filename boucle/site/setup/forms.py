@@ -18,6 +18,7 @@ from django.utils.translation import gettext_lazy
 from boucle.foundation.core.fields import EmailField, ImageField, LineField, TextField, textarea
 from boucle.foundation.server.queries import stored_settings
 from boucle.foundation.sms import backends
+from boucle.foundation.territories.basemap.photos import PROVIDERS
 from boucle.site.registry.accessibility import AUDIT_PATTERN
 
 LOGO_PIXELS = 160  # small, so that a public page stays under 50 kB
@@ -290,3 +291,19 @@ class EcowattForm(SettingsForm):
         gettext_lazy("Client ID"), gettext_lazy("Of an application subscribed to Ecowatt at data.rte-france.com.")
     )
     ecowatt_client_secret = SecretField(label=gettext_lazy("Client secret"))
+
+
+class PhotosForm(SettingsForm):
+    photos = forms.ChoiceField(
+        label=gettext_lazy("Provider of aerial photos"),
+        help_text=gettext_lazy(
+            "When staff switch a map to the photos, this third party sees their IP address and the area that they look "
+            "at. Public pages never call it."
+        ),
+        choices=[
+            ("", gettext_lazy("No aerial photos")),
+            *((key, f"{each.credit.removeprefix('© ')} ({each.host})") for key, each in PROVIDERS.items()),
+        ],
+        widget=forms.RadioSelect,
+        required=False,
+    )

@@ -14,7 +14,7 @@ KEPT_PARAMETERS = ("apres", "page", "situation", "theme")
 URL_ATTRIBUTES = ("href", "src", "data-script", "data-styles", "data-tiles")
 # Controls and links that need a script or a server.
 DEAD_ELEMENTS = (
-    "//script | //link[not(@rel='stylesheet' or @rel='icon')] | //*[@id='carte'][@hidden]"
+    "//script | //link[not(@rel='stylesheet' or @rel='icon')] | //*[@id='carte'][@hidden] | //p[@data-script]"
     " | //button[not(ancestor::form)] | //label[contains(@class, 'unfold')]"
     " | //a[@class='mine'] | //li[a[starts-with(@href, '/language/')]]"
 )
@@ -80,7 +80,7 @@ def list_links(element: Any) -> list[str]:
 def rewrite_links(page: Any, convert: Callable[[str], str]) -> None:
     for name in (*URL_ATTRIBUTES, "action"):
         for element in page.xpath(f"//*[@{name}]"):
-            links = element.get(name).split() if name == "data-styles" else [element.get(name)]
+            links = element.get(name).split() if name in ("data-script", "data-styles") else [element.get(name)]
             element.set(name, " ".join(convert(link) if link else "" for link in links))
 
 

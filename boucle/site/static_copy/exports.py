@@ -27,7 +27,7 @@ from boucle.site.static_copy.crawler import Crawler, ExportError
 DATE_SCRIPT, UNAVAILABLE_PAGE = "/saved-date.js", "/unavailable.html"
 DATE_PLACEHOLDER = '<time id="saved-at"></time>'
 SCRIPTS = ("territories/map.js", "site/saved_search.js")
-MAP_FILES = ("leaflet/leaflet.js", "leaflet/leaflet.css", "territories/map.css")
+MAP_FILES = ("leaflet/leaflet.js", "leaflet/leaflet.css", "territories/leaflet_map.js", "territories/map.css")
 MAX_WORDS = 400  # distinct words indexed per page
 
 

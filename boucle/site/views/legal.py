@@ -12,7 +12,7 @@ from django.views.decorators.http import require_safe
 
 from boucle.foundation.core.shortcuts import LOOPBACK_HOSTS
 from boucle.foundation.personal_data import registry
-from boucle.foundation.territories.basemap import tile_source
+from boucle.foundation.territories.basemap import photos, tile_source
 from boucle.site.registry.accessibility import get_conformity
 from boucle.site.views import pages
 
@@ -46,6 +46,7 @@ def _get_third_parties() -> dict[str, str]:
     apps = settings.SOCIALACCOUNT_PROVIDERS.get("openid_connect", {}).get("APPS", [])
     return {
         "tiles": tile_source.get_external_tile_host(),
+        "photos": photos.get_host(),
         "mail": settings.EMAIL_HOST if is_mailed else "",
         "sms": str(settings.BOUCLE["SMS_BACKEND"]),
         "sign_in": str(apps[0]["name"]) if apps else "",

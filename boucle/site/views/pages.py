@@ -14,7 +14,7 @@ from boucle.foundation.core import page_cache
 from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.basemap import tile_source
+from boucle.foundation.territories.basemap import photos, tile_source
 from boucle.site import queries
 
 GUIDES = {
@@ -58,6 +58,7 @@ def about(request: HttpRequest) -> HttpResponse:
     context = {
         "open_territories": territories_queries.list_open_territories(),
         "tiles": tile_source.get_external_tile_host(),
+        "photos": photos.get_host(),
     }
     return render_text_page(request, "about", _("Legal notice"), **context)
 

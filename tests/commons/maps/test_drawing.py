@@ -34,7 +34,7 @@ def test_with_nothing_to_show_the_map_is_the_commune(bron: Territory) -> None:
 
 
 def test_a_basin_or_a_distant_place_does_not_shrink_the_commune(bron: Territory) -> None:
-    box = background.choose_box(bron, [(45.73, 4.91), (48.85, 2.35)], [BASIN])
+    box = background.choose_box(bron, [(45.73, 4.91), (48.85, 2.35)], [BASIN], is_local=True)
     assert shapely.box(box.west, box.south, box.east, box.north).contains(BORDER)
     assert box.east - box.west < 0.05
     drawn = drawing.draw_map(bron, [drawing.Area("Rhône", "", BASIN)], [("Pompes", "", (48.85, 2.35))])

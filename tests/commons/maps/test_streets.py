@@ -30,7 +30,7 @@ def test_tiles_are_positioned_at_their_coordinates(loaded: None) -> None:
     view = outlines.fit_viewport(tiles.box_around(*HERE, 140), 300, 170)
     placed = maps_streets.place_tiles(view)
     column, row = tiles.to_column_row(*HERE, 16)
-    (middle,) = [tile for tile in placed if tile.address.endswith(f"/16/{column}/{row}.svg")]
+    (middle,) = [tile for tile in placed if tile.address.endswith(f"/16/{column}/{row}-plain.svg")]
     north, west = tiles.tile_corner(column, row, 16)
     [[x, y]] = view.project(np.array([[west, north]])).tolist()
     assert [middle.x, middle.y] == pytest.approx([x, y], abs=0.02)

@@ -73,7 +73,9 @@ def test_the_map_has_every_located_signal_where_it_is_and_the_emergency_on_top(c
     drawn = places.build_map(crew.room.situation.territory, places.list_places(crew.room, []), [])
     assert drawn is not None and len(drawn.marks) == 48
     spots = {(mark.x, mark.y) for mark in drawn.marks}
-    assert len(spots) == 2 and all(0 < x < drawn.width and 0 < y < drawn.height for x, y in spots)
+    assert len(spots) == 2 and all(
+        0 < x < drawn.ground.view.width and 0 < y < drawn.ground.view.height for x, y in spots
+    )
     assert (drawn.marks[-1].place.shape, drawn.marks[-1].count) == ("danger", 47)
     assert [symbol.shape for symbol in drawn.symbols] == ["danger", "signal"]
 

@@ -1,7 +1,7 @@
 """The state of a simulated outage at one minute (services lost, on reserve, next to fail), and its SVG map."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 import numpy as np
 from django.utils.translation import gettext as _
@@ -11,20 +11,16 @@ from boucle.before.dominos import wording
 from boucle.before.dominos.models import Service
 from boucle.before.dominos.runs import simulation
 from boucle.before.dominos.runs.simulation import Run
+from boucle.commons.maps import engine as maps_engine
 from boucle.commons.maps.queries import background
-from boucle.foundation.core import formatting, tiles
-from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.engine import outlines
-from boucle.foundation.territories.models import Territory
+from boucle.foundation.core import formatting
 
 MAX_NAMES = 6
 WIDTH, HEIGHT = 640, 420
-MARGIN = 0.08
-MIN_SPAN_DEGREES = 0.01
-MAX_BORDERS, MAX_OUTLINE_SIZE = 40, 8_000
+MIN_RADIUS_METRES = 200
 MAX_NUMBERED_MARKS = 30  # numbered marks are also listed beside the map
 MAX_DOTS = 400
-MARK_RADIUS = 14
+MARK_SPACING = 30
 
 
 @dataclass(frozen=True)
@@ -142,79 +138,36 @@ class MapMark:
 
 @dataclass(frozen=True)
 class SnapshotMap:
-    width: int
-    height: int
-    borders: list[str]
+    ground: background.Background
     marks: list[MapMark]
+    leaders: str  # SVG path from each mark that made way for another to its true position
     dots: str  # SVG path of the running services
-    towns: list[tuple[str, float, float]]
     unplaced: list[tuple[str, str, str]]  # (code, name, state) of the affected services that have no position
 
 
 def build_snapshot_map(run: Run, snapshot: Snapshot) -> SnapshotMap | None:
-    services = run.town.services
+    services, territory = run.town.services, run.schedule.inventory.territory
     located = [row for row, service in enumerate(services) if service.lat is not None and service.lon is not None]
-    if not located:
-        return None
     points = [(float(services[row].lat or 0), float(services[row].lon or 0)) for row in located]
-    box = _compute_bounding_box(points)
-    view = outlines.fit_viewport(box, WIDTH, HEIGHT)
-    positions = dict(zip(located, background.project_points(view, points), strict=True))
+    box = background.choose_box(territory, points, radius=MIN_RADIUS_METRES) if points else None
+    if box is None:
+        return None
+    ground = background.build_background(territory, box, WIDTH, HEIGHT)
+    positions = dict(zip(located, background.project_points(ground.view, points), strict=True))
     affected = [(row, "lost") for row in snapshot.lost] + [(row, "standing") for row in snapshot.on_reserve]
-    marks = [
-        MapMark(number, *positions[row], state, services[row].name, services[row].code)
-        for number, (row, state) in enumerate(
-            [item for item in affected if item[0] in positions][:MAX_NUMBERED_MARKS], start=1
-        )
-    ]
+    numbered = [item for item in affected if item[0] in positions][:MAX_NUMBERED_MARKS]
+    origins = [positions[row] for row, _state in numbered]
+    spots = maps_engine.spread(origins, MARK_SPACING, WIDTH, HEIGHT)
     busy = {row for row, _state in affected}
-    communes = background.list_largest_communes(run.schedule.inventory.territory)[:MAX_BORDERS]
     return SnapshotMap(
-        WIDTH,
-        HEIGHT,
+        ground,
         [
-            path
-            for _one, path in territories_queries.build_outline_paths(
-                communes, box, WIDTH, HEIGHT, max_length=MAX_OUTLINE_SIZE
+            MapMark(
+                index + 1, round(spots[index][0]), round(spots[index][1]), state, services[row].name, services[row].code
             )
+            for index, (row, state) in enumerate(numbered)
         ],
-        _spread_marks(marks),
+        "".join(f"M{x} {y}L{to[0]} {to[1]}" for (x, y), to in zip(origins, spots, strict=True) if (x, y) != to),
         "".join(f"M{positions[row][0]} {positions[row][1]}h0" for row in located[:MAX_DOTS] if row not in busy),
-        _place_commune_labels(view, communes),
         [(services[row].code, services[row].name, state) for row, state in affected if row not in positions],
     )
-
-
-def _compute_bounding_box(points: Sequence[tuple[float, float]]) -> tiles.Box:
-    lats, lons = [lat for lat, _lon in points], [lon for _lat, lon in points]
-    tall = max((max(lats) - min(lats)) * MARGIN, MIN_SPAN_DEGREES / 2)
-    wide = max((max(lons) - min(lons)) * MARGIN, MIN_SPAN_DEGREES / 2)
-    return tiles.Box(min(lats) - tall, min(lons) - wide, max(lats) + tall, max(lons) + wide)
-
-
-def _spread_marks(marks: list[MapMark]) -> list[MapMark]:
-    map_marks: list[MapMark] = []
-    for map_mark in marks:
-        x, y = (
-            min(max(map_mark.x, MARK_RADIUS), WIDTH - MARK_RADIUS),
-            min(max(map_mark.y, MARK_RADIUS), HEIGHT - MARK_RADIUS),
-        )
-        while any(abs(x - other.x) < 2 * MARK_RADIUS and abs(y - other.y) < 2 * MARK_RADIUS for other in map_marks):
-            x, y = (
-                (x + 2 * MARK_RADIUS, y) if x + 3 * MARK_RADIUS < WIDTH else (float(MARK_RADIUS), y + 2 * MARK_RADIUS)
-            )
-        map_marks.append(replace(map_mark, x=round(x, 1), y=round(y, 1)))
-    return map_marks
-
-
-def _place_commune_labels(view: outlines.Viewport, communes: Sequence[Territory]) -> list[tuple[str, float, float]]:
-    names: list[tuple[str, float, float]] = []
-    for territory in communes:
-        if territory.lat is None or territory.lon is None:
-            continue
-        x, y = (float(side) for side in view.project(np.array([[territory.lon, territory.lat]]))[0])
-        half = 4 * len(territory.name)
-        is_free = all(abs(y - b) > 22 or abs(x - a) > half + 4 * len(name) for name, a, b in names)
-        if half < x < WIDTH - half and 16 < y < HEIGHT - 8 and is_free:
-            names.append((territory.name, round(x, 1), round(y, 1)))
-    return names

@@ -1,13 +1,20 @@
-"""Choose the hazard zones and places of a plan's map."""
+"""Choose the hazard zones and places of a plan's map, and of the layers that every map can show."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
-from boucle.before.plans.entries import types
+from django.db.models import Q
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.entries import presets, types
 from boucle.before.plans.models import Plan
 from boucle.before.plans.sections.command_posts import CommandPost
+from boucle.before.town.enums import StakeType
 from boucle.before.town.exposure import queries as exposure_queries
 from boucle.before.town.models import Entry, HazardZone, Means, Refuge, Stake
-from boucle.commons.maps.queries.drawing import Area, PlanMap, draw_map
+from boucle.commons.maps.queries.drawing import PlanMap, draw_map
+from boucle.commons.maps.registry import Area, Place
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import match_within
 
 
 def list_zones(plan: Plan, *, is_staff: bool) -> list[HazardZone]:
@@ -23,6 +30,23 @@ def build_map(
         for entry in entries
         if isinstance(entry, Refuge | Stake | Means) and entry.lat is not None and entry.lon is not None
     ]
-    return draw_map(
-        plan.territory, [Area(each.name, each.get_hazard_display(), each.geometry) for each in zones], places
-    )
+    return draw_map(plan.territory, [_to_area(zone) for zone in zones], places)
+
+
+def _to_area(zone: HazardZone) -> Area:
+    return Area(zone.name, zone.get_hazard_display(), zone.geometry)
+
+
+def list_layer_zones(territory: Territory, is_staff: bool) -> list[Area]:
+    return [_to_area(zone) for zone in exposure_queries.list_zones(territory, is_staff=is_staff)]
+
+
+def list_layer_places(territory: Territory, is_staff: bool) -> Iterator[Place]:
+    """Yield shelters and sites, but never vulnerable people's homes. The public sees what a public plan shows."""
+    shown = match_within([territory.pk], "town") & Q(is_retired=False) & (Q() if is_staff else presets.IS_PUBLIC)
+    for refuge in Refuge.objects.filter(shown).distinct():
+        if refuge.lat is not None and refuge.lon is not None:
+            yield refuge.name, _("Planned shelter"), (refuge.lat, refuge.lon)
+    for stake in Stake.objects.filter(shown).exclude(variety=StakeType.VULNERABLE).distinct():
+        if stake.lat is not None and stake.lon is not None:
+            yield stake.name, stake.get_variety_display(), (stake.lat, stake.lon)

@@ -1,6 +1,6 @@
 """A plan's map, where its managers add and remove hazard zones."""
 
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
 from django.views.decorators.http import require_http_methods, require_safe
 
@@ -10,10 +10,10 @@ from boucle.before.plans.printing import content
 from boucle.before.plans.zones import actions, drawing
 from boucle.before.plans.zones.forms import ZoneForm
 from boucle.before.town.models import HazardZone
+from boucle.commons.maps import views as maps_views
 from boucle.commons.maps.queries.drawing import PlanMap
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import page_cache
 from boucle.foundation.core.fields import FlagField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
@@ -48,9 +48,7 @@ def plan_map(request: HttpRequest, slug: str) -> HttpResponseBase:
 def map_image(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Return a plan's map as SVG. Only the crisis staff see private zones and places."""
     drawn = or_404(_load_map(request, views.get_readable_plan(request, slug))[1])
-    response = HttpResponse(drawn.svg, content_type="image/svg+xml")
-    response["Content-Security-Policy"] = "default-src 'none'; style-src 'unsafe-inline'"
-    return page_cache.mark_private(response)
+    return maps_views.build_image_response(drawn)
 
 
 @member_view("POST")

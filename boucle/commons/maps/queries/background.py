@@ -1,4 +1,4 @@
-"""Build a map's background of commune borders and names, and project degrees to SVG drawing units."""
+"""Build a map's background of streets, borders and names, choose its frame, and project degrees onto it."""
 
 import math
 from collections.abc import Mapping, Sequence
@@ -7,6 +7,7 @@ from typing import Any
 
 import numpy as np
 
+from boucle.commons.maps.queries import streets
 from boucle.commons.search.lists import clusters
 from boucle.foundation.core import tiles
 from boucle.foundation.territories import queries as territories_queries
@@ -15,23 +16,17 @@ from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
-MAX_TOWN_LABELS = 9
+MAX_TOWN_LABELS, MAX_NAMES = 12, 24
+MIN_FONT_SIZE = 11
 MAX_BORDERS = 80
 MIN_SPAN_DEGREES = 0.004  # so that the map of a single point still shows its street
 MIN_REACH_DEGREES = 0.03
-MAX_PATHS_LENGTH = 11_000  # characters, for all borders
+MAX_PATHS_LENGTH = 8_000  # characters, for all borders
 MARGIN = 0.06
 VIEWBOX_SIZE = 1000
 FRANCE_BOX = tiles.Box(41.0, -5.2, 51.2, 9.6)
 
 Point = tuple[float, float]
-
-
-@dataclass(frozen=True)
-class TownLabel:
-    name: str
-    x: float
-    y: float
 
 
 def compute_padded_box(points: Sequence[Point], *, margin: float = MARGIN) -> tiles.Box:
@@ -43,31 +38,40 @@ def compute_padded_box(points: Sequence[Point], *, margin: float = MARGIN) -> ti
 
 
 def choose_box(
-    territory: Territory, points: Sequence[Point], geometries: Sequence[Mapping[str, Any]] = (), *, radius: int = 0
+    territory: Territory,
+    points: Sequence[Point],
+    geometries: Sequence[Mapping[str, Any]] = (),
+    *,
+    radius: int = 0,
+    is_local: bool = False,
 ) -> tiles.Box | None:
     """Frame points and areas with `radius` metres around them, or the territory if there are none.
 
-    A river basin or a distant supplier must not shrink the town to a dot: what is far larger than the territory is
-    framed by the territory, and what lies far from it is left out unless there is nothing else.
+    A river basin must not shrink the town to a dot: an area far larger than the territory is framed by the territory.
+    With `is_local`, what lies far from the territory is left out, unless there is nothing else.
     """
-    home = clusters.find_territory_box(territory)
     boxes = [outlines.compute_box(geometry) for geometry in geometries]
     boxes += [tiles.Box(lat, lon, lat, lon) for lat, lon in points]
+    home = clusters.find_territory_box(territory) if geometries or is_local or not points else None
     if home is not None:
-        reach = max(home.north - home.south, home.east - home.west, MIN_REACH_DEGREES)
-        boxes = [home if max(box.north - box.south, box.east - box.west) > 2 * reach else box for box in boxes]
-        boxes = [box for box in boxes if _measure_gap(box, home) <= reach] or boxes
+        reach = max(measure_span(home), MIN_REACH_DEGREES)
+        boxes = [home if measure_span(box) > 2 * reach else box for box in boxes]
+        boxes = [box for box in boxes if not is_local or _measure_gap(box, home) <= reach] or boxes
     if not boxes:
-        return home and compute_padded_box(_list_corners(home), margin=MARGIN / 4)
+        return home and compute_padded_box(list_corners(home), margin=MARGIN / 4)
     boxes += [tiles.box_around((box.south + box.north) / 2, (box.west + box.east) / 2, radius) for box in boxes]
-    return compute_padded_box([corner for box in boxes for corner in _list_corners(box)], margin=MARGIN / 1.5)
+    return compute_padded_box([corner for box in boxes for corner in list_corners(box)], margin=MARGIN / 1.5)
+
+
+def measure_span(box: tiles.Box) -> float:
+    return max(box.north - box.south, box.east - box.west)
 
 
 def _measure_gap(box: tiles.Box, other: tiles.Box) -> float:
     return max(box.south - other.north, other.south - box.north, box.west - other.east, other.west - box.east)
 
 
-def _list_corners(box: tiles.Box) -> list[Point]:
+def list_corners(box: tiles.Box) -> list[Point]:
     return [(box.south, box.west), (box.north, box.east)]
 
 
@@ -88,40 +92,57 @@ def list_largest_communes(territory: Territory) -> list[Territory]:
 
 @dataclass(frozen=True)
 class Background:
+    """What lies under every static map. It is shared between readers, so it holds nothing private."""
+
+    slug: str  # of the territory
+    box: tiles.Box
+    view: outlines.Viewport
     borders: list[str]
-    towns: list[TownLabel]
+    tiles: list[streets.StreetTile]
+    names: list[streets.Name]
+    font_size: int
+
+    @property
+    def view_box(self) -> str:
+        return f"0 0 {self.view.width} {self.view.height}"
+
+    @property
+    def frame(self) -> str:
+        """The box that the interactive map opens on: south, west, north, east."""
+        return f"{self.box.south:.5f},{self.box.west:.5f},{self.box.north:.5f},{self.box.east:.5f}"
+
+    @property
+    def corners(self) -> str:
+        """The drawing's own edges, in the same order."""
+        corners = [*_unproject(self.view, 0, self.view.height), *_unproject(self.view, self.view.width, 0)]
+        return ",".join(f"{side:.6f}" for side in corners)
+
+
+def build_background(territory: Territory, box: tiles.Box, width: int, height: int) -> Background:
+    return _build_background(territory, box, width, height, tile_source.get_tile_config()["version"])
 
 
 @territories_queries.cache_by_revision
-def build_background(territory: Territory, box: tiles.Box, width: int, height: int) -> Background:
-    communes = list_largest_communes(territory)
-    return Background(
-        build_border_paths(communes, box, width, height),
-        place_town_labels(communes, outlines.fit_viewport(box, width, height)),
-    )
+def _build_background(territory: Territory, box: tiles.Box, width: int, height: int, _basemap: object) -> Background:
+    communes, view = list_largest_communes(territory), outlines.fit_viewport(box, width, height)
+    paths = territories_queries.build_outline_paths(communes, box, width, height, max_length=MAX_PATHS_LENGTH)
+    placed, size = streets.place_tiles(view), max(MIN_FONT_SIZE, width // 45)
+    names = streets.choose_names(list_names(communes, placed, view), view, size, MAX_NAMES)
+    return Background(territory.slug, box, view, [path for _commune, path in paths], placed, names, size)
 
 
-def build_border_paths(communes: Sequence[Territory], box: tiles.Box, width: int, height: int) -> list[str]:
-    return [
-        path
-        for _, path in territories_queries.build_outline_paths(
-            communes, box, width, height, max_length=MAX_PATHS_LENGTH
-        )
+def list_names(
+    communes: Sequence[Territory], placed: Sequence[streets.StreetTile], view: outlines.Viewport
+) -> list[streets.Name]:
+    """Return the names that a map could show, the most useful first."""
+    centres = {each.name: (each.lat, each.lon) for each in communes if each.lat is not None and each.lon is not None}
+    points = project_points(view, list(centres.values()))
+    towns = [
+        streets.Name(name, round(x), round(y), is_town=True)
+        for name, (x, y) in zip(centres, points, strict=True)
+        if view.contains(x, y)
     ]
-
-
-def place_town_labels(communes: Sequence[Territory], view: outlines.Viewport) -> list[TownLabel]:
-    """Position the names of the first communes that fit in the view without overlapping."""
-    positions: list[TownLabel] = []
-    for commune in communes:
-        if commune.lat is None or commune.lon is None or len(positions) == MAX_TOWN_LABELS:
-            continue
-        x, y = project_points(view, [(commune.lat, commune.lon)])[0]
-        half = 4 * len(commune.name)
-        is_free = all(abs(y - other.y) > 20 or abs(x - other.x) > half + 4 * len(other.name) for other in positions)
-        if half < x < view.width - half and 16 < y < view.height - 8 and is_free:
-            positions.append(TownLabel(commune.name, x, y))
-    return positions
+    return [*towns[:MAX_TOWN_LABELS], *streets.list_names(placed)]
 
 
 def serialize_background(territory: Territory) -> dict[str, object]:

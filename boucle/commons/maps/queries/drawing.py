@@ -1,20 +1,20 @@
 """Draw a map, for paper or an image, as one self-contained SVG: streets, borders, hazard zones and numbered places."""
 
-import gzip
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from html import escape
 from string import ascii_uppercase
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from django.utils.translation import gettext as _
 
 from boucle.commons.maps import engine
 from boucle.commons.maps.queries import background, streets
+from boucle.commons.maps.registry import Area as Area
+from boucle.commons.maps.registry import Place
 from boucle.foundation.core import tiles
-from boucle.foundation.territories.basemap import stylesheet, tilefile
-from boucle.foundation.territories.basemap.kinds import TILE_SIZE
+from boucle.foundation.territories.basemap import stylesheet, tile_svg
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.models import Territory
 
@@ -24,18 +24,14 @@ MAX_ZONE_LENGTH = 60_000  # characters
 MARK_SIZE, SMALL_MARK_SIZE = 26, 20
 MANY_MARKS = 25
 MIN_TILE_SIZE = 80  # paper is sharp enough for the small streets of a whole town
-INK = "#1d2129"
+NAME_SIZE, MAX_NAMES = 10, 90
+INK, SOFT, LAND = (stylesheet.LIGHT_COLOURS[name] for name in ("ink", "soft", "land"))
 COLOURS = ("#1f5fa8", "#b3401c", "#6b3fa0", "#1c7a4a", "#8a6400")
 STREETS_CREDIT = "© OpenStreetMap contributors"
 TEXT_STYLE = (
     "font-family:Public Sans,sans-serif;font-weight:700;text-anchor:middle;dominant-baseline:central;stroke:none"
 )
-
-
-class Area(NamedTuple):
-    name: str
-    kind: str
-    geometry: dict[str, Any]  # GeoJSON: polygons, lines or points
+NAME_STYLE = f"{TEXT_STYLE};font-weight:400;fill:{SOFT};stroke:{LAND};stroke-width:2.5;paint-order:stroke"
 
 
 class Mark(NamedTuple):
@@ -55,20 +51,17 @@ class PlanMap:
         return STREETS_CREDIT in self.svg
 
 
-def draw_map(
-    territory: Territory, zones: Sequence[Area], places: Sequence[tuple[str, str, background.Point]]
-) -> PlanMap | None:
+def draw_map(territory: Territory, zones: Sequence[Area], places: Sequence[Place]) -> PlanMap | None:
     """Draw lettered zones and numbered (name, kind, point) places, or else the territory. None if it would be blank."""
     points = [point for _name, _kind, point in places]
-    box = background.choose_box(territory, points, [zone.geometry for zone in zones], radius=MIN_RADIUS_METRES)
+    geometries = [zone.geometry for zone in zones]
+    box = background.choose_box(territory, points, geometries, radius=MIN_RADIUS_METRES, is_local=True)
     if box is None:
         return None
-    view = outlines.fit_viewport(box, WIDTH, HEIGHT)
     ground = background.build_background(territory, box, WIDTH, HEIGHT)
-    street_tiles = "".join(_inline_tiles(view))
-    if not (zones or places or ground.borders or street_tiles):
+    view, shapes = ground.view, [*_draw_background(territory, ground)]
+    if not (zones or places or ground.borders or STREETS_CREDIT in shapes[-1]):
         return None
-    shapes = [*_draw_background(ground, street_tiles)]
     legend, marks = [], []
     for index, zone in enumerate(zones):
         mark, colour = ascii_uppercase[index % 26] + str(index // 26 or ""), COLOURS[index % len(COLOURS)]
@@ -89,15 +82,19 @@ def draw_map(
     return PlanMap(f'<svg xmlns="http://www.w3.org/2000/svg" {size}>{"".join(shapes)}</svg>', legend)
 
 
-def _draw_background(ground: background.Background, street_tiles: str) -> Iterator[str]:
-    yield f'<rect width="{WIDTH}" height="{HEIGHT}" fill="#f6f4ee"/>'
-    yield street_tiles
+def _draw_background(territory: Territory, ground: background.Background) -> Iterator[str]:
+    placed = streets.place_tiles(ground.view, MIN_TILE_SIZE)
+    street_tiles = "".join(_inline_tiles(placed))
+    yield f'<rect width="{WIDTH}" height="{HEIGHT}" fill="{LAND}"/>{street_tiles}'
     for path in ground.borders:
-        yield f'<path d="{path}" style="fill:none;stroke:#535a66;stroke-width:1.5;stroke-dasharray:6 4"/>'
+        yield f'<path d="{path}" style="fill:none;stroke:{SOFT};stroke-width:1.5;stroke-dasharray:6 4"/>'
+    names = background.list_names(background.list_largest_communes(territory), placed, ground.view)
+    for name in streets.choose_names(names, ground.view, NAME_SIZE, MAX_NAMES):
+        style = f"{NAME_STYLE};font-size:{NAME_SIZE + 4 * name.is_town}px"
+        position = f"translate({name.x} {name.y})rotate({name.angle})"
+        yield f'<text transform="{position}" style="{style}">{escape(name.text)}</text>'
     if street_tiles:
-        yield _draw_text(WIDTH - 100, HEIGHT - 10, STREETS_CREDIT, "#535a66", 11)
-    else:
-        yield from (_draw_text(town.x, town.y, town.name, "#535a66", 16) for town in ground.towns)
+        yield _draw_text(WIDTH - 100, HEIGHT - 10, STREETS_CREDIT, SOFT, 11)
 
 
 def _draw_scale(box: tiles.Box, view: outlines.Viewport) -> Iterator[str]:
@@ -110,22 +107,14 @@ def _draw_scale(box: tiles.Box, view: outlines.Viewport) -> Iterator[str]:
     yield _draw_text(16 + metres / metres_per_unit / 2, HEIGHT - 30, _("%(metres)d m") % {"metres": metres}, INK, 14)
 
 
-def _inline_tiles(view: outlines.Viewport) -> Iterator[str]:
+def _inline_tiles(placed: Sequence[streets.StreetTile]) -> Iterator[str]:
     """Embed the street tiles, without the CSS variables and media queries that Typst cannot read."""
-    basemap = tilefile.get_basemap()
-    for index, tile in enumerate(streets.place_tiles(view, MIN_TILE_SIZE)):
-        zoom, column, row = map(int, tile.address.removesuffix(".svg").split("/")[-3:])
-        if basemap is None or (stored := basemap.get_tile(zoom, column, row)) is None:
-            continue
-        svg = re.sub(r"@media[^{]*\{(?:[^{}]*\{[^}]*\})*\}", "", gzip.decompress(stored.gzipped).decode())
+    for index, tile in enumerate(placed):
+        svg = tile_svg.remove_labels(streets.read_tile(tile))
+        svg = re.sub(r"text\{font:.*?</style>", "</style>", svg)
+        svg = re.sub(r"@media[^{]*\{(?:[^{}]*\{[^}]*\})*\}", "", svg)
         svg = re.sub(r"var\(--(\w+)\)", lambda match: stylesheet.LIGHT_COLOURS[match[1]], svg)
-        if tile.side < streets.MIN_TILE_SIZE:  # street names would overlap
-            svg = re.sub(r"<g>.*?</g>", "", svg)
         svg = re.sub(r'(id="|href="#)r', rf"\g<1>t{index}r", svg)
-        svg = re.sub(r"text\{font:[^;]*;", "text{font-family:Public Sans,sans-serif;", svg)
-        # Labels keep their size when the tile is enlarged.
-        svg = re.sub(r"(?<=svg\{font-size:)[\d.]+", f"{stylesheet.FONT_SIZE * TILE_SIZE / tile.side:.1f}", svg)
-        svg = svg.replace("display:none", "display:inline") if tile.side > 4 * 256 else svg
         yield svg.replace("<svg ", f'<svg x="{tile.x}" y="{tile.y}" width="{tile.side}" height="{tile.side}" ', 1)
 
 

@@ -2,15 +2,16 @@
 
 import math
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
-from boucle.commons.maps.queries import background, streets
-from boucle.commons.maps.queries.background import Point, TownLabel
-from boucle.commons.maps.queries.streets import StreetTile
+from boucle.commons.maps.queries import background
+from boucle.commons.maps.queries.background import Point
 from boucle.commons.search.lists import clusters as lists_clusters
 from boucle.commons.search.lists import filters, pagination, projection
+from boucle.commons.search.lists.clusters import Cluster
 from boucle.foundation.core import tiles
+from boucle.foundation.territories.basemap import tile_source
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.models import Territory
 
@@ -18,6 +19,8 @@ WIDTH, HEIGHT = 440, 560
 SMALL_WIDTH, SMALL_HEIGHT = 300, 170
 DETAIL_RADIUS_METRES = 1200  # around a contribution's pin
 STREET_RADIUS_METRES = 140  # replaces DETAIL_RADIUS_METRES when street tiles exist
+LIST_RADIUS_METRES = 250
+MAX_ZOOM_STEPS, MIN_GAIN = 4, 0.8  # each step costs a query, so it must shrink the box to this share
 MIN_PIN_SPACING = 25  # drawing units
 
 
@@ -60,15 +63,10 @@ class ClusterMarker:
 
 @dataclass(frozen=True)
 class StaticMap:
-    width: int
-    height: int
-    borders: list[str]
+    ground: background.Background
     pins: list[Pin] = field(default_factory=list)
     groups: list[ClusterMarker] = field(default_factory=list)
-    towns: list[TownLabel] = field(default_factory=list)
     here: Point | None = None  # the point that distances are measured from
-    box: str = ""  # degrees: west, south, east, north
-    streets: list[StreetTile] = field(default_factory=list)
 
 
 def build_list_map(
@@ -84,12 +82,35 @@ def build_list_map(
     box = _choose_box(search_filter, points)
     if box is None:
         return None
-    view = outlines.fit_viewport(box, WIDTH, HEIGHT)
-    pins = _place_pins(page.rows, points, view, start, labels)
-    groups = _place_clusters(search_filter, page.rows, box, view, labels)
-    here = background.project_points(view, [search_filter.point])[0] if search_filter.point else None
-    backdrop = background.build_background(search_filter.territory, box, WIDTH, HEIGHT)
-    return StaticMap(WIDTH, HEIGHT, backdrop.borders, pins, groups, backdrop.towns, here)
+    placed = [(lat, lon) for lat, lon in points if lat is not None and lon is not None]
+    box, found = _close_in(page, placed, box)
+    ground = background.build_background(search_filter.territory, box, WIDTH, HEIGHT)
+    pins = _place_pins(page.rows, points, ground.view, start, labels)
+    here = background.project_points(ground.view, [search_filter.point])[0] if search_filter.point else None
+    return StaticMap(ground, pins, _place_clusters(search_filter, found, ground.view, labels), here)
+
+
+def _close_in(page: pagination.ListPage, placed: Sequence[Point], box: tiles.Box) -> tuple[tiles.Box, list[Cluster]]:
+    """Shrink the box to the results, unless the reader chose the area. Also return the clusters of the other pages."""
+    is_free = page.filter.box is None and page.filter.point is None
+    found = _list_other_clusters(page, box)
+    for _step in range(MAX_ZOOM_STEPS if is_free else 0):
+        corners = [*placed, *(corner for cluster in found for corner in background.list_corners(cluster.box))]
+        closer = background.choose_box(page.filter.territory, corners, radius=LIST_RADIUS_METRES) if corners else None
+        if closer is None or background.measure_span(closer) > MIN_GAIN * background.measure_span(box):
+            break
+        box = closer
+        found = _list_other_clusters(page, box) if found else []
+    return box, found
+
+
+def _list_other_clusters(page: pagination.ListPage, box: tiles.Box) -> list[Cluster]:
+    """Cluster the rows that are not on the current page. Each grid cell is about as wide as a thumb."""
+    others = [
+        replace(each, count=each.count - sum(_box_contains(each.box, row.lat, row.lon) for row in page.rows))
+        for each in lists_clusters.list_clusters(page.filter, _compute_zoom(box), box, has_rows=False)
+    ]
+    return [each for each in others if each.count > 0]
 
 
 def _get_row_point(row: projection.ListRow, *, by_commune: bool) -> tuple[float | None, float | None]:
@@ -115,10 +136,6 @@ def _choose_box(search_filter: filters.Filter, points: Sequence[tuple[float | No
     return background.compute_padded_box([*placed, *corners])
 
 
-def _is_in_view(view: outlines.Viewport, x: float, y: float) -> bool:
-    return 0 <= x <= view.width and 0 <= y <= view.height
-
-
 def _place_pins(
     rows: Iterable[projection.ListRow],
     points: Iterable[tuple[float | None, float | None]],
@@ -134,7 +151,7 @@ def _place_pins(
     ]
     placed = background.project_points(view, [point for _, _, point in located])
     for (number, row, _), (x, y) in zip(located, placed, strict=True):
-        if not _is_in_view(view, x, y):
+        if not view.contains(x, y):
             continue
         pins.append(Pin(number, x, y, labels.pin(number, row.title), f"#f{number}", _is_crowded(pins, x, y)))
     return pins
@@ -147,33 +164,24 @@ def _is_crowded(pins: Sequence[Pin], x: float, y: float) -> bool:
 def build_places_map(territory: Territory, places: Sequence[tuple[int, str, float, float]]) -> StaticMap | None:
     """Build a map with a pin for each (number, title, latitude, longitude), or return None without places."""
     points = [(lat, lon) for _number, _title, lat, lon in places]
-    if not points:
+    box = background.choose_box(territory, points) if points else None
+    if box is None:
         return None
-    box = background.compute_padded_box(points)
-    view = outlines.fit_viewport(box, WIDTH, HEIGHT)
+    ground = background.build_background(territory, box, WIDTH, HEIGHT)
     pins: list[Pin] = []
-    for (number, title, _lat, _lon), (x, y) in zip(places, background.project_points(view, points), strict=True):
+    for (number, title, *_point), (x, y) in zip(places, background.project_points(ground.view, points), strict=True):
         pins.append(Pin(number, x, y, f"{number}. {title}", f"#f{number}", _is_crowded(pins, x, y)))
-    backdrop = background.build_background(territory, box, WIDTH, HEIGHT)
-    return StaticMap(WIDTH, HEIGHT, backdrop.borders, pins, towns=backdrop.towns, streets=streets.place_tiles(view))
+    return StaticMap(ground, pins)
 
 
 def _place_clusters(
-    search_filter: filters.Filter,
-    rows: Sequence[projection.ListRow],
-    box: tiles.Box,
-    view: outlines.Viewport,
-    labels: MapLabels,
+    search_filter: filters.Filter, found: Sequence[Cluster], view: outlines.Viewport, labels: MapLabels
 ) -> list[ClusterMarker]:
-    """Cluster the rows that are not on the current page. Each grid cell is about as wide as a thumb."""
-    zoom = _compute_zoom(box)
     groups: list[ClusterMarker] = []
-    clusters = lists_clusters.list_clusters(search_filter, zoom, box, has_rows=False)
-    centres = background.project_points(view, [(cluster.lat, cluster.lon) for cluster in clusters])
-    for cluster, (x, y) in zip(clusters, centres, strict=True):
-        shown = sum(_box_contains(cluster.box, row.lat, row.lon) for row in rows)
-        count = cluster.count - shown
-        if count > 0 and _is_in_view(view, x, y):
+    centres = background.project_points(view, [(cluster.lat, cluster.lon) for cluster in found])
+    for cluster, (x, y) in zip(found, centres, strict=True):
+        if view.contains(x, y):
+            count = cluster.count
             count_text = f"{count}+" if cluster.is_more else str(count)
             url = search_filter.to_query(zone=_format_box(cluster.box))
             radius = 11 + min(13, round(2 * math.log2(count + 1)))
@@ -196,22 +204,12 @@ def _format_box(box: tiles.Box) -> str:
 
 def build_detail_map(territory: Territory, lat: float | None, lon: float | None, title: str) -> StaticMap | None:
     """Build the small map of a contribution's page. Without a point, show the whole territory."""
-    has_point = lat is not None and lon is not None
     if lat is not None and lon is not None:
-        street_tiles = streets.place_tiles(
-            outlines.fit_viewport(tiles.box_around(lat, lon, STREET_RADIUS_METRES), SMALL_WIDTH, SMALL_HEIGHT)
-        )
-        box: tiles.Box | None = tiles.box_around(
-            lat, lon, STREET_RADIUS_METRES if street_tiles else DETAIL_RADIUS_METRES
-        )
-    else:
-        street_tiles, box = [], lists_clusters.find_territory_box(territory)
+        radius = STREET_RADIUS_METRES if tile_source.get_tile_config()["zooms"] else DETAIL_RADIUS_METRES
+        ground = background.build_background(territory, tiles.box_around(lat, lon, radius), SMALL_WIDTH, SMALL_HEIGHT)
+        return StaticMap(ground, [Pin(0, SMALL_WIDTH / 2, SMALL_HEIGHT / 2, title, "")])
+    box = background.choose_box(territory, [])
     if box is None:
         return None
-    view = outlines.fit_viewport(box, SMALL_WIDTH, SMALL_HEIGHT)
-    pins = [Pin(0, SMALL_WIDTH / 2, SMALL_HEIGHT / 2, title, "")] if has_point else []
-    backdrop = background.build_border_paths([territory], box, SMALL_WIDTH, SMALL_HEIGHT)
-    if not backdrop and not pins:
-        return None
-    towns = [] if street_tiles else background.place_town_labels([territory], view)
-    return StaticMap(SMALL_WIDTH, SMALL_HEIGHT, backdrop, pins, towns=towns, streets=street_tiles)
+    ground = background.build_background(territory, box, SMALL_WIDTH, SMALL_HEIGHT)
+    return StaticMap(ground) if ground.borders else None

@@ -14,9 +14,9 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from boucle.commons.maps import engine as maps_engine
 from boucle.commons.maps.queries import background, streets
 from boucle.commons.maps.queries.background import Background, Point
-from boucle.commons.search.lists import clusters
 from boucle.during.crisis.enums import Topic, Urgency, VerificationLevel
 from boucle.during.crisis.maps import address_base
 from boucle.during.crisis.maps.engine import shapes as maps_shapes
@@ -38,7 +38,8 @@ from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_within
 
 WIDTH, HEIGHT = 480, 400
-MAX_HELP_POINTS = 300
+MAX_HELP_POINTS, MAX_ZONE_POINTS = 300, 5_000
+MAX_ZONE_LENGTH = 8_000  # characters: a zone is also drawn on its public notice
 MAX_UNLOCATED, MAX_STREET_LABELS = 15, 12
 OVERLAP = 12  # in map units; a marker this close to another hides it
 IS_CLOSED_ROAD = Q(topic=Topic.ROAD, verification_level=VerificationLevel.CONFIRMED)
@@ -89,12 +90,6 @@ class UnlocatedItem:
 
 
 @dataclass(frozen=True)
-class TracedStreets:
-    path: str = ""
-    labels: tuple[background.TownLabel, ...] = ()
-
-
-@dataclass(frozen=True)
 class Marker:
     x: float
     y: float
@@ -104,15 +99,11 @@ class Marker:
 
 @dataclass(frozen=True)
 class Map:
-    width: int
-    height: int
     ground: Background
     marks: list[Marker]  # in drawing order: the gravest is last
     help: list[Point]
     help_points: list[Point]  # the same, in degrees
-    view: str  # south, west, north, east
-    tiles: list[streets.StreetTile]
-    streets: TracedStreets
+    traced: str  # SVG path of the streets, from the address base, where there is no basemap
     zones: list[tuple[str, str]]  # kind and SVG path
     has_streets: bool
 
@@ -260,11 +251,22 @@ def build_map(territory: Territory, places: list[Place], help_points: list[Point
 
     `help_points` are drawn small, under the markers. They cover the whole town, so they frame only a map without items.
     """
-    if points := [point for place in places for point in _list_corners(place)] or help_points:
-        return _draw_map(territory, _round_outwards(background.compute_padded_box(points)), places, help_points)
-    communes = background.list_largest_communes(territory)
-    box = territories_queries.get_outlines_box(communes) or clusters.find_territory_box(territory)
-    return _draw_map(territory, box, [], []) if box else None
+    box = _choose_box(territory, places) if places else background.choose_box(territory, help_points)
+    return _draw_map(territory, _round_outwards(box), places, help_points) if box else None
+
+
+def _choose_box(territory: Territory, places: list[Place]) -> tiles.Box | None:
+    points = [(place.lat, place.lon) for place in places if not place.geometry]
+    return background.choose_box(territory, points, [place.geometry for place in places if place.geometry])
+
+
+def list_shapes(places: list[Place]) -> list[dict[str, Any]]:
+    """Return the zones for the interactive map."""
+    return [
+        {"kind": place.shape, "geometry": maps_engine.simplify_geometry(place.geometry, MAX_ZONE_POINTS)}
+        for place in places
+        if place.geometry
+    ]
 
 
 def _round_outwards(box: tiles.Box) -> tiles.Box:
@@ -275,59 +277,49 @@ def _round_outwards(box: tiles.Box) -> tiles.Box:
 
 def build_zone_map(zone: Zone) -> Map | None:
     """Build a close-up map of one zone. It shows no other item, so it can be public."""
-    place = _locate_zone(zone) if zone.geometry else None
-    if place is None:
+    place, territory = _locate_zone(zone) if zone.geometry else None, zone.room.situation.territory
+    if place is None or (box := _choose_box(territory, [place])) is None:
         return None
-    box = background.compute_padded_box(_list_corners(place))
-    return replace(_draw_map(zone.room.situation.territory, box, [place], []), marks=[])
-
-
-def _list_corners(place: Place) -> list[Point]:
-    if place.geometry is None:
-        return [(place.lat, place.lon)]
-    west, south, east, north = maps_shapes.load_shape(place.geometry).bounds
-    return [(south, west), (north, east)]
+    return replace(_draw_map(territory, box, [place], []), marks=[])
 
 
 def _draw_map(territory: Territory, box: tiles.Box, places: list[Place], help_points: list[Point]) -> Map:
-    view = outlines.fit_viewport(box, WIDTH, HEIGHT)
-    street_tiles, has_addresses = streets.place_tiles(view), geocoder.has_addresses(territory)
-    return Map(
-        WIDTH,
-        HEIGHT,
+    ground, has_addresses = (
         background.build_background(territory, box, WIDTH, HEIGHT),
+        geocoder.has_addresses(territory),
+    )
+    view, traced = ground.view, ""
+    if has_addresses and not ground.tiles:
+        traced, names = _trace_streets(territory, box)
+        ground = replace(ground, names=names)
+    return Map(
+        ground,
         _place_markers(view, places),
         background.project_points(view, help_points),
         help_points,
-        f"{box.south},{box.west},{box.north},{box.east}",
-        street_tiles,
-        _trace_streets(territory, box) if has_addresses and not street_tiles else TracedStreets(),
-        [
-            (
-                place.shape,
-                maps_shapes.format_path(shapely.transform(maps_shapes.load_shape(place.geometry), view.project)),
-            )
-            for place in places
-            if place.geometry
-        ],
+        traced,
+        [(place.shape, _format_zone(place.geometry, view)) for place in places if place.geometry],
         has_addresses or bool(tile_source.get_tile_config()["tiles"]),
     )
 
 
+def _format_zone(geometry: dict[str, Any], view: outlines.Viewport) -> str:
+    if geometry["type"].endswith("Polygon"):
+        return maps_engine.format_area(maps_engine.project_area(geometry, view), MAX_ZONE_LENGTH)
+    return maps_shapes.format_path(shapely.transform(maps_shapes.load_shape(geometry), view.project))
+
+
 @territories_queries.cache_by_revision
-def _trace_streets(territory: Territory, box: tiles.Box) -> TracedStreets:
-    view, reach = outlines.fit_viewport(box, WIDTH, HEIGHT), max(box.north - box.south, box.east - box.west) / 2
+def _trace_streets(territory: Territory, box: tiles.Box) -> tuple[str, list[streets.Name]]:
+    ground, reach = background.build_background(territory, box, WIDTH, HEIGHT), background.measure_span(box) / 2
+    view = ground.view
     found = address_base.trace_streets(
         territory, tiles.Box(box.south - reach, box.west - reach, box.north + reach, box.east + reach)
     )
     lines = shapely.MultiLineString([view.project(np.array(line)[:, ::-1]) for each in found for line in each.lines])
-    labels: list[background.TownLabel] = []
-    for street, (x, y) in zip(found, background.project_points(view, [(s.lat, s.lon) for s in found]), strict=True):
-        half = 3.5 * len(street.name)
-        is_free = all(abs(y - other.y) > 30 or abs(x - other.x) > half + 4 * len(other.name) for other in labels)
-        if is_free and half < x < WIDTH - half and 16 < y < HEIGHT and len(labels) < MAX_STREET_LABELS:
-            labels.append(background.TownLabel(street.name, x, y))
-    return TracedStreets(maps_shapes.format_path(lines), tuple(labels))
+    centres = background.project_points(view, [(each.lat, each.lon) for each in found])
+    names = [*ground.names, *(streets.Name(each.name, *centre) for each, centre in zip(found, centres, strict=True))]
+    return maps_shapes.format_path(lines), streets.choose_names(names, view, ground.font_size, MAX_STREET_LABELS)
 
 
 def _place_markers(view: outlines.Viewport, places: list[Place]) -> list[Marker]:

@@ -6,8 +6,6 @@ from boucle.commons.maps.queries import background
 from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.people import engine, queries
-from boucle.foundation.core import tiles
-from boucle.foundation.territories.engine import outlines
 
 GRID = 3  # in map units; one dot stands for the doors of a cell, and shows the gravest
 TONES = ("success", "warning", "danger")  # in drawing order
@@ -26,7 +24,7 @@ def build_door_map(zone: Zone) -> DoorMap | None:
     drawing = places.build_zone_map(zone) if rows else None
     if drawing is None:
         return None
-    view = outlines.fit_viewport(tiles.Box(*map(float, drawing.view.split(","))), drawing.width, drawing.height)
+    view = drawing.ground.view
     points = background.project_points(view, [(lat or 0, lon or 0) for lat, lon, _status, _instruction in rows])
     cells: dict[tuple[int, int], int] = {}
     for (x, y), (_lat, _lon, status, instruction) in zip(points, rows, strict=True):

@@ -56,7 +56,7 @@ def operational_map(request: HttpRequest, number: int) -> HttpResponseBase:
         "places": shown,
         "unlocated": places.list_unlocated(room),
         "map": places.build_map(territory, shown, places.list_published_coordinates(room)),
-        "shapes": [{"kind": place.shape, "geometry": place.geometry} for place in shown if place.geometry],
+        "shapes": places.list_shapes(shown),
         "outline": reverse("maps:outline", args=[territory.slug]),
     }
     return render_room(request, ctx, "crisis/zones/map.html", context, status=form_actions.get_form_status(posted))

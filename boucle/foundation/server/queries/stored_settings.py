@@ -46,7 +46,7 @@ KEYS = {
     **{
         f"BOUCLE_{key}": key
         for key in (
-            *("NAME", "PUBLISHER", "CONTACT", "AUDIT", "ECOWATT_CLIENT_ID", "ECOWATT_CLIENT_SECRET"),
+            *("NAME", "PUBLISHER", "CONTACT", "AUDIT", "PHOTOS", "ECOWATT_CLIENT_ID", "ECOWATT_CLIENT_SECRET"),
             *("SMS", "SMS_BACKEND", "SMS_USER", "SMS_KEY", "SMS_SENDER", "SMS_ACCOUNT"),
             *("SMS_CONSUMER_KEY", "SMS_SIGNING_KEY", "SMS_DAILY_LIMIT", "SMS_DAILY_BUDGET", "SMS_PRICE"),
         )

@@ -4,7 +4,7 @@ import gzip
 import re
 import sqlite3
 from collections.abc import Callable, Iterable
-from functools import cache
+from functools import cache, lru_cache
 from typing import Any, NamedTuple
 
 from django.http import HttpRequest, HttpResponse
@@ -15,7 +15,7 @@ from boucle.foundation.territories.basemap.builder import COVERAGE_ZOOM, compres
 from boucle.foundation.territories.basemap.kinds import ZOOMS
 
 PREFIX = "/territories/streets/"
-TILE_PATH = re.compile(PREFIX + r"(\w{1,20})/(\d{1,2})/(\d{1,7})/(\d{1,7})\.svg")
+TILE_PATH = re.compile(PREFIX + r"(\w{1,20})/(\d{1,2})/(\d{1,7})/(\d{1,7})(-plain)?\.svg")
 BASE_HEADERS = (
     ("Content-Type", "image/svg+xml"),
     ("Vary", "Accept-Encoding"),
@@ -44,18 +44,27 @@ def _build_tile_response(path: str, accept_encoding: str, if_none_match: str) ->
         stored = basemap.get_tile(int(match[2]), int(match[3]), int(match[4])) or _get_uncovered_tile(int(match[2]))
     except sqlite3.DatabaseError:
         return None
+    if match[5]:
+        stored = _remove_labels(stored)
     is_current = match[1] == basemap.metadata["version"]
     headers = [
         *BASE_HEADERS,
         ("Cache-Control", IMMUTABLE_CACHE if is_current else SHORT_CACHE),
         ("ETag", f'"{stored.etag}"'),
     ]
-    if stored.etag in if_none_match:
+    if f'"{stored.etag}"' in if_none_match:
         return TileResponse(304, headers, b"")
     use_gzip = "gzip" in accept_encoding
     body = stored.gzipped if use_gzip else gzip.decompress(stored.gzipped)
     headers.append(("Content-Length", str(len(body))))
     return TileResponse(200, [*headers, ("Content-Encoding", "gzip")] if use_gzip else headers, body)
+
+
+@lru_cache(maxsize=256)
+def _remove_labels(stored: tilefile.StoredTile) -> tilefile.StoredTile:
+    """Return the tile for a page that writes the names itself, because an image cannot use the site's font."""
+    plain = tile_svg.remove_labels(gzip.decompress(stored.gzipped).decode())
+    return tilefile.StoredTile(f"plain{stored.etag}", compress(plain))
 
 
 @cache

@@ -1,9 +1,10 @@
 """Serialize a tile as SVG."""
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby, pairwise
-from xml.sax.saxutils import escape
+from xml.sax.saxutils import escape, unescape
 
 import numpy as np
 
@@ -12,6 +13,19 @@ from boucle.foundation.territories.basemap import stylesheet
 from boucle.foundation.territories.basemap.kinds import ROADS, SURFACES, TILE_SIZE, ZOOMS, Kind
 from boucle.foundation.territories.basemap.labels import Label
 from boucle.foundation.territories.basemap.traces import Array
+
+LABEL_GROUP = re.compile(r'<g(?: class="([a-e]?) ?(?:h(\d))?")?>(.*?)</g>', re.DOTALL)
+LABEL_TEXT = re.compile(r'<text transform="translate\((\S+) (\S+?)\)(?:rotate\((\S+?)\))?">([^<]*)')
+
+
+@dataclass(frozen=True)
+class TileLabel:
+    text: str
+    x: int  # tile units
+    y: int
+    angle: float
+    style: str  # a class of `stylesheet.LABEL_STYLES`; empty for a street
+    step: int  # how many times the tile must double before the label has room
 
 
 @dataclass(frozen=True)
@@ -88,6 +102,18 @@ def _render_labels(zoom: int, labels: Sequence[Label], corner: tuple[float, floa
             turn = f"rotate({label.angle})" if label.angle else ""
             yield f'<text transform="translate({x} {y}){turn}">{escape(NOT_XML.sub("", label.text))}</text>'
         yield "</g>"
+
+
+def remove_labels(svg: str) -> str:
+    return LABEL_GROUP.sub("", svg)
+
+
+def read_labels(svg: str) -> list[TileLabel]:
+    return [
+        TileLabel(unescape(text), int(x), int(y), float(angle or 0), style, int(step or 0))
+        for style, step, group in LABEL_GROUP.findall(svg)
+        for x, y, angle, text in LABEL_TEXT.findall(group)
+    ]
 
 
 def clip_ring(ring: Array, low: Array, high: Array) -> Array:

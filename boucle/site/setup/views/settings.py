@@ -98,6 +98,7 @@ PAGES = {
     "email": Page(gettext_lazy("Email"), forms.EmailForm, _test_email, gettext_lazy("Save and send me a test")),
     "sms": Page(gettext_lazy("SMS"), forms.SmsForm, _connect_gateway),
     "ecowatt": Page("Ecowatt", forms.EcowattForm),
+    "photos": Page(gettext_lazy("Aerial photos"), forms.PhotosForm),
 }
 
 

@@ -10,8 +10,6 @@
 
   function show(shown) {
     const { L, map } = shown;
-    const view = data.view.split(',').map(Number);
-    if (data.view) map.fitBounds([view.slice(0, 2), view.slice(2)], { animate: false });
     if (!data.tiles) showStreets(shown);
     for (const { kind, geometry } of JSON.parse(document.getElementById('zone-shapes').textContent)) {
       const style = { className: 'zone ' + kind + (geometry.type.endsWith('Polygon') ? ' area' : ''), interactive: false };

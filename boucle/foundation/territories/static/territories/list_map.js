@@ -66,8 +66,6 @@
       });
     }
 
-    var view = data.box ? data.box.split(',').map(Number) : null;
-    if (view) map.fitBounds([[view[1], view[0]], [view[3], view[2]]]);
     refresh();
     map.on('moveend popupclose', refresh);
     map.once('dragend zoomend', function () {
