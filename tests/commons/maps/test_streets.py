@@ -1,5 +1,6 @@
 """Basemap streets under server-rendered maps."""
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -42,6 +43,12 @@ def test_a_fiche_shows_its_streets_without_a_script(client: Client, loaded: None
     page = client.get(f"/f/{row.reference}/").content.decode()
     assert page.count('<image href="/territories/streets/') >= 1
     assert "© OpenStreetMap contributors" in page
+    assert '<image href="/territories/streets/' in client.get("/t/metropole-de-lyon/list/").text
+    # Names are written in the page, with its font, and not in the images.
+    assert re.search(r'<text\s+transform="[^"]+">(Rue|Avenue) ', page)
+    plain = re.findall(r'<image href="([^"]+)', page)
+    assert not any("<text" in client.get(address).text for address in plain)
+    assert any("<text" in client.get(address.replace("-plain", "")).text for address in plain)
     tilefile.get_path().unlink()
     tilefile.clear_basemap_cache()
     assert "<image" not in client.get(f"/f/{row.reference}/").content.decode()

@@ -279,7 +279,7 @@ def test_a_list_takes_a_fixed_number_of_queries(
     with django_assert_max_num_queries(17):
         page(client)
     initiatives_factories.several(lyon, 15)
-    with django_assert_max_num_queries(17):
+    with django_assert_max_num_queries(19):  # two more to close in on the rows of the other pages
         assert len(titles(page(client))) == 12
 
 
@@ -324,3 +324,12 @@ def test_a_search_without_results_is_counted_anonymously(lyon: Territory) -> Non
         page(Client(), q="Jeanne")
     counters.flush()
     assert sorted(EmptySearch.objects.values_list("words", flat=True)) == ["couches", "soupe"]
+
+
+@pytest.mark.parametrize("count", [3, 15])
+def test_the_map_closes_in_on_results_that_share_a_district(lyon: Territory, count: int) -> None:
+    for number in range(count):
+        initiatives_factories.published(lyon, lat=45.73 + number / 2000, lon=4.91)
+    drawn = static_map.build_list_map(page_of(lyon), listing.MAP_LABELS)
+    assert drawn.ground.box.north - drawn.ground.box.south < 0.03
+    assert len(drawn.pins) + sum(group.count for group in drawn.groups) == count

@@ -17,7 +17,7 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 MAX_TOWN_LABELS, MAX_NAMES = 12, 24
-MIN_FONT_SIZE = 11
+MIN_FONT_SIZE = 12
 MAX_BORDERS = 80
 MIN_SPAN_DEGREES = 0.004  # so that the map of a single point still shows its street
 MIN_REACH_DEGREES = 0.03

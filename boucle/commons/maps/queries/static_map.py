@@ -5,13 +5,12 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
-from boucle.commons.maps.queries import background
+from boucle.commons.maps.queries import background, streets
 from boucle.commons.maps.queries.background import Point
 from boucle.commons.search.lists import clusters as lists_clusters
 from boucle.commons.search.lists import filters, pagination, projection
 from boucle.commons.search.lists.clusters import Cluster
 from boucle.foundation.core import tiles
-from boucle.foundation.territories.basemap import tile_source
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.models import Territory
 
@@ -20,7 +19,7 @@ SMALL_WIDTH, SMALL_HEIGHT = 300, 170
 DETAIL_RADIUS_METRES = 1200  # around a contribution's pin
 STREET_RADIUS_METRES = 140  # replaces DETAIL_RADIUS_METRES when street tiles exist
 LIST_RADIUS_METRES = 250
-MAX_ZOOM_STEPS, MIN_GAIN = 4, 0.8  # each step costs a query, so it must shrink the box to this share
+MIN_GAIN = 0.8  # closing in costs two queries, so it must shrink the box to this share
 MIN_PIN_SPACING = 25  # drawing units
 
 
@@ -92,23 +91,27 @@ def build_list_map(
 
 def _close_in(page: pagination.ListPage, placed: Sequence[Point], box: tiles.Box) -> tuple[tiles.Box, list[Cluster]]:
     """Shrink the box to the results, unless the reader chose the area. Also return the clusters of the other pages."""
-    is_free = page.filter.box is None and page.filter.point is None
-    found = _list_other_clusters(page, box)
-    for _step in range(MAX_ZOOM_STEPS if is_free else 0):
-        corners = [*placed, *(corner for cluster in found for corner in background.list_corners(cluster.box))]
-        closer = background.choose_box(page.filter.territory, corners, radius=LIST_RADIUS_METRES) if corners else None
-        if closer is None or background.measure_span(closer) > MIN_GAIN * background.measure_span(box):
-            break
-        box = closer
-        found = _list_other_clusters(page, box) if found else []
-    return box, found
+    found = _list_other_clusters(page, box, _compute_zoom(box))
+    closer = _frame_results(page, placed, found) if page.filter.box is None and page.filter.point is None else None
+    if closer is None or background.measure_span(closer) > MIN_GAIN * background.measure_span(box):
+        return box, found
+    if not found:
+        return closer, []
+    # Those clusters' cells are wide. The finest grid tells where the rows are inside them.
+    closer = _frame_results(page, placed, _list_other_clusters(page, closer, None)) or closer
+    return closer, _list_other_clusters(page, closer, _compute_zoom(closer))
 
 
-def _list_other_clusters(page: pagination.ListPage, box: tiles.Box) -> list[Cluster]:
-    """Cluster the rows that are not on the current page. Each grid cell is about as wide as a thumb."""
+def _frame_results(page: pagination.ListPage, placed: Sequence[Point], found: Sequence[Cluster]) -> tiles.Box | None:
+    corners = [*placed, *(corner for cluster in found for corner in background.list_corners(cluster.box))]
+    return background.choose_box(page.filter.territory, corners, radius=LIST_RADIUS_METRES) if corners else None
+
+
+def _list_other_clusters(page: pagination.ListPage, box: tiles.Box, zoom: int | None) -> list[Cluster]:
+    """Cluster the rows that are not on the current page."""
     others = [
         replace(each, count=each.count - sum(_box_contains(each.box, row.lat, row.lon) for row in page.rows))
-        for each in lists_clusters.list_clusters(page.filter, _compute_zoom(box), box, has_rows=False)
+        for each in lists_clusters.list_clusters(page.filter, zoom, box, has_rows=False)
     ]
     return [each for each in others if each.count > 0]
 
@@ -205,8 +208,10 @@ def _format_box(box: tiles.Box) -> str:
 def build_detail_map(territory: Territory, lat: float | None, lon: float | None, title: str) -> StaticMap | None:
     """Build the small map of a contribution's page. Without a point, show the whole territory."""
     if lat is not None and lon is not None:
-        radius = STREET_RADIUS_METRES if tile_source.get_tile_config()["zooms"] else DETAIL_RADIUS_METRES
-        ground = background.build_background(territory, tiles.box_around(lat, lon, radius), SMALL_WIDTH, SMALL_HEIGHT)
+        close = tiles.box_around(lat, lon, STREET_RADIUS_METRES)
+        if not streets.place_tiles(outlines.fit_viewport(close, SMALL_WIDTH, SMALL_HEIGHT)):
+            close = tiles.box_around(lat, lon, DETAIL_RADIUS_METRES)
+        ground = background.build_background(territory, close, SMALL_WIDTH, SMALL_HEIGHT)
         return StaticMap(ground, [Pin(0, SMALL_WIDTH / 2, SMALL_HEIGHT / 2, title, "")])
     box = background.choose_box(territory, [])
     if box is None:

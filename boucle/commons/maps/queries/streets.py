@@ -39,7 +39,7 @@ class Name:
 def place_tiles(view: outlines.Viewport, min_size: int = MIN_TILE_SIZE) -> list[StreetTile]:
     """Return the street tiles that cover the view, with their positions in drawing units.
 
-    Return [] if this server has no basemap of its own, because tiles are never loaded from another server.
+    Return [] if this server has no streets of its own there, because tiles are never loaded from another server.
     """
     config = tile_source.get_tile_config()
     if not config["zooms"]:
@@ -50,7 +50,7 @@ def place_tiles(view: outlines.Viewport, min_size: int = MIN_TILE_SIZE) -> list[
     side = world / 2**zoom
     left = (view.middle[0] + math.pi) * view.scale - view.width / 2
     top = (math.pi - view.middle[1]) * view.scale - view.height / 2
-    return [
+    placed = [
         StreetTile(
             str(config["tiles"]).format(z=zoom, x=column, y=f"{row}-plain"),
             round(column * side - left, 2),
@@ -61,6 +61,7 @@ def place_tiles(view: outlines.Viewport, min_size: int = MIN_TILE_SIZE) -> list[
         for row in range(int(top // side), int((top + view.height) // side) + 1)
         for column in range(int(left // side), int((left + view.width) // side) + 1)
     ]
+    return placed if any(map(_find_stored, placed)) else []
 
 
 def read_tile(tile: StreetTile) -> str:

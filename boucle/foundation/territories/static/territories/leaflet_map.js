@@ -43,7 +43,7 @@
       var note = document.createElement('small');
       var built = null;
       note.setAttribute('role', 'status');
-      label.append(box, Object.assign(document.createElement('i'), { className: 'layer-key ' + key }), text, note);
+      label.append(box, Object.assign(document.createElement('i'), { className: 'layer-key is-' + key }), text, note);
       row.append(label);
       box.addEventListener('change', function () {
         note.textContent = '';
