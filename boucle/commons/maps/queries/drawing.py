@@ -15,6 +15,7 @@ from boucle.commons.maps.registry import Area as Area
 from boucle.commons.maps.registry import Place
 from boucle.foundation.core import tiles
 from boucle.foundation.territories.basemap import stylesheet, tile_svg
+from boucle.foundation.territories.basemap.kinds import FIRST_ZOOM, Kind
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.models import Territory
 
@@ -83,7 +84,8 @@ def draw_map(territory: Territory, zones: Sequence[Area], places: Sequence[Place
 
 
 def _draw_background(territory: Territory, ground: background.Background) -> Iterator[str]:
-    placed = streets.place_tiles(ground.view, MIN_TILE_SIZE)
+    has_small_streets = any(tile.key[0] >= FIRST_ZOOM[Kind.STREET] for tile in ground.tiles)
+    placed = ground.tiles if has_small_streets else streets.place_tiles(ground.view, MIN_TILE_SIZE)
     street_tiles = "".join(_inline_tiles(placed))
     yield f'<rect width="{WIDTH}" height="{HEIGHT}" fill="{LAND}"/>{street_tiles}'
     for path in ground.borders:
