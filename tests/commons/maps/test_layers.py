@@ -116,6 +116,8 @@ def test_staff_tick_layers_and_photos(
         session = sign_in(plans.manager(plan)).cookies[settings.SESSION_COOKIE_NAME]
         context.add_cookies([{"name": session.key, "value": session.value, "url": live_server.url}])
         page = context.new_page()
+        page.goto(reverse("town:zones", args=[plan.territory.slug]))
+        expect(page.locator(".hazard")).to_have_count(2)
         page.goto(reverse("town:add", args=[plan.territory.slug, "refuges"]))
         page.get_by_role("button", name="Placer sur une carte").click()
         page.get_by_label("Zones d’aléa").check()

@@ -277,7 +277,8 @@ def _round_outwards(box: tiles.Box) -> tiles.Box:
 
 def build_zone_map(zone: Zone) -> Map | None:
     """Build a close-up map of one zone. It shows no other item, so it can be public."""
-    place, territory = _locate_zone(zone) if zone.geometry else None, zone.room.situation.territory
+    territory = zone.room.situation.territory
+    place = _locate_zone(zone) if zone.geometry else None
     if place is None or (box := _choose_box(territory, [place])) is None:
         return None
     return replace(_draw_map(territory, box, [place], []), marks=[])
