@@ -12,8 +12,8 @@ from pytest_django import Settings
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.before.plans.models import Plan
-from boucle.before.plans.zones import actions as zones_actions
 from boucle.before.town.enums import Content
+from boucle.before.town.exposure import actions as zones_actions
 from boucle.before.town.models import HazardZone, Refuge, Stake
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.basemap import photos
@@ -64,7 +64,7 @@ def test_only_the_towns_staff_see_what_is_not_published(client: Client, plan: Pl
 def test_a_withdrawn_zone_leaves_the_caches_at_once(client: Client, plan: Plan) -> None:
     assert read(client, plan, "maps:layer")[0] == {"Crue"}
     zone = HazardZone.objects.get(name="Crue")
-    zones_actions.set_visibility(plan=plan, user=plans.manager(plan), number=zone.pk, is_public=False)
+    zones_actions.update_zone(zone=zone, user=plans.manager(plan), is_public=False)
     assert read(client, plan, "maps:layer")[0] == set()
 
 
