@@ -1,5 +1,6 @@
 """Basemap streets under server-rendered maps."""
 
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -30,7 +31,7 @@ def test_tiles_are_positioned_at_their_coordinates(loaded: None) -> None:
     view = outlines.fit_viewport(tiles.box_around(*HERE, 140), 300, 170)
     placed = maps_streets.place_tiles(view)
     column, row = tiles.to_column_row(*HERE, 16)
-    (middle,) = [tile for tile in placed if tile.address.endswith(f"/16/{column}/{row}.svg")]
+    (middle,) = [tile for tile in placed if tile.address.endswith(f"/16/{column}/{row}-plain.svg")]
     north, west = tiles.tile_corner(column, row, 16)
     [[x, y]] = view.project(np.array([[west, north]])).tolist()
     assert [middle.x, middle.y] == pytest.approx([x, y], abs=0.02)
@@ -42,6 +43,12 @@ def test_a_fiche_shows_its_streets_without_a_script(client: Client, loaded: None
     page = client.get(f"/f/{row.reference}/").content.decode()
     assert page.count('<image href="/territories/streets/') >= 1
     assert "© OpenStreetMap contributors" in page
+    assert '<image href="/territories/streets/' in client.get("/t/metropole-de-lyon/list/").text
+    # Names are written in the page, with its font, and not in the images.
+    assert re.search(r'<text\s+transform="[^"]+">(Rue|Avenue) ', page)
+    plain = re.findall(r'<image href="([^"]+)', page)
+    assert not any("<text" in client.get(address).text for address in plain)
+    assert any("<text" in client.get(address.replace("-plain", "")).text for address in plain)
     tilefile.get_path().unlink()
     tilefile.clear_basemap_cache()
     assert "<image" not in client.get(f"/f/{row.reference}/").content.decode()

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from django.contrib import messages
-from django.http import HttpResponse, HttpResponseBase
+from django.http import HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 
@@ -11,9 +11,9 @@ from boucle.before.town import views
 from boucle.before.town.exposure import actions, census, queries
 from boucle.before.town.exposure.forms import ZoneForm
 from boucle.before.town.models import HazardZone, Stake
+from boucle.commons.maps import views as maps_views
 from boucle.commons.maps.queries import drawing
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import page_cache
 from boucle.foundation.core.fields import FlagField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
@@ -41,7 +41,6 @@ def zone_list(request: MemberRequest, slug: str) -> HttpResponseBase:
         "map": _draw_town(town, zones),
         "exposures": census.list_exposures(town, zones),
         "unmapped": queries.describe_unmapped(town, zones),
-        "shapes": [zone.geometry for zone in zones],
     }
     return render(request, "town/zones.html", context, status=form_actions.get_form_status(form))
 
@@ -54,9 +53,7 @@ def map_image(request: MemberRequest, slug: str) -> HttpResponseBase:
 
 
 def send_map(drawn: drawing.PlanMap | None) -> HttpResponseBase:
-    response = HttpResponse(or_404(drawn).svg, content_type="image/svg+xml")
-    response["Content-Security-Policy"] = "default-src 'none'; style-src 'unsafe-inline'"
-    return page_cache.mark_private(response)
+    return maps_views.build_image_response(or_404(drawn))
 
 
 def _draw_town(town: Territory, zones: Sequence[HazardZone]) -> drawing.PlanMap | None:

@@ -7,7 +7,7 @@
   window.boucleMap(holder, document.getElementById('zone-drawing'), show, () => { holder.hidden = true; });
 
   function show({ L, map, add }) {
-    L.geoJSON(JSON.parse(document.getElementById('zone-shapes').textContent), { interactive: false, style: { color: '#535a66' } }).addTo(map);
+    holder.querySelector('.map-layers .is-zones').click(); // the zones that exist already
     const corners = field.value ? JSON.parse(field.value).coordinates[0].slice(0, -1) : [];
     const layer = L.layerGroup().addTo(map);
 
