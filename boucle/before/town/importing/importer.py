@@ -12,6 +12,7 @@ from boucle.before.town.models import Person
 from boucle.before.town.records.actions import contacts, editing, locking, ordering
 from boucle.before.town.records.sets import EntrySet
 from boucle.before.town.records.types import EntryType
+from boucle.commons.imports import actions as imports_actions
 from boucle.commons.imports import sheets
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
@@ -20,6 +21,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_ROWS = 2000
+SAMPLE_ROWS = 50
 
 
 def import_entries(*, entry_set: EntrySet, file: BinaryIO, **options: Any) -> EntryReport:
@@ -62,6 +64,8 @@ def import_sheet(
         report.notes.append(_("These people are not added to the call order. Give a rank to those who must be called."))
     report.changes_others = bool(row_importer.moved)
     _save_rows(row_importer, drafts, user, report, is_dry_run=is_dry_run)
+    if not is_dry_run:
+        imports_actions.confirm(type_.model, row_importer.list_confirmed_ids())
     quoted = (getattr(each.entry, "contact", None) for each in row_importer.corrections if each.quotes_contact)
     lifecycle_actions.log_contact_access(contacts=filter(None, quoted), reader=user)
     return report
@@ -116,8 +120,9 @@ def read_sheet(file: BinaryIO, content: str, worksheet: str = "") -> sheets.Shee
 
 
 def guess_mapping(sheet: sheets.Sheet, content: str) -> dict[str, str]:
-    samples = files_queries.collect_samples([row.cells for row in sheet.rows], sheet.table.columns)
-    return engine.add_phone_columns(engine.guess_column_mapping(sheet.table.columns, content), samples)
+    columns, rows = sheet.table.columns, [row.cells for row in sheet.rows]
+    guessed = engine.guess_column_mapping(columns, content, rows[:SAMPLE_ROWS])
+    return engine.add_phone_columns(guessed, files_queries.collect_samples(rows, columns))
 
 
 def _format_missing_column(type_: EntryType, mapping: Mapping[str, str]) -> str:
