@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from boucle.before.plans.entries import presets, types
+from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Plan
 from boucle.before.plans.sections.command_posts import CommandPost
 from boucle.before.town.enums import StakeType
@@ -26,11 +26,15 @@ def build_map(
 ) -> PlanMap | None:
     """Draw the map. Return None if there is nothing to draw, not even the commune's border."""
     places = [(post.place, post.label, point) for post in posts if (point := post.locate(plan.territory))] + [
-        (str(entry), str(types.BY_MODEL[type(entry)].content.label), (entry.lat, entry.lon))
+        (str(entry), _describe_kind(entry), (entry.lat, entry.lon))
         for entry in entries
         if isinstance(entry, Refuge | Stake | Means) and entry.lat is not None and entry.lon is not None
     ]
     return draw_map(plan.territory, [_to_area(zone) for zone in zones], places)
+
+
+def _describe_kind(entry: Refuge | Stake | Means) -> str:
+    return _("Planned shelter") if isinstance(entry, Refuge) else entry.get_variety_display()
 
 
 def _to_area(zone: HazardZone) -> Area:

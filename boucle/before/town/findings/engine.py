@@ -1,9 +1,11 @@
 """Decide whether two descriptions, from two sources or from the town, are of one thing."""
 
 import re
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
+from itertools import product
 from typing import Any
 
 from boucle.foundation.core import text, tiles
@@ -13,6 +15,7 @@ Facts = dict[str, Any]
 
 NAMESAKE_METRES = 400  # a source may give a school's gate, and another the middle of its grounds
 NAMELESS_METRES = 80
+CELL_DEGREES = 0.0015  # wider than NAMELESS_METRES
 MOVED_METRES = 50
 PHONE_END = 9  # digits that "04…" and "+33 4…" share
 SERVICES = ("town_hall", "police", "fire", "prefecture")
@@ -105,6 +108,30 @@ def _get_phone_end(facts: Facts) -> str:
     return re.sub(r"\D", "", facts.get("phone", ""))[-PHONE_END:]
 
 
+class Index:
+    """Finds the few things that may be like another, so that a city's thousands are not all compared."""
+
+    def __init__(self) -> None:
+        self._by_key: defaultdict[object, set[int]] = defaultdict(set)
+
+    def add(self, number: int, thing: Thing) -> None:
+        for key in _list_keys(thing, reach=0):
+            self._by_key[key].add(number)
+
+    def find(self, thing: Thing) -> list[int]:
+        return sorted({number for key in _list_keys(thing, reach=1) for number in self._by_key.get(key, ())})
+
+
+def _list_keys(thing: Thing, *, reach: int) -> list[object]:
+    """Alike things share a key. `reach` adds the neighbouring cells of the map."""
+    keys: list[object] = [*thing.own_words, thing.reference, thing.owner, thing.words]
+    keys += [thing.family] if thing.family in SERVICES else []
+    if "point" in thing.facts:
+        row, column = (int(degrees // CELL_DEGREES) for degrees in thing.facts["point"])
+        keys += product(range(row - reach, row + reach + 1), range(column - reach, column + reach + 1))
+    return [key for key in keys if key != ""]
+
+
 def find_closest(thing: Thing, candidates: Iterable[tuple[int, Thing]]) -> int | None:
     """Return the number of the alike candidate that shares the most words, or else of the nearest."""
     alike = [(number, each) for number, each in candidates if are_alike(thing, each)]
@@ -128,19 +155,21 @@ def group(things: Sequence[Thing]) -> list[list[int]]:
         return not thing.reference, not thing.own_words, not thing.words & LEVELS
 
     groups: list[list[int]] = []
+    placed, group_of = Index(), dict[int, int]()
     for index in sorted(range(len(things)), key=rank):
         thing = things[index]
         candidates = (
-            (number, things[member])
-            for number, members in enumerate(groups)
-            if not any(are_distinct(thing, things[each]) for each in members)
-            for member in members
+            (group_of[each], things[each])
+            for each in placed.find(thing)
+            if not any(are_distinct(thing, things[member]) for member in groups[group_of[each]])
         )
         number = find_closest(thing, candidates)
         if number is None:
-            groups.append([index])
-        else:
-            groups[number].append(index)
+            number = len(groups)
+            groups.append([])
+        groups[number].append(index)
+        group_of[index] = number
+        placed.add(index, thing)
     return groups
 
 

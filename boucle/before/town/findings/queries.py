@@ -145,9 +145,14 @@ def _build_line(findings: list[Finding]) -> Suggestion | None:
 def _find_twins(town: Territory, lines: Sequence[Suggestion], linked: set[Target | None]) -> None:
     """Give each typed record the new line that is most like it. That line then only fills the record's blanks."""
     free = {number: Thing(VARIETIES.get(line.kind, line.kind), line.facts) for number, line in enumerate(lines)}
+    index = engine.Index()
+    for position, thing in free.items():
+        index.add(position, thing)
     for record, family in _iter_records(town) if lines else ():
         facts = read_facts(record)
-        number = None if record in linked else engine.find_closest(Thing(family, facts), free.items())
+        typed = Thing(family, facts)
+        candidates = ((each, free[each]) for each in index.find(typed) if each in free)
+        number = None if record in linked else engine.find_closest(typed, candidates)
         if number is not None:
             line = lines[number]
             line.state, line.record = State.TWIN, record

@@ -24,6 +24,8 @@ from boucle.site.setup.datasets.client import Client
 from boucle.site.setup.datasets.readers.communes import Communes
 
 logger = logging.getLogger("boucle.datasets")
+# Not borders, addresses or streets: a download would replace those that were since loaded by a command.
+REVIEWED = (Dataset.RISKS, Dataset.DISASTERS, *queries.SUGGESTING)
 FRESH_FOR = timedelta(days=30)
 PROGRESS_SECONDS = 2
 UPLOAD_WAIT = timedelta(hours=1)
@@ -135,6 +137,6 @@ def _is_claimable(load: DatasetLoad) -> bool:
 def look_again(**kwargs: Any) -> None:
     """Download again, for a yearly check, what an administrator chose to download. Each town's check asks."""
     finished = DatasetLoad.objects.exclude(status__in=(LoadStatus.QUEUED, LoadStatus.RUNNING))
-    stale = finished.filter(upload="", updated_at__lt=clock.now() - FRESH_FOR)
+    stale = finished.filter(dataset__in=REVIEWED, upload="", updated_at__lt=clock.now() - FRESH_FOR)
     if stale.update(status=LoadStatus.QUEUED, message="", updated_at=clock.now()):
         wakeup.wake_workers()
