@@ -171,7 +171,7 @@ def test_hostile_markdown_is_harmless(lyon: Territory, client: Client) -> None:
     row = initiatives_factories.published(lyon, title="<b>Soupe</b> & co", text=hostile)
     html = page(client, row)
     main = html[html.index("<main") : html.index("</main>")]
-    assert "<script" not in main
+    assert "<script" not in main.replace('<script src="/static/territories/map.js"', "")
     assert "javascript:" not in main.replace("[clic](javascript:alert(1))", "")
     assert "<img" not in main
     assert "&lt;b&gt;Soupe&lt;/b&gt; &amp; co" in main
