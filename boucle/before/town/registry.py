@@ -13,8 +13,8 @@ class Use(NamedTuple):
 
 
 USE_FINDERS: list[Callable[[Entry], Iterable[Use]]] = []
-# Each yields the id, the address and the commune of a territory's registered people.
-RESIDENT_FINDERS: list[Callable[[Territory], Iterable[tuple[int, str, Territory]]]] = []
+# Each yields the id, the address and the commune's id of a territory's registered people.
+RESIDENT_FINDERS: list[Callable[[Territory], Iterable[tuple[int, str, int]]]] = []
 
 
 def list_uses(entry: Entry) -> list[Use]:

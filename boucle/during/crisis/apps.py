@@ -115,7 +115,7 @@ def _register_people() -> None:
     events.callee_changed.connect(sources.record_welfare_call)
     events.people_saved.connect(newcomers.add_people)
     subscribed.connect(newcomers.add_subscriber)
-    entries_changed.connect(newcomers.add_sites, sender=Stake)
+    entries_changed.connect(newcomers.follow_sites, sender=Stake)
     post_save.connect(newcomers.update_registered, sender=RegisteredPerson)
     calls_views.CALL_PAGE_FINDERS.append(open_items.find_call_page)
     register_periodic(PeriodicTask("rounds of calls", MINUTE_SECONDS, status.expire_statuses))

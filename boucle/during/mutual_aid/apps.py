@@ -38,7 +38,7 @@ class MutualAidConfig(AppConfig):
         reply_received.connect(sms_replies.attach_reply)
         reply_received.connect(calls_actions.flag_sms_sender)
         registry.register_facts("mutual_aid", facts.list_facts)
-        town_registry.RESIDENT_FINDERS.append(exposure.iter_residents)
+        town_registry.RESIDENT_FINDERS.append(exposure.list_residents)
         moderation_registry.SHORTAGE_PROVIDERS.append(board_queries.list_shortages)
         registry.register_periodic(
             registry.PeriodicTask("neighbours", CHECK_INTERVAL_SECONDS, periodic.process_matches)

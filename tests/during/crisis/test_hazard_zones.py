@@ -7,7 +7,8 @@ from django.urls import reverse
 from boucle.before.town.models import HazardZone, Risk, Stake
 from boucle.during.crisis.alerts import exports, initial_data
 from boucle.during.crisis.maps.engine import areas
-from boucle.during.crisis.models import AlertSubscriber, PublicAlert, Zone
+from boucle.during.crisis.models import AlertSubscriber, Party, PublicAlert, Zone
+from boucle.during.crisis.subscribers import audience
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import clock
 from tests.during.crisis.test_zones import HOUSES, crew, list_names, post_zone, register  # noqa: F401
@@ -32,9 +33,14 @@ def zone(crew):  # noqa: F811
 def test_a_zone_gives_its_addresses_places_and_people_and_what_it_could_not_locate(client, zone):
     Risk.objects.create(town=zone.town, hazard="fire", label="Feu")
     page = client.get(reverse("town:zones", args=[zone.town.slug])).text.replace("\xa0", " ")
-    for words in ("2 adresses", "Rue du Moulin (2)", "1 lieu (sans position : 1)", "Non cartographié : feu de forêt"):
+    for words in (
+        "2 adresses",
+        "Rue du Moulin (2)",
+        "1 lieu (et peut-être 1 de plus)",
+        "Non cartographié : feu de forêt",
+    ):
         assert words in page
-    assert "2 personnes inscrites au registre (sans position : 2)" in page and "Ana" not in page
+    assert "2 personnes inscrites au registre (et peut-être 2 de plus)" in page and "Ana" not in page
     listed = client.get(reverse("mutual_aid:register", args=[zone.town.slug]), {"zone": zone.pk}).context["page"]
     assert list_names(listed) == ["Ana", "Bob", "Eva", "Fred"]
 
@@ -68,3 +74,26 @@ def test_a_subscriber_who_came_before_the_address_base_is_located_by_it(crew):  
     AlertSubscriber.objects.create(**fields, destination="+33639980001", address="91 rue du Moulin")
     addresses.load(HOUSES)
     assert AlertSubscriber.objects.get().lat == 45.74
+
+
+def test_a_street_without_a_number_that_crosses_the_zone_is_never_taken_to_be_outside(client, crew, zone):  # noqa: F811
+    far = {"lat": 45.74, "lon": 4.91}  # where the address base puts both addresses
+    fields = {"territory": zone.town, "created_at": clock.now(), "confirmed_at": clock.now(), **far}
+    for number, (name, address) in enumerate({"Vague": "93 rue du Moulin", "Exact": "91 rue du Moulin"}.items()):
+        for channel, destination in (("sms", f"+3363998005{number}"), ("email", f"{name}@example.org")):
+            AlertSubscriber.objects.create(
+                **fields, name=name, address=address, channel=channel, destination=destination
+            )
+        Stake.objects.create(town=zone.town, variety="care", name=f"Foyer {name}", address=address, **far)
+    post_zone(client, crew, kind="evacuated", hazard_zone=zone.pk)
+    listed = Party.objects.filter(name__regex="Vague|Exact").values_list("name", "is_unlocated")
+    assert sorted(listed) == [("Foyer Vague", True), ("Vague", True)]
+    url = reverse("crisis:write_alert", args=[crew.room.pk])
+    shown = {field.name: field.value() for field in client.get(url).context["form"] if field.value()}
+    client.post(url, shown | {"event": "flood", "steps": "Montez", "to": "hazard", "hazard_zone": zone.pk})
+    area = audience.Area(PublicAlert.objects.get())
+    recipients = [
+        audience.Recipient(0, zone.town_id, "sms", "", None, "fr", f"{each} rue du Moulin", 45.74, 4.91, "")
+        for each in (93, 91)
+    ]
+    assert list(map(area.includes, recipients)) == [True, False]

@@ -153,3 +153,17 @@ def test_a_plan_made_afterwards_prints_who_is_exposed_for_its_staff_only(fetched
     assert "Rue du Quai (2)" in staff and NURSERY in staff and "Rue du Quai (2)" not in public
     assert "Rue du Quai (2)" in fetched.client.get(f"/plans/{fetched.plan.slug}/map/").text
     assert Person.objects.filter(public_phone="17").exists() and not fetched.lines()
+
+
+def test_a_moved_zone_a_closed_school_and_the_new_number_of_a_named_contact_are_suggested(fetched, answers):
+    fetched.save()
+    fetched.edit("stakes", Stake.objects.get(name=NURSERY), contact_name="Odile Ferrand")
+    answers.schools[0]["telephone"], answers.schools[1]["etat"] = "04 65 71 00 21", "FERME"
+    answers.floods = [rectangle(45.729, 4.919, 45.731, 4.9204, scenario="02Moy")]
+    answers.places = answers.places[2:]
+    fetched.fetch("schools", "floods", "places")
+    states = {name: line.suggestion.state for name, line in fetched.lines().items()}
+    assert states == {FLOOD: "changed", NURSERY: "changed", PRIMARY: "gone"}
+    fetched.save()
+    contact = Stake.objects.get(name=NURSERY).contact
+    assert (contact.name, contact.phone) == ("Odile Ferrand", "04 65 71 00 21") and not fetched.lines()

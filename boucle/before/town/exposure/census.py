@@ -12,7 +12,7 @@ from boucle.before.town import registry
 from boucle.before.town.enums import StakeType
 from boucle.before.town.models import HazardZone, Refuge, Stake
 from boucle.foundation.core import formatting
-from boucle.foundation.territories.addresses import coverage
+from boucle.foundation.territories.addresses import coverage, geocoder
 from boucle.foundation.territories.models import Territory
 
 
@@ -21,10 +21,7 @@ class Census:
 
     def __init__(self, territory: Territory) -> None:
         self.territory = territory
-
-    @cached_property
-    def houses(self) -> coverage.Houses:
-        return coverage.Houses(coverage.select_streets(self.territory))
+        self.gazetteer = coverage.Gazetteer(territory)
 
     @cached_property
     def places(self) -> list[Stake | Refuge]:
@@ -35,10 +32,7 @@ class Census:
     def residents(self) -> dict[int, coverage.Position | None]:
         """Locate each registered person, by id."""
         rows = [row for find in registry.RESIDENT_FINDERS for row in find(self.territory)]
-        if not rows:
-            return {}
-        locator = coverage.Locator(self.territory)
-        return {pk: locator.locate(address, commune) for pk, address, commune in rows}
+        return {pk: self.gazetteer.locate(address, commune_id) for pk, address, commune_id in rows}
 
 
 class Exposure:
@@ -46,37 +40,35 @@ class Exposure:
 
     def __init__(self, zone: HazardZone, census: Census) -> None:
         self.zone, self.census = zone, census
-        self.area = shapely.geometry.shape(zone.geometry)
-        shapely.prepare(self.area)
+        self.area = coverage.Area(shapely.geometry.shape(zone.geometry), census.gazetteer)
 
-    def contains(self, lat: float, lon: float) -> bool:
-        return bool(shapely.contains_xy(self.area, lon, lat))
-
-    @cached_property
+    @property
     def streets(self) -> Counter[str]:
-        return self.census.houses.count_by_street(self.area)
+        return self.area.streets
 
     @cached_property
+    def _place_verdicts(self) -> list[tuple[Stake | Refuge, bool | None]]:
+        return [(each, self._judge_place(each)) for each in self.census.places]
+
+    def _judge_place(self, place: Stake | Refuge) -> bool | None:
+        if place.lat is None or place.lon is None:
+            return None
+        return self.area.judge_point(place.lat, place.lon, place.address, place.town_id)
+
+    @property
     def places(self) -> list[Stake | Refuge]:
-        located = ((each, each.lat, each.lon) for each in self.census.places)
-        return [each for each, lat, lon in located if lat is not None and lon is not None and self.contains(lat, lon)]
+        return [place for place, verdict in self._place_verdicts if verdict]
 
     @cached_property
     def resident_ids(self) -> list[int]:
-        return [pk for pk, spot in self.census.residents.items() if self._judge(spot)]
+        return [pk for pk, spot in self.census.residents.items() if spot and self.area.judge_position(spot)]
 
     @cached_property
     def doubtful_ids(self) -> list[int]:
-        return [pk for pk, spot in self.census.residents.items() if self._judge(spot) is None]
-
-    def _judge(self, spot: coverage.Position | None) -> bool | None:
-        """None means unknown: the address was not found, or its street crosses the zone and its number is not known."""
-        if spot is None or (not spot.is_exact and spot.street in self.streets):
-            return None
-        return self.contains(spot.lat, spot.lon)
+        return [pk for pk, spot in self.census.residents.items() if not spot or self.area.judge_position(spot) is None]
 
     def describe_addresses(self) -> str:
-        if not self.census.houses.names:
+        if not self.streets and not geocoder.has_addresses(self.census.territory):
             return _("addresses not loaded")
         count = self.streets.total()
         return ngettext("%(count)s address", "%(count)s addresses", count) % formatting.format_integers(count=count)
@@ -84,7 +76,7 @@ class Exposure:
     def describe_places(self) -> str:
         count = len(self.places)
         found = ngettext("%(count)d place", "%(count)d places", count) % {"count": count}
-        unlocated = sum(each.lat is None for each in self.census.places)
+        unlocated = sum(verdict is None for _place, verdict in self._place_verdicts)
         return _add_doubts(found, unlocated) if self.census.places else _("no place is recorded")
 
     def describe_residents(self) -> str:
@@ -97,7 +89,7 @@ class Exposure:
 
 
 def _add_doubts(found: str, count: int) -> str:
-    return _("%(found)s (not located: %(count)d)") % {"found": found, "count": count} if count else found
+    return _("%(found)s (and perhaps %(count)d more)") % {"found": found, "count": count} if count else found
 
 
 def list_exposures(territory: Territory, zones: Iterable[HazardZone]) -> list[Exposure]:

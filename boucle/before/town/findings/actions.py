@@ -22,7 +22,7 @@ from boucle.foundation.situations.enums import Hazard
 from boucle.foundation.territories.models import Territory
 
 ADD, UPDATE = "add", "update"
-DESCRIBED = ("source", "kind", "reference", "facts", "geometry")
+DESCRIBED = ("source", "kind", "reference", "facts", "geometry", "is_gone")
 
 
 @transaction.atomic
@@ -38,7 +38,7 @@ def store_findings(*, town: Territory, dataset: str, found: Sequence[Found], is_
         fresh.values(),
         update_conflicts=True,
         unique_fields=["town", "dataset", "key"],
-        update_fields=[*DESCRIBED, "is_gone"],
+        update_fields=DESCRIBED,
     )
     if is_complete:
         missing = [pk for pk, key in rows.values_list("pk", "key") if key not in fresh]
@@ -134,7 +134,7 @@ def _update_record(line: Suggestion, user: User) -> None:
     entry_set = TownEntries(record.town, types.BY_MODEL[model])
     contact = _build_contact(model, facts)
     if contact and record.contact:
-        contact = ContactDetails(email=record.contact.email, phone=contact.phone)
+        contact = ContactDetails(name=record.contact.name, email=record.contact.email, phone=contact.phone)
     editing.update_entry(
         entry_set=entry_set, entry=record, user=user, fields=_build_fields(model, facts), contact=contact
     )

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from functools import cached_property
 
 import shapely
+from django.utils.formats import localize
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
@@ -28,6 +29,7 @@ LABELS = {
     "phone": gettext_lazy("Phone"),
     "people": gettext_lazy("People"),
     "point": gettext_lazy("Position on the map"),
+    "outline": gettext_lazy("New outline"),
     "hectares": gettext_lazy("Area, in hectares"),
 }
 
@@ -99,11 +101,15 @@ class Line:
     @property
     def changes(self) -> Iterator[str]:
         line = self.suggestion
-        old = queries.read_facts(line.record) if line.record else {}
+        old = queries.read_facts(line.record, line.answered) if line.record else {}
         if "hectares" in line.answered:
             old["hectares"] = line.answered["hectares"]
         for name in line.changes:
-            values = [] if name == "point" else [str(each[name]) for each in (old, line.facts) if name in each]
+            values = (
+                []
+                if name in ("point", "outline")
+                else [str(localize(each[name])) for each in (old, line.facts) if name in each]
+            )
             change = {"label": LABELS[name], "values": " → ".join(values)}
             yield _("%(label)s: %(values)s") % change if values else str(LABELS[name])
 

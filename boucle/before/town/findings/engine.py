@@ -10,7 +10,8 @@ from typing import Any
 
 from boucle.foundation.core import text, tiles
 
-# name, address, phone, point ([lat, lon]), people, hectares. What a source does not say is absent.
+# name, address, phone, point ([lat, lon]), people; of a zone, hectares and outline (a digest).
+# What a source does not say is absent.
 Facts = dict[str, Any]
 
 NAMESAKE_METRES = 400  # a source may give a school's gate, and another the middle of its grounds
@@ -48,6 +49,7 @@ class Found:
     source: str
     reference: str = ""
     geometry: dict[str, Any] | None = None
+    is_gone: bool = False  # the source says that it has closed
 
 
 @dataclass(frozen=True)

@@ -66,12 +66,12 @@ class Suggestion:
     def overwrites_an_edit(self) -> bool:
         if self.record is None:
             return False
-        edited = engine.list_differences(self.answered, read_facts(self.record))
+        edited = engine.list_differences(self.answered, read_facts(self.record, self.answered))
         return not set(edited).isdisjoint(self.changes)
 
 
-def read_facts(record: Target) -> Facts:
-    """Describe a record in a source's terms. A named contact's number is personal, and no source may replace it."""
+def read_facts(record: Target, answered: Facts) -> Facts:
+    """Describe a record in a source's terms."""
     if isinstance(record, HazardZone):
         return {"name": record.name}
     if isinstance(record, Person):
@@ -81,18 +81,24 @@ def read_facts(record: Target) -> Facts:
         "address": record.address,
         "point": [record.lat, record.lon] if record.lat is not None else None,
         "people": record.people if isinstance(record, Stake) else None,
-        "phone": record.contact.phone if record.contact and not record.contact.name else "",
+        "phone": record.contact.phone if record.contact and not _has_personal_phone(record, answered) else "",
     }
     return {name: value for name, value in facts.items() if value}
 
 
-def _list_writable(record: Target) -> set[str]:
+def _has_personal_phone(record: Stake | Refuge, answered: Facts) -> bool:
+    """A named contact's number is theirs, and no source may replace it, unless that source gave it."""
+    if record.contact is None or not record.contact.name:
+        return False
+    return bool(engine.list_differences(answered, {"phone": record.contact.phone}))
+
+
+def _list_writable(record: Target, answered: Facts) -> set[str]:
     if isinstance(record, HazardZone):
-        return {"hectares"}
+        return {"hectares", "outline"}
     if isinstance(record, Person):
         return {"phone"}
-    is_personal = record.contact is not None and bool(record.contact.name)
-    optional = {"people": isinstance(record, Stake), "phone": not is_personal}
+    optional = {"people": isinstance(record, Stake), "phone": not _has_personal_phone(record, answered)}
     return {"name", "address", "point"} | {name for name, is_writable in optional.items() if is_writable}
 
 
@@ -137,8 +143,10 @@ def _build_line(findings: list[Finding]) -> Suggestion | None:
         is_answered = any(each.answered is not None for each in findings)
         return Suggestion(findings, State.ASIDE if is_answered else State.NEW)
     line = Suggestion(findings, State.CHANGED, record)
-    news = set(engine.list_differences(line.answered, line.facts)) & _list_writable(record)
-    line.changes = [name for name in engine.list_differences(read_facts(record), line.facts) if name in news]
+    news = set(engine.list_differences(line.answered, line.facts)) & _list_writable(record, line.answered)
+    line.changes = [
+        name for name in engine.list_differences(read_facts(record, line.answered), line.facts) if name in news
+    ]
     return line if line.changes else None
 
 
@@ -149,14 +157,14 @@ def _find_twins(town: Territory, lines: Sequence[Suggestion], linked: set[Target
     for position, thing in free.items():
         index.add(position, thing)
     for record, family in _iter_records(town) if lines else ():
-        facts = read_facts(record)
+        facts = read_facts(record, {})
         typed = Thing(family, facts)
         candidates = ((each, free[each]) for each in index.find(typed) if each in free)
         number = None if record in linked else engine.find_closest(typed, candidates)
         if number is not None:
             line = lines[number]
             line.state, line.record = State.TWIN, record
-            line.changes = [name for name in line.facts if name in _list_writable(record) and name not in facts]
+            line.changes = [name for name in line.facts if name in _list_writable(record, {}) and name not in facts]
             del free[number]
 
 

@@ -11,6 +11,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 import shapely
+from shapely import affinity
 
 from boucle.during.crisis.alerts import display
 from boucle.during.crisis.alerts import queries as alerts_queries
@@ -23,7 +24,7 @@ from boucle.foundation.core import text, tiles
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType
 from boucle.foundation.sms.models import OptOut
-from boucle.foundation.territories.addresses import tokens
+from boucle.foundation.territories.addresses import coverage, tokens
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory, Within
 
@@ -61,7 +62,8 @@ class ExcludedArea:
         if not (self.circle or self.polygon):
             return _build_street_key(recipient.address) in self.streets
         lat, lon = recipient.lat, recipient.lon
-        if lat is None or lon is None or (recipient.address and not streets.parse_street(recipient.address)):
+        names_a_house = streets.parse_street(recipient.address) and any(map(str.isdecimal, recipient.address))
+        if lat is None or lon is None or (recipient.address and not names_a_house):
             return False
         if self.circle:
             return tiles.distance_metres(self.circle.lat, self.circle.lon, lat, lon) <= self.circle.kilometres * 1000
@@ -88,6 +90,7 @@ class Area:
         self.streets = {name: streets.list_key_words(name) for name in alert.streets}
         self.names_district = any(map(streets.is_district, alert.streets))
         self.excluded = [ExcludedArea(each) for each in alert.exclusions]
+        self._territory = alert.room.situation.territory
         self._street_words: dict[int, frozenset[str]] = {}
 
     def includes(self, recipient: Recipient) -> bool:
@@ -100,8 +103,22 @@ class Area:
         lat, lon = recipient.lat or 0, recipient.lon or 0
         if self.circle:
             metres = tiles.distance_metres(self.circle.lat, self.circle.lon, lat, lon)
-            return metres <= self.circle.kilometres * 1000 + MARGIN_METRES
-        return self.polygon is None or bool(shapely.contains_xy(self.polygon, lon, lat))
+            is_inside = metres <= self.circle.kilometres * 1000 + MARGIN_METRES
+        else:
+            is_inside = self.polygon is None or bool(shapely.contains_xy(self.polygon, lon, lat))
+        return (
+            is_inside or self._drawing.judge_outside(lat, lon, recipient.address, recipient.territory_id) is not False
+        )
+
+    @cached_property
+    def _drawing(self) -> coverage.Area:
+        shape = self.polygon
+        if self.circle:
+            box = tiles.box_around(self.circle.lat, self.circle.lon, self.circle.kilometres * 1000)
+            shape = affinity.scale(
+                shapely.Point(self.circle.lon, self.circle.lat).buffer(0.5), box.east - box.west, box.north - box.south
+            )
+        return coverage.Area(shape, coverage.Gazetteer(self._territory))
 
     def leaves_out(self, recipient: Recipient) -> bool:
         return any(area.includes(recipient) for area in self.excluded)

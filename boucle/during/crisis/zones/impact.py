@@ -78,7 +78,7 @@ class Impact:
         """The number of addresses by street, or None if it cannot be known."""
         if self.area is None or not geocoder.has_addresses(self.territory):
             return None
-        return coverage.count_addresses(self.territory, self.area)
+        return self._drawing.streets
 
     @cached_property
     def communes(self) -> list[Territory]:
@@ -119,9 +119,12 @@ class Impact:
         rows = self.select_subscribers().order_by()
         verdicts: list[tuple[str, bool | None]] = []
         if self.is_drawn and self.area is not None and not self.is_outage:  # faster to test all points at once
-            located = list(rows.exclude(lat=None).values_list("destination", "lon", "lat"))
-            are_inside = shapely.contains_xy(self.area, np.array([row[1:] for row in located]).reshape(-1, 2)).tolist()
-            verdicts += zip((row[0] for row in located), are_inside, strict=True)
+            located = list(rows.exclude(lat=None).values_list("destination", "lon", "lat", "address", "territory"))
+            are_inside = shapely.contains_xy(self.area, np.array([row[1:3] for row in located]).reshape(-1, 2)).tolist()
+            verdicts += [
+                (destination, is_inside or self._drawing.judge_outside(lat, lon, address, place))
+                for (destination, lon, lat, address, place), is_inside in zip(located, are_inside, strict=True)
+            ]
             rows = rows.filter(lat=None)
         rest = rows.values_list("destination", "address", "territory", "lat", "lon")
         verdicts += [(row[0], self.contains_place(*row[1:])) for row in rest]
@@ -157,8 +160,12 @@ class Impact:
         return AlertSubscriber.objects.filter(related, confirmed_at__isnull=False)
 
     @cached_property
-    def _locator(self) -> coverage.Locator:
-        return coverage.Locator(self.territory)
+    def _gazetteer(self) -> coverage.Gazetteer:
+        return coverage.Gazetteer(self.territory)
+
+    @cached_property
+    def _drawing(self) -> coverage.Area:
+        return coverage.Area(self.area, self._gazetteer)
 
     @cached_property
     def _verdict_by_territory(self) -> dict[int, bool | None]:
@@ -171,20 +178,19 @@ class Impact:
         return around | dict.fromkeys(_select_inside(self.communes), True)
 
     def contains_address(self, address: str, territory: Territory) -> bool | None:
-        position = self._locator.locate(address, territory) if self.is_drawn else None
-        if position is None:
-            return self.contains_place(address, territory.pk, None, None)
-        is_inside = self.contains_place(address, territory.pk, position.lat, position.lon)
-        # The street crosses the zone, but the house is not in the address base. It may be inside or outside.
-        is_doubtful = not is_inside and not position.is_exact and position.street in (self.addresses or ())
-        return None if is_doubtful else is_inside
+        position = self._gazetteer.locate(address, territory.pk) if self.is_drawn and self.shape else None
+        return (
+            self._drawing.judge_position(position)
+            if position
+            else self.contains_place(address, territory.pk, None, None)
+        )
 
     def contains_place(self, address: str, territory_id: int, lat: float | None, lon: float | None) -> bool | None:
         """Return whether this place is in the zone, or None if that cannot be known."""
         if self.is_outage:
             return self._verdict_by_territory.get(territory_id, False)
-        if lat is not None and (self.is_drawn or not address) and self.area is not None:
-            return bool(shapely.contains_xy(self.area, lon, lat))
+        if lat is not None and lon is not None and (self.is_drawn or not address) and self.area is not None:
+            return self._drawing.judge_point(lat, lon, address, territory_id)
         if self.is_drawn:
             return True if self._is_named(address) else None
         key = address.lstrip("0123456789, "), territory_id  # the house does not matter
@@ -210,7 +216,7 @@ class Impact:
             return None
         if not any(map(self._names_a_street, words)) and self._names_a_known_street(address):
             return False
-        position = self._locator.locate(address, self._territories.get(territory_id, self.territory))
+        position = self._gazetteer.locate(address, territory_id)
         if position is None:
             return True if self._is_named(address) else None
         houses, is_complete = self._named_houses
@@ -232,10 +238,6 @@ class Impact:
         """The houses of the named streets, and whether the address base knows all those streets."""
         houses, unknown = address_base.locate_streets(self.territory, self.zone.streets)
         return shapes.add_margin(houses, metres=1) if houses else None, not unknown
-
-    @cached_property
-    def _territories(self) -> dict[int, Territory]:
-        return Territory.objects.filter(outward__outside=self.territory).in_bulk()
 
 
 def _select_inside(places: list[Territory]) -> QuerySet[Within, int]:

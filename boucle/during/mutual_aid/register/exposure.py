@@ -1,17 +1,14 @@
 """Join the register to the town's hazard zones."""
 
-from collections.abc import Iterator
-
 from boucle.before.town.exposure import census
 from boucle.before.town.models import HazardZone
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.territories.models import Territory
 
 
-def iter_residents(territory: Territory) -> Iterator[tuple[int, str, Territory]]:
+def list_residents(territory: Territory) -> list[tuple[int, str, int]]:
     people = RegisteredPerson.objects.filter(territory__outward__outside=territory)
-    for person in people.select_related("contact").prefetch_related("territory"):
-        yield person.pk, person.contact.street, person.territory
+    return list(people.values_list("pk", "contact__street", "territory"))
 
 
 def list_exposed_ids(territory: Territory, zone: HazardZone) -> tuple[list[int], list[int]]:

@@ -2,6 +2,7 @@
 
 import math
 from collections import Counter, defaultdict
+from functools import cached_property
 from string import ascii_lowercase
 from typing import Any, NamedTuple
 
@@ -14,6 +15,7 @@ from boucle.foundation.territories.addresses import geocoder, house_numbers
 from boucle.foundation.territories.models import Street, Territory
 
 STREET_REACH_DEGREES = 0.05  # how far a house may lie from the centre of its street
+SAME_POINT_DEGREES = 0.00005
 METRES_PER_DEGREE = 111_195
 NUMBERS_ONLY = str.maketrans(",", " ", ascii_lowercase)  # "3bis,-2,15" becomes "3 -2 15"
 
@@ -91,3 +93,56 @@ class Locator:
             return Position(spot.lat, spot.lon, row.names.partition("\n")[0], spot.is_exact)
         found = geocoder.geocode(address, inside=inside).only
         return Position(found.lat, found.lon, found.street, found.is_exact) if found else None
+
+
+class Gazetteer:
+    """A territory's address base, read on first use and shared by several areas."""
+
+    def __init__(self, territory: Territory) -> None:
+        self.territory = territory
+
+    @cached_property
+    def _locator(self) -> Locator:
+        return Locator(self.territory)
+
+    @cached_property
+    def _communes(self) -> dict[int, Territory]:
+        return Territory.objects.filter(outward__outside=self.territory).in_bulk()
+
+    def locate(self, address: str, territory_id: int) -> Position | None:
+        return self._locator.locate(address, self._communes.get(territory_id, self.territory))
+
+
+class Area:
+    """Says who is in a shape: True, False, or None if the address is too vague to tell."""
+
+    def __init__(self, shape: Any, gazetteer: Gazetteer) -> None:
+        self.shape, self.gazetteer = shape, gazetteer
+        shapely.prepare(shape)
+
+    @cached_property
+    def streets(self) -> Counter[str]:
+        """The number of addresses inside, by street."""
+        return count_addresses(self.gazetteer.territory, self.shape)
+
+    @cached_property
+    def _last_words(self) -> set[str]:
+        return {word for street in self.streets for word in text.tokenize(street)[-1:]}
+
+    def judge_position(self, position: Position) -> bool | None:
+        """A house that the address base lacks may be anywhere along its street."""
+        if shapely.contains_xy(self.shape, position.lon, position.lat):
+            return True
+        return None if not position.is_exact and position.street in self.streets else False
+
+    def judge_point(self, lat: float, lon: float, address: str, territory_id: int) -> bool | None:
+        return bool(shapely.contains_xy(self.shape, lon, lat)) or self.judge_outside(lat, lon, address, territory_id)
+
+    def judge_outside(self, lat: Any, lon: Any, address: str, territory_id: int) -> bool | None:
+        """Judge a point that lies outside. It may be no more than the guess that a vague address gave."""
+        if not address or self._last_words.isdisjoint(text.tokenize(address)):
+            return False
+        position = self.gazetteer.locate(address, territory_id)
+        if position is None or math.dist((lat, lon), (position.lat, position.lon)) > SAME_POINT_DEGREES:
+            return False
+        return self.judge_position(position)

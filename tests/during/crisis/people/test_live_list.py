@@ -8,7 +8,7 @@ from boucle.before.town.records.sets import TownEntries
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import Party, Shelter
 from boucle.during.crisis.people import queries
-from boucle.during.crisis.people.actions import orders, sources
+from boucle.during.crisis.people.actions import orders, reports, sources
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.head_counts import parse_head_count
 from boucle.during.crisis.subscribers import queries as subscribers_queries
@@ -174,3 +174,19 @@ def test_one_tolerant_search_serves_relatives_the_desk_and_duplicates(crew):
     assert sorted(each.name for each in found) == ["", "Félix Daumas"] and not queries.search(
         crew.room.situation, "Durand"
     )
+
+
+def test_a_listed_site_follows_its_record_until_staff_count_it(crew):
+    town.evacuate(crew)
+    stakes = TownEntries(crew.room.situation.territory, types.BY_CONTENT["stakes"])
+    camp = stakes.select().get(variety="camp")
+    editing.update_entry(
+        entry_set=stakes, entry=camp, user=crew.mayor, fields={"name": "Camping du Lac", "people": 250}
+    )
+    town.evacuate(crew, "route de Grimaud")
+    party = Party.objects.get(name__startswith="Camping")
+    assert (party.name, party.headcount) == ("Camping du Lac", 250)
+    counts = {"left": 10, "arrived": 0, "missing": 0}
+    reports.record_counts(site=party, expected=180, counts=counts, user=crew.mayor, seen_at=None)
+    editing.update_entry(entry_set=stakes, entry=camp, user=crew.mayor, fields={"people": 300})
+    assert Party.objects.get(pk=party.pk).headcount == 180

@@ -6,6 +6,7 @@ from typing import Any
 from django.db import transaction
 
 from boucle.before.town.enums import EntryVerb
+from boucle.before.town.models import Stake
 from boucle.during.crisis.enums import StatusSource, ZoneKind
 from boucle.during.crisis.models import AlertSubscriber, Party, StatusUpdate, Zone
 from boucle.during.crisis.people import addresses
@@ -43,9 +44,28 @@ def add_people(*, people: Sequence[RegisteredPerson], **kwargs: Any) -> None:
         _order_unlisted(impact.zone, residents.iter_people(impact, people))
 
 
-def add_sites(*, entries: Sequence[Any], verb: EntryVerb, **kwargs: Any) -> None:
-    for impact in _iter_orders(entries[0].town_id) if verb == EntryVerb.ADDED else ():
+def follow_sites(*, entries: Sequence[Stake], verb: EntryVerb, changed: dict[str, list[str]], **kwargs: Any) -> None:
+    """List the town's new or moved sites, and keep those that are listed in step with their record."""
+    if verb == EntryVerb.CHANGED:
+        for site in entries:
+            _correct_site(site, changed)
+    for impact in _iter_orders(entries[0].town_id) if verb in (EntryVerb.ADDED, EntryVerb.CHANGED) else ():
         _order_unlisted(impact.zone, residents.iter_sites(impact, entries))
+
+
+def _correct_site(site: Stake, changed: dict[str, list[str]]) -> None:
+    """The record's head count holds until staff count the site's people themselves."""
+    old_name, old_address = (changed.get(name, [getattr(site, name)])[0] for name in ("name", "address"))
+    listed = Party.objects.filter(match_containing(site.town_id, "situation__territory"), situation__closed_at=None)
+    for party in listed.filter(key=residents.build_site_key(old_name, old_address)).select_related("situation__room"):
+        draft = residents.build_site(party.situation.room, site, is_unlocated=party.is_unlocated)
+        fields = {name: getattr(draft, name) for name in (*listing.IDENTITY, "lat", "lon")}
+        if not listed.filter(situation=party.situation_id, key=draft.key).exists():
+            fields["key"] = draft.key
+        if site.people and not party.updates.filter(counts__isnull=False).exists():
+            fields["size"] = draft.size
+        Party.objects.filter(pk=party.pk).update(**fields)
+        status.refresh([party.pk])
 
 
 def add_subscriber(*, subscriber: AlertSubscriber, **kwargs: Any) -> None:

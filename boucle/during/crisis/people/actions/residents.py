@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from boucle.before.town.enums import NEVER_OPEN_STAKES, StakeType
 from boucle.before.town.models import Stake
-from boucle.during.crisis.enums import PartyKind
+from boucle.during.crisis.enums import AlertChannel, PartyKind
 from boucle.during.crisis.models import AlertSubscriber, Party, Room
 from boucle.during.crisis.people import engine
 from boucle.during.crisis.people.actions import listing
@@ -16,6 +16,8 @@ from boucle.foundation.core import text
 CARE_SITES = (StakeType.CARE, StakeType.HOSPITAL, StakeType.VULNERABLE)  # their people cannot leave alone
 OCCUPIED_SITES = (*CARE_SITES, StakeType.SCHOOL, StakeType.CAMP, StakeType.CROWD)
 
+BY_PHONE = (AlertChannel.SMS, AlertChannel.CALL)
+
 Found = tuple[Party, bool]  # a draft, and whether it cannot leave alone
 
 
@@ -25,7 +27,7 @@ def iter_sites(impact: Impact, sites: Iterable[Stake]) -> Iterator[Found]:
         is_occupied = site.people or site.variety in OCCUPIED_SITES
         is_withheld = is_exercise(room) and site.variety in NEVER_OPEN_STAKES
         if is_occupied and not is_withheld and (verdict := impact.judge_site(site)) is not False:
-            yield _build_site(room, site, is_unlocated=verdict is None), site.variety in CARE_SITES
+            yield build_site(room, site, is_unlocated=verdict is None), site.variety in CARE_SITES
 
 
 def iter_people(impact: Impact, people: Iterable[RegisteredPerson]) -> Iterator[Found]:
@@ -44,15 +46,25 @@ def iter_subscribers(impact: Impact, subscribers: Iterable[AlertSubscriber]) -> 
         if (verdict := impact.judge_subscriber(subscriber)) is not False:
             draft = listing.build_subscriber(room.situation, subscriber)
             draft.is_unlocated = verdict is None
-            if draft.name or draft.phones:
+            if draft.phones or (draft.name and not _has_phone_too(subscriber)):
                 yield draft, _cannot_leave_alone(draft)
 
 
-def _build_site(room: Room, site: Stake, *, is_unlocated: bool) -> Party:
+def _has_phone_too(subscriber: AlertSubscriber) -> bool:
+    """Somebody who gave both an email address and a number has two subscriptions, and is one person."""
+    same = {"territory": subscriber.territory_id, "name": subscriber.name, "address": subscriber.address}
+    return AlertSubscriber.objects.filter(**same, channel__in=BY_PHONE, confirmed_at__isnull=False).exists()
+
+
+def build_site_key(name: str, address: str) -> str:
+    """By name, so that a site that was entered twice is evacuated once."""
+    return f"site:{text.fold(f'{name} {address}')}"[:240]
+
+
+def build_site(room: Room, site: Stake, *, is_unlocated: bool) -> Party:
     numbers = [site.contact.phone] if site.contact and not is_exercise(room) else []
     identity = listing.describe(room.situation, site.name, numbers, site.address, site.need)
-    # By name, so that a site that was entered twice is evacuated once.
-    key = f"site:{text.fold(f'{site.name} {site.address}')}"[:240]
+    key = build_site_key(site.name, site.address)
     place = {"lat": site.lat, "lon": site.lon, "is_unlocated": is_unlocated}
     return Party(key=key, kind=PartyKind.SITE, size=site.people or 1, **place, **identity)
 

@@ -39,7 +39,7 @@ def iter_schools(rows: Iterable[Row], communes: Communes) -> Iterator[tuple[Terr
 def _read_french_school(row: Row, communes: Communes, sites: Counter[str]) -> Iterator[tuple[Territory, Found]]:
     commune = communes.find_by_code(get_text(row, "code commune"))
     is_closed = text.fold(get_text(row, "etat")) == "ferme"
-    if commune is None or is_closed or text.fold(get_text(row, "type etablissement")) in OFFICES:
+    if commune is None or text.fold(get_text(row, "type etablissement")) in OFFICES:
         return
     name, reference = get_text(row, "nom etablissement"), get_text(row, "identifiant de l etablissement").upper()[:40]
     is_vague = text.fold(get_text(row, "precision localisation")) in COMMUNE_CENTRE
@@ -55,7 +55,7 @@ def _read_french_school(row: Row, communes: Communes, sites: Counter[str]) -> It
     sites[key] += 1
     if sites[key] > 1:  # a school on several sites has a row for each
         key, reference = f"{key}/{sites[key]}", ""
-    yield commune, Found(key, FindingKind.SCHOOL, facts, publishers.FRENCH_SCHOOLS, reference)
+    yield commune, Found(key, FindingKind.SCHOOL, facts, publishers.FRENCH_SCHOOLS, reference, is_gone=is_closed)
 
 
 def _read_belgian_school(row: Row, communes: Communes) -> Iterator[tuple[Territory, Found]]:

@@ -1,5 +1,6 @@
 """Cut the official flood maps into one zone for each commune and each likelihood."""
 
+import hashlib
 import math
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -73,8 +74,8 @@ def _list_keys(properties: Mapping[str, Any]) -> Sequence[str]:
 def _describe(key: str, zone: Any) -> Found:
     name, source = ZONES[key]
     hectares = zone.area * METRES_PER_DEGREE**2 * math.cos(math.radians(zone.centroid.y)) / 10_000
+    geometry = engine.format_zone(zone)
+    outline = hashlib.sha256(shapely.to_wkb(shapely.geometry.shape(geometry).normalize())).hexdigest()[:16]
     with site_language():
-        facts = {"name": str(name), "hectares": max(0.1, round(hectares, 1))}
-        return Found(
-            key, FindingKind.FLOOD_ZONE, facts, source or str(_("Uploaded file")), key, engine.format_zone(zone)
-        )
+        facts = {"name": str(name), "hectares": max(0.1, round(hectares, 1)), "outline": outline}
+        return Found(key, FindingKind.FLOOD_ZONE, facts, source or str(_("Uploaded file")), key, geometry)
