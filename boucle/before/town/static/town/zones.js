@@ -7,7 +7,8 @@
   window.boucleMap(holder, document.getElementById('zone-drawing'), show, () => { holder.hidden = true; });
 
   function show({ L, map, add }) {
-    holder.querySelector('.map-layers .is-zones').click(); // the zones that exist already
+    // Show the zones that exist already. Clicking the label instead would scroll the page down to it.
+    holder.querySelector('.map-layers .is-zones').parentNode.control.click();
     const corners = field.value ? JSON.parse(field.value).coordinates[0].slice(0, -1) : [];
     const layer = L.layerGroup().addTo(map);
 
