@@ -8,7 +8,7 @@ import shapely
 
 from boucle.before.town.findings.engine import Facts
 from boucle.foundation.core import phones, text, tiles
-from boucle.foundation.files.cells import scalars
+from boucle.foundation.files.cells import numbers, scalars
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import coverage
 from boucle.foundation.territories.engine import codes
@@ -87,12 +87,12 @@ def build_facts(
     dialable = (
         each for each in scalars.parse_phones(phone, commune.country) if phones.is_acceptable(each, commune.country)
     )
-    head_count = people.removesuffix(".0")
+    head_count = numbers.parse_number(people).value or 0
     facts = {
         "name": name[:160],
         "address": address[:200],
         "phone": phones.format_for_display(next(dialable, ""), commune.country)[:30],
         "point": point if point and territories_queries.contains_point(commune, point[0], point[1]) else None,
-        "people": int(head_count) if head_count.isdecimal() and int(head_count) <= MAX_PEOPLE else None,
+        "people": int(head_count) if 0 < head_count <= MAX_PEOPLE and not head_count % 1 else None,
     }
     return {key: value for key, value in facts.items() if value}

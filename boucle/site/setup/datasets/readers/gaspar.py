@@ -2,10 +2,11 @@
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from datetime import date, datetime
+from datetime import date
 
 from boucle.before.town.importing import risk_import
 from boucle.before.town.models import Disaster
+from boucle.foundation.files.cells import dates
 from boucle.foundation.territories.models import KnownRisk
 from boucle.site.setup.datasets.readers.communes import Communes
 from boucle.site.setup.datasets.readers.rows import Row, UnexpectedDataError, get_text, iter_checked
@@ -52,10 +53,7 @@ def iter_disasters(rows: Iterable[Row], communes: Communes) -> Iterator[Disaster
 
 
 def _parse_day(value: str) -> date | None:
-    for pattern in ("%d/%m/%Y", "%Y-%m-%d"):
-        with suppress(ValueError):
-            return datetime.strptime(value[:10], pattern).date()  # noqa: DTZ007  # a day has no time zone
-    return None
+    return dates.parse_date(value.partition(" ")[0] if ":" in value else value).value
 
 
 def _repair_accents(label: str) -> str:
