@@ -87,7 +87,7 @@ def build_facts(
     dialable = (
         each for each in scalars.parse_phones(phone, commune.country) if phones.is_acceptable(each, commune.country)
     )
-    head_count = numbers.parse_number(people).value or 0
+    head_count = numbers.parse_number(people, is_whole=True).value or 0
     facts = {
         "name": name[:160],
         "address": address[:200],
