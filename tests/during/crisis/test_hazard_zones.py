@@ -2,17 +2,23 @@
 
 import pytest
 import shapely
+from django.test import Client
 from django.urls import reverse
 
-from boucle.before.town.models import HazardZone, Risk, Stake
+from boucle.before.plans.models import Message
+from boucle.before.town.enums import Content
+from boucle.before.town.models import HazardZone, Refuge, Risk, Stake
 from boucle.during.crisis.alerts import exports, initial_data
+from boucle.during.crisis.alerts.actions import publication
+from boucle.during.crisis.board import key_figures
 from boucle.during.crisis.maps.engine import areas
-from boucle.during.crisis.models import AlertSubscriber, Party, PublicAlert, Zone
+from boucle.during.crisis.models import AlertCall, AlertSubscriber, Party, PublicAlert, Zone
 from boucle.during.crisis.subscribers import audience
+from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import clock
 from tests.during.crisis.test_zones import HOUSES, crew, list_names, post_zone, register  # noqa: F401
-from tests.factories import addresses
+from tests.factories import accounts, addresses, plan_entries, plans
 
 pytestmark = pytest.mark.django_db
 # Two banks, with the rue du Moulin's last house between them.
@@ -65,6 +71,8 @@ def test_an_alert_for_a_zone_names_it_and_spares_the_land_between_its_parts(clie
     area = areas.parse_polygon(alert.polygon)
     assert all(map(area.contains, PARTS)) and not area.contains(shapely.Point(4.91, 45.74))
     assert alert.texts[0]["headline"].endswith("Les berges") and len(exports._build_area(alert).polygons) == 2
+    publication.approve_alert(alert=alert, user=accounts.coordinator(zone.town))
+    assert "<p>Rue du Moulin</p>" in Client().get(f"/t/{zone.town.slug}/alerts/").text
     initial = initial_data.build_edit_initial(alert)
     assert (initial["hazard_zone"], initial["headline"]) == (zone.pk, "")
 
@@ -97,3 +105,34 @@ def test_a_street_without_a_number_that_crosses_the_zone_is_never_taken_to_be_ou
         for each in (93, 91)
     ]
     assert list(map(area.includes, recipients)) == [True, False]
+
+
+def test_a_shelter_inside_the_evacuated_zone_is_not_offered_as_ready(client, crew, zone):  # noqa: F811
+    for name, lat in (("Gymnase bas", 45.73), ("Gymnase haut", 45.74)):
+        Refuge.objects.create(town=zone.town, name=name, lat=lat, lon=4.91)
+    post_zone(client, crew, kind="evacuated", hazard_zone=zone.pk)
+    assert [each.name for each in key_figures.get_first_steps(crew.room).refuges] == ["Gymnase haut"]
+
+
+def test_a_call_passes_to_the_numbers_other_address_when_one_is_removed(client, crew, zone):  # noqa: F811
+    shared = {"territory": zone.town, "channel": "call", "destination": "+33465710012", "language": "fr", "name": "Noé"}
+    for number in (1, 3):
+        details = subscriptions.Details(**shared, address=f"{number} rue du Moulin", lat=45.73, lon=4.91)
+        subscriptions.enrol(details, user=crew.mayor)
+    url = reverse("crisis:write_alert", args=[crew.room.pk])
+    shown = {field.name: field.value() for field in client.get(url).context["form"] if field.value()}
+    client.post(url, shown | {"event": "flood", "steps": "Montez", "to": "hazard", "hazard_zone": zone.pk})
+    publication.approve_alert(alert=PublicAlert.objects.get(), user=accounts.coordinator(zone.town))
+    dispatch.queue_current_alerts(AlertSubscriber.objects.earliest("pk").pk)
+    subscriptions.remove_subscribers(AlertSubscriber.objects.filter(address="1 rue du Moulin"))
+    assert AlertCall.objects.get().subscriber.address == "3 rue du Moulin"
+
+
+def test_the_message_of_the_crisiss_own_hazard_comes_first_even_if_it_was_added_last(crew, monkeypatch):  # noqa: F811
+    section = plan_entries.section(Content.MESSAGES, plans.plan(crew.room.situation.territory))
+    for position, hazard in enumerate(("", "flood", "", "", "dam"), 1):
+        Message.objects.create(
+            section=section, position=position, title=hazard or "Abri", text=str(position), hazard=hazard
+        )
+    monkeypatch.setattr(initial_data, "find_hazard", lambda room: "dam")
+    assert [each.title for _key, each in key_figures.get_first_steps(crew.room).messages] == ["dam", "Abri", "Abri"]

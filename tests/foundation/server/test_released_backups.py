@@ -39,6 +39,7 @@ BY_SQLITE, BY_POSTGRESQL = RELEASED / "release-0.1.0.backup", RELEASED / "releas
 # The demo's exercise evening, played at 6cbb49f: log entries, a strike, attachments, an alert, signed reports.
 EVENING = RELEASED / "release-6cbb49f-evening.backup"
 MOVED_ON = {Heartbeat: {"at"}, Territory: {"revision"}}  # by every restore
+MOVED_TABLES = {"plans_hazardzone": "town_hazardzone"}
 ADDED = {"django_migrations", "django_content_type", "auth_permission"}  # to, by every version
 MIGRATING_CODE = (*databases.MIGRATIONS, "boucle/foundation/server/backups/staging.py")
 ONCE = pytest.mark.skipif(connection.vendor != "sqlite", reason="uses its own SQLite files, whichever the engine")
@@ -75,7 +76,7 @@ def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
     with connection.cursor() as cursor:
         found = {}
         for table in tables:
-            cursor.execute(f'SELECT count(*) FROM "{table}"')
+            cursor.execute(f'SELECT count(*) FROM "{MOVED_TABLES.get(table, table)}"')
             found[table] = cursor.fetchone()[0]
     found |= count_before_merging(found)
     if not has_card_measures:  # a migration derives them from the action cards

@@ -113,6 +113,7 @@ def test_a_walloon_commune_gets_its_own_sources(open_site, server):
         "longitude": 4.86,
     }
     rows = [row | {"commune_de_l_implantation": "NAMUR", "niveau": each} for each in ("Maternel", "Primaire")]
+    rows.append(rows[0] | {"ndeg_fase_de_l_implantation": 43.0, "nom_d_etablissement": "École du Centre, annexe"})
     shapes = [
         rectangle(50.46, 4.86, 50.461, 4.861, CLASSEMENT=130),
         rectangle(50.47, 4.86, 50.471, 4.861, CLASSEMENT=210),
@@ -124,7 +125,7 @@ def test_a_walloon_commune_gets_its_own_sources(open_site, server):
     site.fetch("schools", "floods", "addresses")
     lines = site.lines()
     assert [lines[f"Zone inondable ({each})"].facts["hectares"] for each in ("aléa élevé", "tous aléas")] == [0.8, 1.6]
-    assert Finding.objects.filter(kind="school").count() == 1
+    assert Finding.objects.filter(kind="school").count() == 2 and "École du Centre, annexe" in lines
     assert "/download/best/openaddress-bewal.zip" in [each.path for each in server.asked]
 
 

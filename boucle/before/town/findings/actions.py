@@ -105,6 +105,7 @@ def _choose_model(kind: FindingKind) -> type[Target]:
 def _build_draft(model: type[Target], line: Suggestion, facts: Facts) -> editing.EntryDraft:
     """Sensitive sites are private, as in the questionnaire. Residents need to know the shelters."""
     fields = _build_fields(model, facts) | {"source": line.source[:200], "is_open": model is Refuge}
+    fields["is_distinct"] = any(each.reference for each in line.findings)  # a school's sites share its name
     if model is Stake:
         fields["variety"] = queries.VARIETIES[line.kind]
     return editing.EntryDraft(fields, _build_contact(model, facts))

@@ -21,6 +21,7 @@ from boucle.foundation.core import clock, formatting, sms
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.sms import links
 from boucle.foundation.sms import queries as sms_queries
+from boucle.foundation.territories.addresses import coverage
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
@@ -147,6 +148,14 @@ class LocalizedAlert:
     @property
     def is_partial(self) -> bool:
         return bool(self.alert.streets or self.alert.polygon or self.alert.circle)
+
+    @cached_property
+    def covered_streets(self) -> list[str]:
+        """The streets of a drawn area or of a hazard zone, whose name tells a resident little."""
+        if not self.alert.polygon:
+            return []
+        area = areas.parse_polygon(self.alert.polygon)
+        return sorted(coverage.count_addresses(self.alert.room.situation.territory, area))
 
     @property
     def scope(self) -> str:

@@ -84,8 +84,11 @@ def with_open_shelters(room: Room, initial: dict[str, Any]) -> dict[str, Any]:
 
 
 def list_preset_messages(room: Room) -> list[tuple[str, PresetMessage]]:
-    """Return the plans' preset messages, each with the key that selects it in the form's URL."""
-    return [(_build_message_key(each), each) for each in presets.list_preset_messages(room.situation.territory)]
+    """Return the plans' preset messages, the crisis's own hazard first, each with its key in the form's URL."""
+    messages = presets.list_preset_messages(room.situation.territory)
+    if messages and (hazard := find_hazard(room)):
+        messages.sort(key=lambda each: each.hazard != hazard)
+    return [(_build_message_key(each), each) for each in messages]
 
 
 def _build_message_key(message: PresetMessage) -> str:

@@ -17,10 +17,12 @@ from boucle.during.crisis.alerts import initial_data
 from boucle.during.crisis.models import PublicAlert, Room
 from boucle.during.crisis.open_items.scope import format_other_crises
 from boucle.during.crisis.people import queries as people_queries
+from boucle.during.crisis.people.addresses import select_evacuated_zones
 from boucle.during.crisis.people.figures import KeyFigure, format_age, list_open_figures
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.reports import people
 from boucle.during.crisis.shelters import queries as shelters_queries
+from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import Campaign, RegisteredPerson
 
 MAX_FIGURES = 4
@@ -66,11 +68,21 @@ def _list_shelter_figures(room: Room) -> list[KeyFigure]:
     return [KeyFigure(present.own, total, _("people checked in at shelters"), url, note)] if shelters else []
 
 
+def _list_safe_refuges(room: Room) -> list[Refuge]:
+    """A shelter inside an evacuated zone is not ready to use."""
+    refuges = shelters_queries.list_unopened_refuges(room)
+    for impact in map(Impact, select_evacuated_zones(room.situation) if refuges else ()):
+        refuges = [
+            each for each in refuges if not impact.contains_place(each.address, each.town_id, each.lat, each.lon)
+        ]
+    return refuges
+
+
 def get_first_steps(room: Room) -> FirstSteps:
     messages = [] if PublicAlert.objects.filter(room=room).exists() else initial_data.list_preset_messages(room)
     hazard = initial_data.find_hazard(room) if messages else ""
     fitting = [(key, each) for key, each in messages if not hazard or each.hazard in (hazard, "")]
     has_calls = is_exercise(room) or Campaign.objects.filter(situation=room.pk).exists()
     registered = RegisteredPerson.objects.filter(territory=room.situation.territory_id)
-    refuges = [] if room.situation.is_closed else shelters_queries.list_unopened_refuges(room)[:MAX_PREPARED_SHELTERS]
+    refuges = [] if room.situation.is_closed else _list_safe_refuges(room)[:MAX_PREPARED_SHELTERS]
     return FirstSteps(fitting[:MAX_PREPARED_MESSAGES], 0 if has_calls else registered.count(), list(refuges))

@@ -15,6 +15,7 @@ from boucle.foundation.territories.engine import codes
 from boucle.foundation.territories.models import Outline, Territory
 
 NEAR_ADDRESS_METRES = 100
+PLAUSIBLE_REACHES = 2
 MAX_PEOPLE = 100_000
 
 
@@ -74,6 +75,14 @@ def parse_point(lat: object, lon: object) -> list[float] | None:
     return [round(north, 6), round(east, 6)]
 
 
+def _is_plausible(commune: Territory, point: list[float]) -> bool:
+    """The test is loose, because a commune may be long and thin, and its border may not be loaded yet."""
+    if commune.lat is None or commune.lon is None:
+        return True
+    metres = tiles.distance_metres(commune.lat, commune.lon, point[0], point[1])
+    return metres <= PLAUSIBLE_REACHES * territories_queries.estimate_reach(commune.radius)
+
+
 def build_facts(
     commune: Territory,
     *,
@@ -92,7 +101,7 @@ def build_facts(
         "name": name[:160],
         "address": address[:200],
         "phone": phones.format_for_display(next(dialable, ""), commune.country)[:30],
-        "point": point if point and territories_queries.contains_point(commune, point[0], point[1]) else None,
+        "point": point if point and _is_plausible(commune, point) else None,
         "people": int(head_count) if 0 < head_count <= MAX_PEOPLE and not head_count % 1 else None,
     }
     return {key: value for key, value in facts.items() if value}

@@ -54,7 +54,7 @@ def _read_french_school(row: Row, communes: Communes, sites: Counter[str]) -> It
     key = reference or name[:70]
     sites[key] += 1
     if sites[key] > 1:  # a school on several sites has a row for each
-        key, reference = f"{key}/{sites[key]}", ""
+        key = reference = f"{key[:30]}/{sites[key]}"
     yield commune, Found(key, FindingKind.SCHOOL, facts, publishers.FRENCH_SCHOOLS, reference, is_gone=is_closed)
 
 
@@ -65,10 +65,10 @@ def _read_belgian_school(row: Row, communes: Communes) -> Iterator[tuple[Territo
     commune = commune or (communes.find_at(point[0], point[1]) if point else None)
     if commune is None:
         return
-    key = get_text(row, *BELGIAN_KEY).removesuffix(".0")[:30]
+    key = "FASE " + get_text(row, *BELGIAN_KEY).removesuffix(".0")[:30]
     name = get_text(row, *BELGIAN_NAME)
     facts = build_facts(commune, name=name, address=get_text(row, "adresse de l implantation"), point=point)
-    yield commune, Found(f"FASE {key}", FindingKind.SCHOOL, facts, publishers.BELGIAN_SCHOOLS)
+    yield commune, Found(key, FindingKind.SCHOOL, facts, publishers.BELGIAN_SCHOOLS, key)
 
 
 def parse_list(value: Any) -> list[Any]:

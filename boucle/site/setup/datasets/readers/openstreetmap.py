@@ -61,8 +61,13 @@ def iter_places(path: Path, communes: Communes) -> Iterator[tuple[Territory, Fou
         if kind not in SERVICES or "phone" in facts:  # a service without a number is of no use in a directory
             yield (
                 commune,
-                Found(key[:80], kind, facts, publishers.OPENSTREETMAP, _get_tag(tags, "ref:UAI").upper()[:40]),
+                Found(key[:80], kind, facts, publishers.OPENSTREETMAP, _get_reference(tags)),
             )
+
+
+def _get_reference(tags: Mapping[str, Any]) -> str:
+    """A school group lists the codes of its schools. It then joins the first one."""
+    return _get_tag(tags, "ref:UAI").partition(";")[0].strip().upper()[:40]
 
 
 def _classify(tags: Mapping[str, Any]) -> FindingKind | None:
