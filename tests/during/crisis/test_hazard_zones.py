@@ -132,7 +132,7 @@ def test_the_message_of_the_crisiss_own_hazard_comes_first_even_if_it_was_added_
     section = plan_entries.section(Content.MESSAGES, plans.plan(crew.room.situation.territory))
     for position, hazard in enumerate(("", "flood", "", "", "dam"), 1):
         Message.objects.create(
-            section=section, position=position, title=hazard or "Abri", text=str(position), hazard=hazard
+            section=section, position=position, title=hazard or "Abri", text=str(position), hazard=hazard, channel="sms"
         )
     monkeypatch.setattr(initial_data, "find_hazard", lambda room: "dam")
     assert [each.title for _key, each in key_figures.get_first_steps(crew.room).messages] == ["dam", "Abri", "Abri"]

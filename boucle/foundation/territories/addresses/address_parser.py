@@ -19,7 +19,9 @@ BUILDING_DETAIL = re.compile(
     r"(?:n\W{0,2})?(?:\d+\w?|[a-z]\b)|\b\d+(?:er|e|eme)\s+etage\b"
 )
 NOISE_WORDS = frozenset("cedex no numero num n".split())
-COUNTRY = re.compile(r"[\s,(]+(?:france|belgique|belgie)\W*$")
+# A country follows a comma or a postal code. Otherwise the word may end a street's name: `rue Anatole France`.
+COUNTRY = re.compile(r"(?:(\b\d{4,5}\b\D*?)\s|[,(]\s*|\s[-–]\s)(?:france|belgique|belgie)\W*$")
+POSSIBLE_COUNTRY = re.compile(r"\s(?:france|belgique|belgi[eë])\W*$", re.IGNORECASE)
 NUMBER_RANGE = re.compile(r"\b(\d{1,4}\s?[a-z]?)\s?[-/]\s?\d{1,4}[a-z]?\b(?=\D*[a-z]{2})")  # `12-14 rue`: use the first
 INNER_HOUSE = re.compile(r"(?<=[a-z ,])\d{1,4}\s?(?:bis|ter|quater|[a-z])?\s?,?\s+(?=([a-z]+)\b)")
 SEPARATOR = re.compile(r",|\s[-–]\s")
@@ -72,7 +74,7 @@ class ParsedAddress:
 
 
 def parse_address(line: str) -> ParsedAddress:
-    folded = COUNTRY.sub("", text.fold(text.clean_line(line[:MAX_INPUT_LENGTH])))
+    folded = COUNTRY.sub(r"\1", text.fold(text.clean_line(line[:MAX_INPUT_LENGTH])))
     has_extra_text = BUILDING_DETAIL.search(folded) is not None
     folded = NUMBER_RANGE.sub(r"\1", BUILDING_DETAIL.sub(" , ", folded))
     codes = tuple(match[1] for match in POSTAL_CODE.finditer(folded) if _is_postal_code(match, folded))

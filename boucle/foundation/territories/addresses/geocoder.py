@@ -109,6 +109,8 @@ def find_point(text: str, *, inside: Territory) -> tuple[float, float] | None:
 def geocode(text: str, *, inside: Territory | None = None, limit: int = DEFAULT_LIMIT) -> GeocodeResult:
     """Match an address, tolerating typos, abbreviations and a missing number or commune. Never raises on input."""
     best = _match_line(text, inside, limit)
+    if best.score < EXACT_SCORE and (country := address_parser.POSSIBLE_COUNTRY.search(text)):
+        best = max(best, _match_line(text[: country.start()], inside, limit), key=lambda one: one.score)
     for line in repairs.list_repairs(text, lookups.select_known_words) if best.score < EXACT_SCORE else ():
         repaired = _match_line(line, inside, limit)
         if repaired.score >= max(GOOD_SCORE, best.score + MIN_REPAIR_GAIN):

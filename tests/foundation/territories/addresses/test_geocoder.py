@@ -8,7 +8,7 @@ from pytest_django import DjangoAssertNumQueries
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.factories import addresses, territories
+from tests.factories import addresses, contributions, territories
 
 BIS = (45.7721, 4.8822)
 
@@ -108,3 +108,9 @@ def test_the_suggestion_below_a_form_shows_what_was_understood(lyon: Territory, 
     assert result.count('name="spot"') == 2
     assert client.post(address, {"address": "salle des fêtes"}).content.decode().strip() == ""
     assert client.get(address).status_code == 405
+
+
+def test_a_streets_name_may_end_in_a_countrys(db) -> None:
+    addresses.load([("8", "", "Rue Anatole France", "69500", "69029", contributions.commune("Bron").name, 45.73, 4.91)])
+    for ending in ("", ", France", " Bron France", " 69500 Bron France"):
+        assert geocoder.geocode(f"8 rue Anatole France{ending}").only.is_exact
