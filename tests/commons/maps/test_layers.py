@@ -120,7 +120,7 @@ def test_staff_tick_layers_and_photos(
         expect(page.locator(".hazard")).to_have_count(2)
         page.goto(reverse("town:add", args=[plan.territory.slug, "refuges"]))
         page.get_by_role("button", name="Placer sur une carte").click()
-        page.get_by_label("Zones d’aléa").check()
+        page.get_by_label("Zones de risque").check()
         page.get_by_label("Lieux de la commune").check()
         expect(page.locator(".hazard")).to_have_count(2)
         expect(page.locator(".town-place")).to_have_count(2)
