@@ -10,6 +10,7 @@ from django.db import connection
 from boucle.before.town.models import HazardZone, Holder, Person, Refuge
 from boucle.before.town.review import queries
 from boucle.foundation.server.backups import archive, staging, upgrade
+from tests.conftest import SHARED
 from tests.foundation.server.test_released_backups import BY_SQLITE
 
 pytestmark = [
@@ -35,9 +36,6 @@ def test_exact_duplicates_are_merged_and_similar_ones_are_listed(tmp_path, setti
         old.execute("DELETE FROM plans_refuge WHERE id > (SELECT min(id) FROM plans_refuge)")
         old.execute("UPDATE plans_refuge SET contact_id = NULL")
         leaflet = copy_row(old, "plans_plan", slug="dicrim")
-        for plan, is_public in ((leaflet, True), (old.execute("SELECT min(id) FROM plans_plan").fetchone()[0], False)):
-            values = "(name, hazard, geometry, is_public, plan_id) VALUES ('Les berges', 'flood', '{}', ?, ?)"
-            old.execute(f"INSERT INTO plans_hazardzone {values}", [is_public, plan])
         query = "SELECT contribution_id FROM plans_section WHERE content = 'text' ORDER BY 1"
         section = old.execute(query).fetchone()[0]
         old.execute(
@@ -56,4 +54,19 @@ def test_exact_duplicates_are_merged_and_similar_ones_are_listed(tmp_path, setti
         assert first.contact == second.contact != third.contact
         assert set(Holder.objects.values_list("contact__keep_until", flat=True)) == {date.max}
         assert {each.name for each in queries.list_doubts(merged.town)} >= {"Inès Morel", merged.name}
-        assert HazardZone.objects.get(name="Les berges").is_public
+
+
+@pytest.mark.shared
+def test_a_zone_passes_to_the_town_once_and_stays_public(tmp_path, settings) -> None:
+    settings.BOUCLE = {**settings.BOUCLE, "BACKUP_DIR": str(tmp_path / "copies")}
+    archive.extract_files(SHARED / "data/released/demo-1c0b568.backup", tmp_path)
+    with closing(sqlite3.connect(tmp_path / "boucle.sqlite3")) as old, old:
+        old.row_factory = sqlite3.Row
+        first, town = old.execute("SELECT id, territory_id FROM plans_plan ORDER BY id").fetchone()
+        values = "(name, hazard, geometry, is_public, plan_id) VALUES ('Les berges', 'flood', '[1]', ?, ?)"
+        for plan, is_public in ((first, False), (copy_row(old, "plans_plan", slug="second"), True)):
+            old.execute(f"INSERT INTO plans_hazardzone {values}", [is_public, plan])
+    with staging.use_sqlite_file(tmp_path / "boucle.sqlite3"):
+        upgrade.upgrade_database(lambda line: None)
+        zone = HazardZone.objects.get(name="Les berges")
+        assert (zone.town_id, zone.geometry, zone.is_public) == (town, [1], True)
