@@ -17,8 +17,8 @@ from boucle.during.crisis.subscribers import audience
 from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import clock
-from tests.during.crisis.test_zones import HOUSES, crew, list_names, post_zone, register  # noqa: F401
-from tests.factories import accounts, addresses, plan_entries, plans
+from tests.during.crisis.test_zones import HOUSES, list_names, post_zone, register
+from tests.factories import accounts, addresses, plan_entries, plans, rooms
 
 pytestmark = pytest.mark.django_db
 # Two banks, with the rue du Moulin's last house between them.
@@ -26,7 +26,14 @@ PARTS = [shapely.box(4.9097, 45.7297, 4.9103, 45.7303), shapely.box(4.909, 45.74
 
 
 @pytest.fixture
-def zone(crew):  # noqa: F811
+def crew(client):
+    made = rooms.crew()
+    client.force_login(made.mayor)
+    return made
+
+
+@pytest.fixture
+def zone(crew):
     town = crew.room.situation.territory
     addresses.load(HOUSES)
     register(crew)
@@ -34,6 +41,12 @@ def zone(crew):  # noqa: F811
     Stake.objects.create(town=town, variety="camp", name="Camping sans adresse")
     geometry = shapely.geometry.mapping(shapely.MultiPolygon(PARTS))
     return HazardZone.objects.create(town=town, name="Les berges", hazard="flood", geometry=geometry)
+
+
+def write_alert(client, crew, zone):
+    url = reverse("crisis:write_alert", args=[crew.room.pk])
+    shown = {field.name: field.value() for field in client.get(url).context["form"] if field.value()}
+    client.post(url, shown | {"event": "flood", "steps": "Montez", "to": "hazard", "hazard_zone": zone.pk})
 
 
 def test_a_zone_gives_its_addresses_places_and_people_and_what_it_could_not_locate(client, zone):
@@ -51,22 +64,20 @@ def test_a_zone_gives_its_addresses_places_and_people_and_what_it_could_not_loca
     assert list_names(listed) == ["Ana", "Bob", "Eva", "Fred"]
 
 
-def test_a_commune_without_a_zone_reads_not_mapped(client, crew):  # noqa: F811
+def test_a_commune_without_a_zone_reads_not_mapped(client, crew):
     for name in ("town:overview", "town:zones"):
         assert "non cartographiées" in client.get(reverse(name, args=[crew.room.situation.territory.slug])).text
 
 
-def test_a_zone_is_evacuated_without_drawing_it(client, crew, zone):  # noqa: F811
+def test_a_zone_is_evacuated_without_drawing_it(client, crew, zone):
     assert post_zone(client, crew, kind="road", hazard_zone=zone.pk).status_code == 422
     post_zone(client, crew, kind="evacuated", hazard_zone=zone.pk)
     evacuated = Zone.objects.get()
     assert evacuated.title.endswith("Les berges") and list_names(Impact(evacuated).people.inside) == ["Ana", "Bob"]
 
 
-def test_an_alert_for_a_zone_names_it_and_spares_the_land_between_its_parts(client, crew, zone):  # noqa: F811
-    url = reverse("crisis:write_alert", args=[crew.room.pk])
-    shown = {field.name: field.value() for field in client.get(url).context["form"] if field.value()}
-    client.post(url, shown | {"event": "flood", "steps": "Montez à l’étage", "to": "hazard", "hazard_zone": zone.pk})
+def test_an_alert_for_a_zone_names_it_and_spares_the_land_between_its_parts(client, crew, zone):
+    write_alert(client, crew, zone)
     alert = PublicAlert.objects.get()
     area = areas.parse_polygon(alert.polygon)
     assert all(map(area.contains, PARTS)) and not area.contains(shapely.Point(4.91, 45.74))
@@ -77,14 +88,14 @@ def test_an_alert_for_a_zone_names_it_and_spares_the_land_between_its_parts(clie
     assert (initial["hazard_zone"], initial["headline"]) == (zone.pk, "")
 
 
-def test_a_subscriber_who_came_before_the_address_base_is_located_by_it(crew):  # noqa: F811
+def test_a_subscriber_who_came_before_the_address_base_is_located_by_it(crew):
     fields = {"territory": crew.room.situation.territory, "channel": "sms", "created_at": clock.now()}
     AlertSubscriber.objects.create(**fields, destination="+33639980001", address="91 rue du Moulin")
     addresses.load(HOUSES)
     assert AlertSubscriber.objects.get().lat == 45.74
 
 
-def test_a_street_without_a_number_that_crosses_the_zone_is_never_taken_to_be_outside(client, crew, zone):  # noqa: F811
+def test_a_street_without_a_number_that_crosses_the_zone_is_never_taken_to_be_outside(client, crew, zone):
     far = {"lat": 45.74, "lon": 4.91}  # where the address base puts both addresses
     fields = {"territory": zone.town, "created_at": clock.now(), "confirmed_at": clock.now(), **far}
     for number, (name, address) in enumerate({"Vague": "93 rue du Moulin", "Exact": "91 rue du Moulin"}.items()):
@@ -96,9 +107,7 @@ def test_a_street_without_a_number_that_crosses_the_zone_is_never_taken_to_be_ou
     post_zone(client, crew, kind="evacuated", hazard_zone=zone.pk)
     listed = Party.objects.filter(name__regex="Vague|Exact").values_list("name", "is_unlocated")
     assert sorted(listed) == [("Foyer Vague", True), ("Vague", True)]
-    url = reverse("crisis:write_alert", args=[crew.room.pk])
-    shown = {field.name: field.value() for field in client.get(url).context["form"] if field.value()}
-    client.post(url, shown | {"event": "flood", "steps": "Montez", "to": "hazard", "hazard_zone": zone.pk})
+    write_alert(client, crew, zone)
     area = audience.Area(PublicAlert.objects.get())
     recipients = [
         audience.Recipient(0, zone.town_id, "sms", "", None, "fr", f"{each} rue du Moulin", 45.74, 4.91, "")
@@ -107,28 +116,26 @@ def test_a_street_without_a_number_that_crosses_the_zone_is_never_taken_to_be_ou
     assert list(map(area.includes, recipients)) == [True, False]
 
 
-def test_a_shelter_inside_the_evacuated_zone_is_not_offered_as_ready(client, crew, zone):  # noqa: F811
+def test_a_shelter_inside_the_evacuated_zone_is_not_offered_as_ready(client, crew, zone):
     for name, lat in (("Gymnase bas", 45.73), ("Gymnase haut", 45.74)):
         Refuge.objects.create(town=zone.town, name=name, lat=lat, lon=4.91)
     post_zone(client, crew, kind="evacuated", hazard_zone=zone.pk)
     assert [each.name for each in key_figures.get_first_steps(crew.room).refuges] == ["Gymnase haut"]
 
 
-def test_a_call_passes_to_the_numbers_other_address_when_one_is_removed(client, crew, zone):  # noqa: F811
+def test_a_call_passes_to_the_numbers_other_address_when_one_is_removed(client, crew, zone):
     shared = {"territory": zone.town, "channel": "call", "destination": "+33465710012", "language": "fr", "name": "Noé"}
     for number in (1, 3):
         details = subscriptions.Details(**shared, address=f"{number} rue du Moulin", lat=45.73, lon=4.91)
         subscriptions.enrol(details, user=crew.mayor)
-    url = reverse("crisis:write_alert", args=[crew.room.pk])
-    shown = {field.name: field.value() for field in client.get(url).context["form"] if field.value()}
-    client.post(url, shown | {"event": "flood", "steps": "Montez", "to": "hazard", "hazard_zone": zone.pk})
+    write_alert(client, crew, zone)
     publication.approve_alert(alert=PublicAlert.objects.get(), user=accounts.coordinator(zone.town))
     dispatch.queue_current_alerts(AlertSubscriber.objects.earliest("pk").pk)
     subscriptions.remove_subscribers(AlertSubscriber.objects.filter(address="1 rue du Moulin"))
     assert AlertCall.objects.get().subscriber.address == "3 rue du Moulin"
 
 
-def test_the_message_of_the_crisiss_own_hazard_comes_first_even_if_it_was_added_last(crew, monkeypatch):  # noqa: F811
+def test_the_message_of_the_crisiss_own_hazard_comes_first_even_if_it_was_added_last(crew, monkeypatch):
     section = plan_entries.section(Content.MESSAGES, plans.plan(crew.room.situation.territory))
     for position, hazard in enumerate(("", "flood", "", "", "dam"), 1):
         Message.objects.create(

@@ -10,6 +10,10 @@ from boucle.during.crisis.maps import queries
 from boucle.foundation.territories.models import Territory
 
 
+def name_zone(zone: HazardZone, territory: Territory) -> str:
+    return zone.name if zone.town_id == territory.pk else f"{zone.name} ({zone.town.name})"
+
+
 class HazardZoneField(forms.ModelChoiceField):  # type: ignore[type-arg]  # not generic at run time
     is_conditional = True  # hides “optional”
 
@@ -19,7 +23,7 @@ class HazardZoneField(forms.ModelChoiceField):  # type: ignore[type-arg]  # not 
         self.territory = territory
 
     def label_from_instance(self, obj: HazardZone) -> str:
-        return obj.name if obj.town_id == self.territory.pk else f"{obj.name} ({obj.town.name})"
+        return name_zone(obj, self.territory)
 
 
 def add_hazard_zone_field(form: forms.Form, territory: Territory) -> None:

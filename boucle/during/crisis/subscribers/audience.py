@@ -30,7 +30,6 @@ from boucle.foundation.territories.models import Territory, Within
 
 CHUNK_SIZE = 1000
 MARGIN_METRES = 50  # a street without house numbers has a single point
-METRES_PER_DEGREE = 111_195
 
 
 class Recipient(NamedTuple):
@@ -85,7 +84,9 @@ class Area:
         self.territory_ids = {*inside, *around}
         self.circle = areas.parse_circle(alert.circle)
         self.polygon = (
-            areas.parse_polygon(alert.polygon).buffer(MARGIN_METRES / METRES_PER_DEGREE) if alert.polygon else None
+            areas.parse_polygon(alert.polygon).buffer(MARGIN_METRES / coverage.METRES_PER_DEGREE)
+            if alert.polygon
+            else None
         )
         self.streets = {name: streets.list_key_words(name) for name in alert.streets}
         self.names_district = any(map(streets.is_district, alert.streets))

@@ -16,7 +16,7 @@ from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.maps import address_base
 from boucle.during.crisis.maps import queries as maps_queries
 from boucle.during.crisis.maps.engine import shapes
-from boucle.during.crisis.maps.fields import add_hazard_zone_field
+from boucle.during.crisis.maps.fields import add_hazard_zone_field, name_zone
 from boucle.during.crisis.zones import cascade, follow_up
 from boucle.during.crisis.zones.actions import ZoneDraft
 from boucle.foundation.accounts.models import User
@@ -93,8 +93,7 @@ class ZoneForm(KeyedForm):
             self.add_error("kind", _("A hazard zone is not a road: say whether it is flooded or evacuated."))
         if data["streets"] or data["drawing"]:
             self.add_error("hazard_zone", _("Choose only one: a hazard zone, or streets and a drawing."))
-        where = zone.name if zone.town_id == self.territory.pk else f"{zone.name} ({zone.town.name})"
-        return {**data, "where": where, "shape": shapes.load_hazard_zone(zone.geometry), "drawing": "hazard zone"}
+        return {**data, "where": name_zone(zone, self.territory), "shape": shapes.load_hazard_zone(zone.geometry)}
 
     def _parse_drawing(self, drawing: str, *, is_line: bool) -> shapes.Shape:
         try:
@@ -110,9 +109,8 @@ class ZoneForm(KeyedForm):
 
     def build_draft(self) -> ZoneDraft:
         data = self.cleaned_data
-        return ZoneDraft(
-            data["form_key"], data["kind"], data["where"], data["streets"], data["shape"], bool(data["drawing"])
-        )
+        is_drawn = bool(data["drawing"] or data.get("hazard_zone"))
+        return ZoneDraft(data["form_key"], data["kind"], data["where"], data["streets"], data["shape"], is_drawn)
 
 
 class OutageForm(KeyedForm):

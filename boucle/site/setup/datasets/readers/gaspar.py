@@ -12,17 +12,15 @@ from boucle.site.setup.datasets.readers.communes import Communes
 from boucle.site.setup.datasets.readers.rows import Row, UnexpectedDataError, get_text, iter_checked
 
 # The API's names, then those of the national file, which have changed over the years.
-COMMUNE = ("code insee", "code commune", "cod commune")
-RISK_CODE = ("num risque", "numero risque", "code risque")
-RISK_LABEL = ("libelle risque long", "lib risque long", "lib risque", "libelle risque", "risque")
+COMMUNE, RISK_CODE, RISK_LABEL = (risk_import.GASPAR_HEADERS[name] for name in ("commune", "code", "label"))
 DISASTER = ("libelle risque jo", "lib risque jo")
 START, END = ("date debut evt", "date debut", "dat deb"), ("date fin evt", "date fin", "dat fin")
 PUBLICATION = ("date publication jo", "dat pub jo")
 
 
 def iter_risks(rows: Iterable[Row], communes: Communes) -> Iterator[KnownRisk]:
-    for row in iter_checked(rows, (*COMMUNE, "insee", "codeinsee"), (*RISK_CODE, "risques detail")):
-        commune = communes.find_by_code(get_text(row, *COMMUNE, "insee", "codeinsee"))
+    for row in iter_checked(rows, COMMUNE, (*RISK_CODE, "risques detail")):
+        commune = communes.find_by_code(get_text(row, *COMMUNE))
         for code, label in _list_risks(row) if commune else ():
             label, hazard = risk_import.resolve_risk_code(code, label)
             if hazard:
