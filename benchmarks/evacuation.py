@@ -58,7 +58,7 @@ def main() -> None:
     order = _time(
         partial(client.post, f"{base}map/", {"kind": "evacuated", "form_key": uuid.uuid4(), "drawing": DRAWING})
     )
-    figures.report(f"order listing {crisis.situation.parties.count():,} entries", order, "ms", at_most=MAX_ORDER_MS)
+    figures.report(f"order listing {crisis.situation.held_cases.count():,} entries", order, "ms", at_most=MAX_ORDER_MS)
     doors = _form_teams(crisis)
     median = statistics.median(_time(partial(client.get, f"{base}people/")) for _run in range(9))
     figures.report("list of people", median, "ms", at_most=MAX_LIST_MS)
@@ -78,7 +78,7 @@ def _time(request: Callable[[], Any]) -> float:
 
 def _form_teams(crisis: Any) -> list[str]:
     """Share the streets between the teams, and return the URLs of some doors, each team's in turn."""
-    from boucle.during.crisis.people import queries
+    from boucle.during.cases import queries
     from boucle.during.crisis.people.actions import orders
 
     streets, user = [each["street"] for each in queries.list_streets(crisis.situation)], crisis.situation.activated_by

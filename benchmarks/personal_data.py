@@ -36,7 +36,8 @@ def main() -> None:
 
 
 def seed(room: Any) -> None:
-    from boucle.during.crisis.models import AlertSubscriber, LogEntry, Party
+    from boucle.during.cases.models import Case
+    from boucle.during.crisis.models import AlertSubscriber, LogEntry
     from boucle.during.mutual_aid.models import RegisteredPerson
     from boucle.foundation.core import clock
     from boucle.foundation.lifecycle.models import Contact
@@ -62,8 +63,14 @@ def seed(room: Any) -> None:
         AlertSubscriber(territory=here, channel="sms", destination=each.phone, name=each.name, created_at=now)
         for each in contacts
     )
-    Party.objects.bulk_create(
-        Party(situation=room.situation, key=f"register:{each.pk}", name=each.name, phones=each.phone)
+    Case.objects.bulk_create(
+        Case(
+            territory=room.situation.territory,
+            situation=room.situation,
+            key=f"register:{each.pk}",
+            name=each.name,
+            phones=each.phone,
+        )
         for each in contacts
     )
     OutgoingSms.objects.bulk_create(

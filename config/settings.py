@@ -65,6 +65,7 @@ INSTALLED_APPS = [
     "boucle.before.plans",
     "boucle.before.dominos",
     "boucle.during.initiatives",
+    "boucle.during.cases",
     "boucle.during.mutual_aid",
     "boucle.during.crisis",
     "boucle.after.lessons",

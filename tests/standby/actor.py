@@ -15,11 +15,12 @@ from django.db.models import Value
 from django.db.models.functions import Concat
 from django.test import Client
 
+from boucle.during.cases.actions import reports as people
+from boucle.during.cases.enums import StatusSource
 from boucle.during.crisis.alerts.actions import publication
-from boucle.during.crisis.enums import Origin, StatusSource, ZoneKind
+from boucle.during.crisis.enums import Origin, ZoneKind
 from boucle.during.crisis.log.actions import annotations, entries
 from boucle.during.crisis.models import Message, Room, Shelter, Signal
-from boucle.during.crisis.people.actions import reports as people
 from boucle.during.crisis.reports import engine, sections
 from boucle.during.crisis.reports.actions import drafts, signatures
 from boucle.during.crisis.resources import actions as resources
@@ -252,15 +253,15 @@ class Actor:
     def evacuate(self, mark):
         draft = zones.ZoneDraft(uuid.uuid4(), ZoneKind.EVACUATED, mark, [f"rue {mark}", "rue du Moulin"])
         zones.create_zone(draft=draft, is_public=False, **self.common)
-        yield "watch.Party", {"address": f"rue {mark}"}
+        yield "cases.Case", {"address": f"rue {mark}"}
 
     def report_status(self, mark):
-        party = self.pick(self.room.situation.parties.exclude(kind="address"))
+        case = self.pick(self.room.situation.held_cases.exclude(kind="address"))
         status = self.random.choice(["left", "refuses", "warned"])
-        report = people.Report(source=StatusSource.DOOR, status=status, place=mark, seen_at=party.status_at)
-        people.record(party=party, report=report)
+        report = people.Report(source=StatusSource.DOOR, status=status, place=mark, seen_at=case.status_at)
+        people.record(case=case, report=report)
         # Each other crisis that lists this person gets its own copy.
-        yield "watch.StatusUpdate", {"place": mark, "status": status, "at": self.now, "party__situation": self.room.pk}
+        yield "cases.StatusUpdate", {"place": mark, "status": status, "at": self.now, "case__situation": self.room.pk}
 
     def send_alert(self, mark):
         draft = replace(alert_draft(hours=6, headline=mark), begins_at=self.now - timedelta(hours=3))

@@ -5,7 +5,8 @@ from unittest.mock import patch
 from django.test import Client
 from lxml import html
 
-from boucle.during.crisis.models import Party, Signal, Transfer
+from boucle.during.cases.models import Case
+from boucle.during.crisis.models import Signal, Transfer
 from boucle.during.crisis.open_items.queries import list_groups, list_sources_with_items
 from boucle.during.crisis.transfers import queries as transfers_queries
 from boucle.during.mutual_aid.models import Need
@@ -53,7 +54,7 @@ def find_items(word: str) -> list:
     return [
         *Signal.objects.filter(messages__text__contains=word),
         *Need.objects.filter(contribution__text__contains=word).exclude(declaration__isnull=False, stage="referred"),
-        *Party.objects.filter(updates__note__contains=word).distinct(),
+        *Case.objects.filter(updates__note__contains=word).distinct(),
     ]
 
 

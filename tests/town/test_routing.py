@@ -4,7 +4,8 @@ from uuid import uuid4
 
 import pytest
 
-from boucle.during.crisis.models import AlertSubscriber, LogEntry, Party, Signal, Transfer
+from boucle.during.cases.models import Case
+from boucle.during.crisis.models import AlertSubscriber, LogEntry, Signal, Transfer
 from boucle.during.crisis.open_items.actions import escalation
 from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.during.crisis.transfers import queries as transfers_queries
@@ -191,8 +192,8 @@ def test_a_group_s_alert_links_each_subscriber_to_their_commune_and_their_answer
 def test_a_household_without_a_commune_is_listed_once_by_the_room_that_accepts_it(night):
     residents.ask_for_transport(night, night.households[3], page="group")
     staff.answer(night, Transfer.objects.order_by("room_id").first(), "accepted")
-    party = Party.objects.get()
-    assert (party.situation.territory.name, party.name, party.headcount, party.status) == (
+    case = Case.objects.get()
+    assert (case.situation.territory.name, case.name, case.headcount, case.status) == (
         "Lecques",
         "Nguyen",
         4,
@@ -207,7 +208,7 @@ def test_in_the_group_s_room_a_household_has_its_commune_or_is_offered_and_is_ne
         staff.evacuate(night, commune)
     residents.ask_for_transport(night, night.households[44])
     residents.ask_for_transport(night, night.households[4], page="group")
-    assert [each.address for each in Party.objects.exclude(name="")] == ["5 rue du Pont, Villevieille", "5 rue du Pont"]
+    assert [each.address for each in Case.objects.exclude(name="")] == ["5 rue du Pont, Villevieille", "5 rue du Pont"]
     assert list_offered() == ["Lecques", "Salinelles"]
 
 

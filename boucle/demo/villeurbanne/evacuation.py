@@ -4,13 +4,15 @@ from datetime import timedelta
 
 from boucle.demo.villeurbanne import alerts
 from boucle.demo.villeurbanne.context import load_data
-from boucle.during.crisis.enums import OrderKind, PartyKind, PartyStatus, StatusSource, ZoneKind
+from boucle.during.cases.actions import reports
+from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
+from boucle.during.crisis.enums import OrderKind, ZoneKind
 from boucle.during.crisis.maps import address_base
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.orders import actions as orders_actions
 from boucle.during.crisis.orders import queries as orders_queries
 from boucle.during.crisis.orders import wording
-from boucle.during.crisis.people.actions import calls, orders, reports
+from boucle.during.crisis.people.actions import calls, new_cases, orders
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.mutual_aid.register.actions import import_people
 from boucle.during.mutual_aid.register.parser import ListedPerson
@@ -20,7 +22,7 @@ from boucle.foundation.core import clock, ids
 
 def seed_evacuation(room: Room, mayor: User) -> None:
     content, town, now = load_data("evacuation"), room.situation.territory, clock.now()
-    street, team, parties = content["street"], content["team"], room.situation.parties
+    street, team, cases = content["street"], content["team"], room.situation.held_cases
     with clock.freeze(now - timedelta(minutes=content["ago"])):
         people = [ListedPerson(name, address, (phone,), notes) for name, address, phone, notes in content["people"]]
         import_people(territory=town, user=mayor, people=people)
@@ -31,19 +33,19 @@ def seed_evacuation(room: Room, mayor: User) -> None:
         _issue_order(room, mayor)
         orders.assign_streets(room=room, user=mayor, name=team, streets=[street])
         name, address, size, counts = content["site"]
-        site = reports.add_party(
+        site = new_cases.add_case(
             situation=room.situation,
-            draft=reports.PartyDraft(kind=PartyKind.SITE, name=name, size=size, address=address),
-            report=reports.Report(source=StatusSource.CALL, status=PartyStatus.WARNED, user=mayor),
+            draft=new_cases.CaseDraft(kind=CaseKind.SITE, name=name, size=size, address=address),
+            report=reports.Report(source=StatusSource.CALL, status=CaseStatus.WARNED, user=mayor),
             form_key=ids.uuid7(),
         )
     for ago, number, status in content["doors"]:
         with clock.freeze(now - timedelta(minutes=ago)):
             report = reports.Report(source=StatusSource.DOOR, status=status, is_unanswered=not status, team=team)
-            reports.record(party=parties.get(kind=PartyKind.ADDRESS, street=street, number=number), report=report)
+            reports.record(case=cases.get(kind=CaseKind.ADDRESS, street=street, number=number), report=report)
     reports.record_counts(site=site, expected=size, counts=counts, user=mayor, seen_at=site.status_at)
-    for party in parties.filter(status=PartyStatus.TRANSPORT):
-        calls.claim(party=party, user=mayor)
+    for case in cases.filter(status=CaseStatus.TRANSPORT):
+        calls.claim(case=case, user=mayor)
 
 
 def _issue_order(room: Room, mayor: User) -> None:

@@ -46,6 +46,7 @@ class CrisisConfig(AppConfig):
         _connect_subjects()
         _register_overview_updates()
         _register_people()
+        _connect_cases()
         _register_transfers()
         _register_redaction()
         _register_background_tasks()
@@ -57,7 +58,7 @@ class CrisisConfig(AppConfig):
 def _connect_subjects() -> None:
     from boucle.during.crisis import events
     from boucle.during.crisis.alerts.actions import outdated
-    from boucle.during.crisis.people.actions import orders
+    from boucle.during.crisis.people.actions import orders, stays
     from boucle.during.crisis.people.actions import sources as people_sources
     from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
     from boucle.during.crisis.verification import actions as verification_actions
@@ -69,9 +70,9 @@ def _connect_subjects() -> None:
     events.sms_received.connect(people_sources.record_sms)
     events.shelter_placed.connect(orders.place_shelter)
     events.shelter_changed.connect(outdated.review_after_shelter_change)
-    events.shelter_closed.connect(people_sources.close_shelter)
-    events.stays_changed.connect(people_sources.sync_stays)
-    events.stays_merged.connect(people_sources.merge_stays)
+    events.shelter_closed.connect(stays.close_shelter)
+    events.stays_changed.connect(stays.record_stays)
+    events.stays_merged.connect(stays.merge_stays)
     events.zone_ended.connect(outdated.review_after_zone_end)
     events.alert_approved.connect(dispatch.start_dispatch)
     events.alert_text_changed.connect(dispatch.rewrite_unsent)
@@ -105,7 +106,7 @@ def _register_people() -> None:
     from boucle.before.town.models import Stake
     from boucle.during.crisis.events import subscribed
     from boucle.during.crisis.people import open_items
-    from boucle.during.crisis.people.actions import newcomers, orders, sources, status
+    from boucle.during.crisis.people.actions import newcomers, orders, sources
     from boucle.during.mutual_aid import events
     from boucle.during.mutual_aid.calls import views as calls_views
     from boucle.during.mutual_aid.models import RegisteredPerson
@@ -118,8 +119,21 @@ def _register_people() -> None:
     entries_changed.connect(newcomers.follow_sites, sender=Stake)
     post_save.connect(newcomers.update_registered, sender=RegisteredPerson)
     calls_views.CALL_PAGE_FINDERS.append(open_items.find_call_page)
-    register_periodic(PeriodicTask("rounds of calls", MINUTE_SECONDS, status.expire_statuses))
     register_periodic(PeriodicTask("earlier evacuations", MINUTE_SECONDS, orders.list_earlier_evacuations))
+
+
+def _connect_cases() -> None:
+    from boucle.during.cases import events, registry
+    from boucle.during.crisis.people.actions import calls, room, stays
+
+    registry.STAY_FINDERS.append(stays.find_stays)
+    registry.ROUND_FINDERS.append(room.find_round_hours)
+    events.list_changing.connect(room.lock_list)
+    events.list_changed.connect(room.refresh_pages)
+    events.asked_again.connect(calls.call_again)
+    events.returning_home.connect(stays.check_out)
+    events.reported.connect(calls.follow_report)
+    events.reported.connect(room.log_grave_change)
 
 
 def _register_transfers() -> None:

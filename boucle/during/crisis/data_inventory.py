@@ -4,9 +4,9 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from boucle.before.town.data_inventory import PLANS
-from boucle.during.crisis import rules
+from boucle.during.cases.data_inventory import PEOPLE
+from boucle.during.cases.rules import UNRESOLVED_RETENTION
 from boucle.during.crisis.closure.actions import erasure
-from boucle.during.crisis.people import engine as people_engine
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
 from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.foundation.core import clock
@@ -38,21 +38,7 @@ MESSAGES = Activity(
     retention=_(
         "%(closed)d days after the situation ends; %(open)d days if never dealt with. An open emergency is kept"
     ),
-    periods={"closed": contact.RETENTION_AFTER_SITUATION, "open": erasure.UNRESOLVED_RETENTION},
-    has_health_data=True,
-)
-PEOPLE = Activity(
-    name=_("Shelters and evacuations"),
-    purpose=_("Know who is safe, and who must be warned or rescued"),
-    people=_("Sheltered, evacuated or missing people"),
-    data=_("Name, address, phone, needs, whereabouts"),
-    recipients=_("Crisis staff and their teams; access is logged"),
-    basis=Basis.PUBLIC_TASK,
-    retention=_(
-        "Shelter register: %(names)d days after leaving, or %(open)d with an unmet need. List of people: %(names)d "
-        "days after the crisis, unless an emergency is open"
-    ),
-    periods={"names": rules.NAME_RETENTION, "open": erasure.UNRESOLVED_RETENTION},
+    periods={"closed": contact.RETENTION_AFTER_SITUATION, "open": UNRESOLVED_RETENTION},
     has_health_data=True,
 )
 ALERTS = Activity(
@@ -68,7 +54,6 @@ ALERTS = Activity(
 
 ROOM = "room__situation__territory"
 URGENT = Hold(lambda: erasure.match_emergency("signal"))
-IN_DANGER = Hold(lambda: Q(status__in=people_engine.EMERGENCIES))
 
 
 def _build_archive(model: str, text: str, room: str = "room", *holds: Hold, personal: str = "") -> Table:
@@ -99,29 +84,7 @@ declare(
 declare(
     PEOPLE,
     Table("watch.Household", "name name_key phone address needs", "needs", f"shelter__{ROOM}"),
-    Table(
-        "watch.Party",
-        "key name name_key phones address street counts lat lon",
-        "remarks place",
-        "situation__territory",
-        holds=[IN_DANGER],
-    ),
-    Table("watch.StatusUpdate", "place note need", "place note", "party__situation__territory"),
     Table("watch.DoorTeam", text="name", territory="situation__territory"),
-    Role(
-        "listed",
-        _("List of people to account for"),
-        "watch.Party",
-        "situation__territory",
-        name="name",
-        phone="phones",
-        address="address",
-        related={"watch.StatusUpdate": "party"},
-        erase=erasure.erase_parties,
-        holds=[IN_DANGER, Hold(lambda: Q(situation__closed_at=None), _("Needed until the crisis closes"))],
-        expired=erasure.match_expired_parties,
-        situation="situation",
-    ),
     Role(
         "sheltered",
         _("Stay in a shelter"),
@@ -206,7 +169,6 @@ declare_impersonal(
     PublicAlert="category event responses texts circle centre polygon streets exclusions override_reason",
     AlertSubscriber="language",
     Zone="title streets geometry",
-    StatusUpdate="team counts",
     DoorTeam="streets link_key",
-    PartyAccess="team party_ids",
+    CaseAccess="team case_ids",
 )

@@ -1,13 +1,9 @@
 """Permissions in a crisis room, and how long it may keep names."""
 
-from datetime import timedelta
-
 from boucle.during.crisis.models import Room
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
-
-NAME_RETENTION = timedelta(days=30)  # after a household leaves, or the crisis of a listed person closes
 
 
 def check_operate(room: Room, user: accounts_queries.AnyUser) -> None:

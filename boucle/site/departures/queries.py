@@ -10,7 +10,8 @@ from boucle.before.plans.activation import recipients
 from boucle.before.plans.models import Recipient, Section
 from boucle.before.town.models import Person
 from boucle.commons.opendata.models import ApiKey
-from boucle.during.crisis.models import DoorTeam, Party, Reader, Room, Seat, Shelter, Signal
+from boucle.during.cases.models import Case
+from boucle.during.crisis.models import DoorTeam, Reader, Room, Seat, Shelter, Signal
 from boucle.during.mutual_aid.models import Callee, Need
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Invitation, Scope, User
@@ -80,7 +81,7 @@ PAST_WORK = (
 CLAIMS = (
     (Holding(Contribution.objects.all(), "held_by", "territory"), "held_until"),
     (Holding(Signal.objects.all(), "holder", "room__situation__territory"), "held_until"),
-    (Holding(Party.objects.all(), "taken_by", "situation__territory"), "taken_until"),
+    (Holding(Case.objects.all(), "taken_by", "situation__territory"), "taken_until"),
     (Holding(Callee.objects.all(), "taken_by", "campaign__territory"), "taken_until"),
 )
 

@@ -20,6 +20,12 @@ from boucle.standby.journals import policies
 
 Row = dict[str, Any]  # by column attribute, such as "room_id"
 Key = tuple[str, Any]  # model label, primary key
+MOVED_MODELS = {
+    "watch.Party": "cases.Case",
+    "watch.StatusUpdate": "cases.StatusUpdate",
+    "watch.PartyAccess": "watch.CaseAccess",
+}
+DROPPED_COLUMNS = ("stay_id", "subscriber_id", "need_id")  # of those models
 
 
 @dataclass
@@ -99,8 +105,19 @@ def _select_unmatched(live: sqlite3.Connection, model: tables.Model, schema: str
 def parse_change(stored: list[Any]) -> Change:
     """Parse a stored `[model label, old row, new row]`. Raise LookupError if the model or a column no longer exists."""
     label, old, new = stored[:3]  # a settled conflict also stores the site's row, as a fourth item
-    model = apps.get_model(label)
+    model = apps.get_model(MOVED_MODELS.get(label, label))
+    if label in MOVED_MODELS:
+        old, new = (row and _upgrade_row(label, row) for row in (old, new))
     return Change(model, old and _parse_row(model, old), new and _parse_row(model, new))
+
+
+def _upgrade_row(label: str, row: Row) -> Row:
+    """Read a row of the list of people as an earlier release wrote it. Its key still names its stay or subscriber."""
+    upgraded = {name.replace("party", "case"): value for name, value in row.items() if name not in DROPPED_COLUMNS}
+    if label == "watch.Party":
+        situations = apps.get_model("situations.Situation").objects.filter(pk=row["situation_id"])
+        upgraded["territory_id"] = situations.values_list("territory", flat=True).first()
+    return upgraded
 
 
 def _parse_row(model: Any, row: Row) -> Row:

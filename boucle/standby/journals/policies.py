@@ -10,8 +10,8 @@ from typing import Any
 
 from django.apps import apps
 
-from boucle.during.crisis.enums import Instruction
-from boucle.during.crisis.models import people
+from boucle.during.cases.enums import Instruction
+from boucle.during.cases.models import COMPUTED
 from boucle.during.mutual_aid.enums import Outcome
 from boucle.standby.copies import tables
 
@@ -116,11 +116,13 @@ POLICIES = {
     "plans.Plan": Policy({"printed_at": _greatest}),
     "plans.Played": SAME,
     "plans.Recipient": Policy(_site_wins("email_id call_at called_at took_over_at reached_at reached_by_id")),
-    "exchange.Need": Policy({"attention_at": _least, "acknowledged_at": _least, "urgent_since": _least}),
+    "exchange.Need": Policy(
+        {"attention_at": _least, "acknowledged_at": _least, "urgent_since": _least, "case_id": _least}
+    ),
     "exchange.Offer": Policy({"times_asked": _greatest, "last_asked_at": _greatest}),
     "exchange.Callee": Policy(
         _site_wins("taken_by_id taken_until")
-        | {"calls": _greatest, "unanswered": _greatest, "due_at": _least, "attention_at": _least},
+        | {"calls": _greatest, "unanswered": _greatest, "due_at": _least, "attention_at": _least, "case_id": _least},
         is_more_serious=_is_call_more_serious,
     ),
     "exchange.Notification": SAME,
@@ -138,7 +140,8 @@ POLICIES = {
         | dict.fromkeys(("first_at", "unread_since", "attention_at"), _least)
     ),
     "watch.Message": Policy(
-        {"is_unread": _greatest, "is_urgent": _greatest, "copies_id": keep_site}, is_duplicate_same=True
+        {"is_unread": _greatest, "is_urgent": _greatest, "copies_id": keep_site, "case_id": _least},
+        is_duplicate_same=True,
     ),
     "watch.Reply": BOOKKEEPING,
     "watch.SimilarityKey": BOOKKEEPING,
@@ -146,16 +149,19 @@ POLICIES = {
     "watch.PublicAlert": Policy(published_in="sent_at"),
     "watch.MunicipalOrder": Policy(numbered_within="room"),
     "watch.Shelter": Policy({"occupancy": keep_site, "peak": _greatest, "closed_at": _least, "fiche_id": keep_site}),
-    "watch.Household": Policy({"left_at": _least, "needs_met_at": _least}, is_deletion_final=True),
+    "watch.Household": Policy({"left_at": _least, "needs_met_at": _least, "case_id": _least}, is_deletion_final=True),
     "watch.Commitment": Policy({"released_at": _least}),
     "watch.Zone": Policy({"ended_at": _least}),
-    # A party's status is computed again from the updates of both sides.
-    "watch.Party": Policy(
-        dict.fromkeys([*people.COMPUTED, "similar_to_id", "taken_by_id", "taken_until"], keep_site)
+    # A case's status is computed again from the updates of both sides.
+    "cases.Case": Policy(
+        dict.fromkeys([*COMPUTED, "similar_to_id", "taken_by_id", "taken_until"], keep_site)
         | {"since": _greatest, "size": _greatest, "instruction": _prefer_leaving, "zone_id": _greatest}
-        | _site_wins("street number is_unlocated merged_into_id name name_key phones address"),
+        | _site_wins(
+            "situation_id territory_id key street number is_unlocated merged_into_id name name_key phones address"
+        ),
         is_duplicate_same=True,
     ),
+    "cases.Listing": Policy({"is_ordered": _greatest}, is_duplicate_same=True),
     "watch.DoorTeam": Policy({"streets": _union, "link_key": keep_site}),
     "watch.AlertSubscriber": PERSONAL,
     "personal_data.Suppression": BOOKKEEPING,
@@ -164,7 +170,9 @@ POLICIES = {
         is_in_progress=lambda row: row["finished_at"] is None,
     ),
     "watch.AlertPush": OUTBOX,
-    "watch.AlertCall": Policy(_site_wins("unanswered called_at called_by_id") | {"is_reached": _greatest}),
+    "watch.AlertCall": Policy(
+        _site_wins("unanswered called_at called_by_id") | {"is_reached": _greatest, "case_id": _least}
+    ),
 }
 
 

@@ -7,11 +7,12 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.after.lessons.debrief import shortfalls
+from boucle.during.cases.models import Case
 from boucle.during.crisis.board import delays
 from boucle.during.crisis.enums import EntryKind, Origin, Urgency, VerificationLevel
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
-from boucle.during.crisis.models import Check, Party, Room, Signal
+from boucle.during.crisis.models import Check, Room, Signal
 from boucle.during.crisis.signals.actions import triage
 from boucle.during.crisis.signals.actions.ingest import MessageDraft, ingest_messages
 from boucle.foundation.core import clock
@@ -98,7 +99,7 @@ def test_an_unanswered_emergency_and_people_not_reached_lead_the_misses(client, 
     signal = report_emergency(crew, "Ma voisine ne peut pas sortir")
     signal.tasks.add(tasks.task(situation.territory, situation=situation, title="Aller voir", due_at=None))
     for key, status, headcount in (("a", "to_warn", 2), ("b", "to_warn", 1), ("c", "well", 4), ("d", "missing", 1)):
-        Party.objects.create(situation=situation, key=key, kind="household", status=status, headcount=headcount)
+        Case.objects.create(situation=situation, key=key, kind="household", status=status, headcount=headcount)
     assert list_missed(crew) == [
         ("Ma voisine ne peut pas sortir", "urgence non traitée"),
         ("1 personne disparue ou à secourir", "mise en sécurité non confirmée"),

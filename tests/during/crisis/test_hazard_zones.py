@@ -8,11 +8,12 @@ from django.urls import reverse
 from boucle.before.plans.models import Message
 from boucle.before.town.enums import Content
 from boucle.before.town.models import HazardZone, Refuge, Risk, Stake
+from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts import exports, initial_data
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.board import key_figures
 from boucle.during.crisis.maps.engine import areas
-from boucle.during.crisis.models import AlertCall, AlertSubscriber, Party, PublicAlert, Zone
+from boucle.during.crisis.models import AlertCall, AlertSubscriber, PublicAlert, Zone
 from boucle.during.crisis.subscribers import audience
 from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
 from boucle.during.crisis.zones.impact import Impact
@@ -105,7 +106,7 @@ def test_a_street_without_a_number_that_crosses_the_zone_is_never_taken_to_be_ou
             )
         Stake.objects.create(town=zone.town, variety="care", name=f"Foyer {name}", address=address, **far)
     post_zone(client, crew, kind="evacuated", hazard_zone=zone.pk)
-    listed = Party.objects.filter(name__regex="Vague|Exact").values_list("name", "is_unlocated")
+    listed = Case.objects.filter(name__regex="Vague|Exact").values_list("name", "is_unlocated")
     assert sorted(listed) == [("Foyer Vague", True), ("Vague", True)]
     write_alert(client, crew, zone)
     area = audience.Area(PublicAlert.objects.get())

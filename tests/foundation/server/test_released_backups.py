@@ -39,7 +39,12 @@ BY_SQLITE, BY_POSTGRESQL = RELEASED / "release-0.1.0.backup", RELEASED / "releas
 # The demo's exercise evening, played at 6cbb49f: log entries, a strike, attachments, an alert, signed reports.
 EVENING = RELEASED / "release-6cbb49f-evening.backup"
 MOVED_ON = {Heartbeat: {"at"}, Territory: {"revision"}}  # by every restore
-MOVED_TABLES = {"plans_hazardzone": "town_hazardzone"}
+MOVED_TABLES = {
+    "plans_hazardzone": "town_hazardzone",
+    "watch_party": "cases_case",
+    "watch_statusupdate": "cases_statusupdate",
+    "watch_partyaccess": "watch_caseaccess",
+}
 ADDED = {"django_migrations", "django_content_type", "auth_permission"}  # to, by every version
 MIGRATING_CODE = (*databases.MIGRATIONS, "boucle/foundation/server/backups/staging.py")
 ONCE = pytest.mark.skipif(connection.vendor != "sqlite", reason="uses its own SQLite files, whichever the engine")

@@ -11,10 +11,12 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
 from boucle.before.plans.models import Activation, Recipient
-from boucle.during.crisis.enums import Instruction, Origin, PartyStatus
-from boucle.during.crisis.models import AlertCall, LogEntry, Party, Room, Signal
-from boucle.during.crisis.people import engine as people_engine
-from boucle.during.crisis.people import queries as people_queries
+from boucle.during.cases import engine as cases_engine
+from boucle.during.cases import queries as cases_queries
+from boucle.during.cases.enums import CaseStatus, Instruction
+from boucle.during.cases.models import Case
+from boucle.during.crisis.enums import Origin
+from boucle.during.crisis.models import AlertCall, LogEntry, Room, Signal
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions.triage import EMERGENCY_SERVICES
 from boucle.foundation.core import clock, formatting
@@ -68,17 +70,17 @@ def _describe_emergency(signal: Signal) -> Shortfall:
 def _iter_residents(room: Room) -> Iterator[Shortfall]:
     """Yield counts only: names stay on the list of people, which logs who reads them."""
     url = reverse("crisis:people", args=[room.pk])
-    parties = people_queries.select_parties(room.situation)
+    cases = cases_queries.select_cases(room.situation)
     # `status`, unlike `current`, does not go back to "to warn" when good news grows old.
-    unwarned = parties.filter(status=PartyStatus.TO_WARN).exclude(instruction=Instruction.RETURN)
+    unwarned = cases.filter(status=CaseStatus.TO_WARN).exclude(instruction=Instruction.RETURN)
 
-    if count := _count_people(parties.filter(status__in=people_engine.EMERGENCIES)):
+    if count := _count_people(cases.filter(status__in=cases_engine.EMERGENCIES)):
         title = ngettext("%(count)d person missing or to rescue", "%(count)d people missing or to rescue", count)
         yield Shortfall(title % {"count": count}, _("not known to be safe"), url, is_danger=True)
-    if count := _count_people(unwarned.filter(people_queries.IS_NAMED)):
+    if count := _count_people(unwarned.filter(cases_queries.IS_NAMED)):
         title = ngettext("%(count)d person to warn", "%(count)d people to warn", count)
         yield Shortfall(title % {"count": count}, _("no contact made"), url, is_danger=True)
-    if count := unwarned.filter(people_queries.IS_ADDRESS).count():
+    if count := unwarned.filter(cases_queries.IS_ADDRESS).count():
         title = ngettext("%(count)d address to evacuate", "%(count)d addresses to evacuate", count)
         yield Shortfall(title % {"count": count}, _("no contact made"), url, is_danger=True)
     if count := _count_unreached_subscribers(room):
@@ -87,17 +89,16 @@ def _iter_residents(room: Room) -> Iterator[Shortfall]:
         yield Shortfall(title % {"count": count}, _("no contact made"), alerts_url, is_danger=True)
 
 
-def _count_people(parties: QuerySet[Party]) -> int:
+def _count_people(cases: QuerySet[Case]) -> int:
     """An address, whose occupants are not known, stands for one person."""
-    return int(parties.aggregate(count=Sum(Greatest("headcount", 1), default=0))["count"])
+    return int(cases.aggregate(count=Sum(Greatest("headcount", 1), default=0))["count"])
 
 
 def _count_unreached_subscribers(room: Room) -> int:
     """Leave out those who are on the list of people, which counts them already."""
     calls = AlertCall.objects.filter(alert__room=room)
     reached = calls.filter(subscriber=OuterRef("subscriber"), is_reached=True)
-    listed = Party.objects.filter(situation=room.situation, subscriber=OuterRef("subscriber"))
-    return calls.filter(~Exists(reached), ~Exists(listed)).order_by().values("subscriber").distinct().count()
+    return calls.filter(~Exists(reached), case=None).order_by().values("subscriber").distinct().count()
 
 
 def _iter_silent_team(room: Room) -> Iterator[Shortfall]:

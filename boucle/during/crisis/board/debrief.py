@@ -8,11 +8,11 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.during.cases import tally as cases_tally
 from boucle.during.crisis.board import delays
 from boucle.during.crisis.enums import CapMessageType, VerificationLevel
 from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.models import PublicAlert, Room
-from boucle.during.crisis.people import queries as people_queries
 from boucle.during.crisis.reports.figures import CASUALTY_LABELS, format_number
 from boucle.during.crisis.reports.people import count_evacuated
 from boucle.during.crisis.shelters import queries as shelters_queries
@@ -146,15 +146,15 @@ def list_facts(situation: Situation) -> list[Fact]:
 
 
 def list_people_facts(room: Room) -> list[Fact]:
-    tally, page = people_queries.count_parties(room.situation), reverse("crisis:people", args=[room.pk])
+    tally, page = cases_tally.count_cases(room.situation), reverse("crisis:people", args=[room.pk])
     declared = room.reports.exclude(signed_at=None).aggregate(most=Max("evacuated"))["most"]
     evacuated = max(declared or 0, count_evacuated(room, tally) or 0)
     unit = "" if evacuated == declared else _("or more")
     facts = [Fact(_("People evacuated"), evacuated, unit, page)] if evacuated else []
     facts += [Fact(label, tally.count(name), "", page) for name, label in CASUALTY_LABELS.items() if tally.rows.total()]
-    if peak := people_queries.count_peak_missing(room.situation):
+    if peak := cases_tally.count_peak_missing(room.situation):
         facts.append(Fact(_("Most people missing at one time"), peak, "", page))
-    safe, total, _oldest_at = people_queries.count_registered(room.situation)
+    safe, total, _oldest_at = cases_tally.count_registered(room.situation)
     if total:
         facts.append(Fact(_("Vulnerable people to call"), total, "", page))
         facts.append(Fact(_("Of these, not known to be safe"), total - safe, "", page))

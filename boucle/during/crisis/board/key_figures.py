@@ -13,10 +13,10 @@ from boucle.before.plans.activation.board import count_roll_call
 from boucle.before.plans.entries.presets import PresetMessage
 from boucle.before.plans.models import Recipient
 from boucle.before.town.models import Refuge
+from boucle.during.cases import tally as cases_tally
 from boucle.during.crisis.alerts import initial_data
 from boucle.during.crisis.models import PublicAlert, Room
 from boucle.during.crisis.open_items.scope import format_other_crises
-from boucle.during.crisis.people import queries as people_queries
 from boucle.during.crisis.people.addresses import select_evacuated_zones
 from boucle.during.crisis.people.figures import KeyFigure, format_age, list_open_figures
 from boucle.during.crisis.queries import is_exercise
@@ -44,12 +44,12 @@ def list_key_figures(room: Room) -> list[KeyFigure]:
     """Return the gravest figures."""
     roll_call = count_roll_call(list(Recipient.objects.filter(activation__situation=room.pk)))
     tasks, people_page = reverse("crisis:tasks", args=[room.pk]), reverse("crisis:people", args=[room.pk])
-    safe, total, oldest_at = people_queries.count_registered(room.situation)
+    safe, total, oldest_at = cases_tally.count_registered(room.situation)
     others = [
         KeyFigure(safe, total, _("vulnerable people safe or taken care of"), people_page, format_age(oldest_at)),
         KeyFigure(roll_call.available, roll_call.total, _("crisis team members available"), tasks),
     ]
-    tally = people_queries.count_parties(room.situation)
+    tally = cases_tally.count_cases(room.situation)
     # With only the register and the shelters on the list, their own figures say it all.
     is_wider = tally.addresses or tally.open_people > total - safe or tally.count("hospital", "deceased")
     figures = list_open_figures(room, tally) if is_wider else []

@@ -29,6 +29,8 @@ class House(NamedTuple):
     number: int
     lat: float | None
     lon: float | None
+    territory_id: int
+    key: str  # the same whether the commune or its group lists it
 
 
 def _list_houses(street: Street) -> list[tuple[int, float, float]]:
@@ -72,10 +74,15 @@ def list_houses(territory: Territory, area: shapes.Shape) -> list[House]:
         *columns
     ):
         town = locality or (commune if place != territory.pk else "")
-        street = (names.partition("\n")[0] + (f" ({town})" if town else ""))[:180]
+        street = _name_street(names, town)
+        own_street = _name_street(names, locality)
         for number, suffix, north, east in PACKED_HOUSE.findall(numbers or "0,0,0"):
             point = lat + int(north) / house_numbers.UNITS_PER_DEGREE, lon + int(east) / house_numbers.UNITS_PER_DEGREE
-            address = f"{number}{suffix} {street}" if int(number) else street
-            houses.append(House(address, street, int(number), *point))
+            prefix = f"{number}{suffix} " if int(number) else ""
+            houses.append(House(prefix + street, street, int(number), *point, place, f"address:{prefix}{own_street}"))
     are_inside = shapely.contains_xy(area, [each.lon for each in houses], [each.lat for each in houses])
     return list(compress(houses, are_inside))
+
+
+def _name_street(names: str, town: str) -> str:
+    return (names.partition("\n")[0] + (f" ({town})" if town else ""))[:180]

@@ -4,7 +4,7 @@ from boucle.during.crisis.models.escalation import Escalation
 from boucle.during.crisis.models.log import LogEntry, LogFile, Strike, Tick
 from boucle.during.crisis.models.neighbour_sites import NeighbourSite, RequestStep, ResourceRequest
 from boucle.during.crisis.models.orders import MunicipalOrder
-from boucle.during.crisis.models.people import Declaration, DoorTeam, Party, PartyAccess, StatusUpdate
+from boucle.during.crisis.models.people import CaseAccess, Declaration, DoorTeam
 from boucle.during.crisis.models.publications import PublicAlert, Reader, SituationReport
 from boucle.during.crisis.models.resources import Commitment, Resource
 from boucle.during.crisis.models.room import FieldMember, Room, Seat
@@ -26,6 +26,7 @@ __all__ = [
     "AlertDispatch",
     "AlertPush",
     "AlertSubscriber",
+    "CaseAccess",
     "Check",
     "Commitment",
     "Declaration",
@@ -42,8 +43,6 @@ __all__ = [
     "NeighbourSite",
     "Notice",
     "Observation",
-    "Party",
-    "PartyAccess",
     "Proposal",
     "PublicAlert",
     "Reader",
@@ -61,7 +60,6 @@ __all__ = [
     "SimilarityKey",
     "SituationReport",
     "Source",
-    "StatusUpdate",
     "Strike",
     "Tick",
     "Transfer",

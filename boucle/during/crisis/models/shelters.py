@@ -4,6 +4,7 @@ from django.conf import settings
 from django.db import models
 
 from boucle.before.town.models import Refuge
+from boucle.during.cases.models import Case
 from boucle.during.crisis.models.room import Room
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
@@ -56,6 +57,7 @@ class Household(models.Model):
     """One stay of a household in a shelter. `erase_households` later erases its personal fields."""
 
     shelter = models.ForeignKey(Shelter, models.CASCADE, related_name="households")
+    case = models.ForeignKey(Case, models.SET_NULL, null=True, blank=True, related_name="stays")
     name = models.CharField(max_length=120, blank=True)
     name_key = models.TextField(blank=True)  # the name's words, sorted, without case or accents
     size = models.PositiveSmallIntegerField()

@@ -8,6 +8,7 @@ from django.db.models import Q
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import MessageCategory, Origin, Topic, Urgency, VerificationLevel
 from boucle.during.crisis.models.room import Room
 from boucle.during.crisis.models.sources import Source
@@ -120,6 +121,8 @@ class Message(models.Model):
     text = models.TextField(max_length=4000)
     author = models.CharField(max_length=64, blank=True)
     contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
+    # Whom it is about, who may not be its author.
+    case = models.ForeignKey(Case, models.SET_NULL, null=True, blank=True, related_name="messages", db_index=False)
     # The member who took the call or wrote the log entry.
     entered_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     address = models.URLField(max_length=500, blank=True)  # link to the original
@@ -146,6 +149,7 @@ class Message(models.Model):
             models.Index(fields=["room", "received_at"], name="message_received"),
             models.Index(fields=["signal"], condition=Q(is_unread=True), name="message_unread"),
             models.Index(fields=["copies"], condition=Q(copies__isnull=False), name="message_copy"),
+            models.Index(fields=["case"], condition=Q(case__isnull=False), name="message_case"),
         ]
 
     def __str__(self) -> str:

@@ -4,6 +4,7 @@ from django.conf import settings
 from django.db import models
 from django.db.models import Q
 
+from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models.publications import PublicAlert
 from boucle.foundation.lifecycle.models import Contact
@@ -100,6 +101,7 @@ class AlertCall(models.Model):
 
     alert = models.ForeignKey(PublicAlert, models.CASCADE, related_name="calls")
     subscriber = models.ForeignKey(AlertSubscriber, models.CASCADE, related_name="calls")
+    case = models.ForeignKey(Case, models.SET_NULL, null=True, blank=True, related_name="alert_calls")
     unanswered = models.PositiveSmallIntegerField(default=0)
     called_at = models.DateTimeField(null=True, blank=True)  # the last attempt
     called_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")

@@ -5,8 +5,8 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
+from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import TransferOutcome
-from boucle.during.crisis.models.people import Party
 from boucle.during.crisis.models.room import Room
 from boucle.during.crisis.models.signals import Signal
 from boucle.during.mutual_aid.models import Need
@@ -14,17 +14,18 @@ from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
 
-Item = Signal | Need | Party
+Item = Signal | Need | Case
 
 
 class Transfer(models.Model):
-    """A signal, request for help or party that is offered to `room`. It stays with its holder until accepted."""
+    """A signal, request for help or case that is offered to `room`. It stays with its holder until accepted."""
 
     room = models.ForeignKey(Room, models.CASCADE, related_name="transfers")
     holder = models.ForeignKey(Territory, models.PROTECT, related_name="+")  # when it was offered
     signal = models.ForeignKey(Signal, models.CASCADE, null=True, blank=True, related_name="transfers")
     need = models.ForeignKey(Need, models.CASCADE, null=True, blank=True, related_name="transfers")
-    party = models.ForeignKey(Party, models.CASCADE, null=True, blank=True, related_name="transfers")
+    # Named after its released route.
+    party = models.ForeignKey(Case, models.CASCADE, null=True, blank=True, related_name="transfers")
     offered_at = models.DateTimeField()
     # Null: offered on arrival, because it may concern this room.
     offered_by = models.ForeignKey(USER, models.PROTECT, null=True, blank=True, related_name="+")

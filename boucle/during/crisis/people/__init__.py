@@ -1,5 +1,5 @@
 """The one list of people to account for in a crisis.
 
-A *party* is a person, a household, a site or an address. Calls, doors, shelters and residents add *updates* to it, and
+A *case* is a person, a household, a site or an address. Calls, doors, shelters and residents add *updates* to it, and
 its status is computed from them. An *order* or a *round* asks again, so that earlier good news stops counting.
 """

@@ -1,4 +1,4 @@
-"""Place parties in the streets of an evacuated zone."""
+"""Place cases in the streets of an evacuated zone."""
 
 import re
 from collections import defaultdict
@@ -6,9 +6,11 @@ from collections.abc import Iterable
 
 from django.db.models import Q, QuerySet
 
+from boucle.during.cases import queries
+from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import streets
-from boucle.during.crisis.models import Party, Zone
+from boucle.during.crisis.models import Zone
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import text
 from boucle.foundation.privacy import addresses as privacy_addresses
@@ -29,19 +31,21 @@ class StreetIndex:
 
     @classmethod
     def load(cls, situation: Situation) -> "StreetIndex":
-        return cls(situation.parties.exclude(street="").order_by().values_list("street", flat=True).distinct())
+        return cls(
+            queries.select_all(situation).exclude(street="").order_by().values_list("street", flat=True).distinct()
+        )
 
-    def place(self, party: Party) -> None:
+    def place(self, case: Case) -> None:
         """A doubtful address keeps its own street: a team must not look for it in one that only resembles it."""
-        words = text.tokenize(party.address)
+        words = text.tokenize(case.address)
         names = [name for word in words for name in self.by_word.get(word, ())]
         if not names:  # perhaps misspelt
             names = [name for key in self.by_word if streets.is_in_street(words, [key]) for name in self.by_word[key]]
-        named = (name for name in names if streets.names_street(party.address, name.partition(" (")[0]))
+        named = (name for name in names if streets.names_street(case.address, name.partition(" (")[0]))
         best = max(named, key=lambda name: len(set(text.tokenize(name)) & set(words)), default="")
-        party.street = best or privacy_addresses.strip_house_number(party.address)
-        match = HOUSE_NUMBER.search(party.address)
-        party.number = int(match[1] or match[2]) if match else 0
+        case.street = best or privacy_addresses.strip_house_number(case.address)
+        match = HOUSE_NUMBER.search(case.address)
+        case.number = int(match[1] or match[2]) if match else 0
 
 
 def select_evacuated_zones(situation: Situation) -> QuerySet[Zone]:

@@ -1,4 +1,4 @@
-"""How a party is named and coloured on a page, and which statuses its buttons offer."""
+"""How a case is named and coloured on a page, and which statuses its buttons offer."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -6,9 +6,9 @@ from typing import Any
 from django.utils.timesince import timesince
 from django.utils.translation import gettext as _
 
-from boucle.during.crisis.enums import Instruction, PartyKind, PartyStatus, StatusSource
-from boucle.during.crisis.models import Party
-from boucle.during.crisis.people import engine, queries
+from boucle.during.cases import engine, queries
+from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.models import Case
 from boucle.foundation.core import clock
 
 UNANSWERED = "unanswered"  # a button's value that is not a status
@@ -21,85 +21,85 @@ ALERT_BUTTONS = ("warned", "well", "help", UNANSWERED)
 
 @dataclass(frozen=True)
 class Row:
-    party: Any  # a `Party` from `queries.select_all`
+    case: Any  # a `Case` from `queries.select_all`
 
     @property
     def title(self) -> str:
-        party = self.party
-        number = _("Entry no. %(number)s") % {"number": party.pk}
-        return str(party.name or party.address or party.phones.partition("\n")[0] or number)
+        case = self.case
+        number = _("Entry no. %(number)s") % {"number": case.pk}
+        return str(case.name or case.address or case.phones.partition("\n")[0] or number)
 
     @property
     def status(self) -> str:
-        party = self.party
-        return f"{self.label} ({party.place})" if party.place and party.current == party.status else self.label
+        case = self.case
+        return f"{self.label} ({case.place})" if case.place and case.current == case.status else self.label
 
     @property
     def is_in_evacuated_shelter(self) -> bool:
-        return (self.party.status, self.party.source) == (PartyStatus.TO_WARN, StatusSource.SHELTER)
+        return (self.case.status, self.case.source) == (CaseStatus.TO_WARN, StatusSource.SHELTER)
 
     @property
     def label(self) -> str:
         if self.is_in_evacuated_shelter:
             return _("In a shelter to evacuate")
-        party = self.party
-        is_order = party.instruction and party.source in ("", StatusSource.ORDER)
-        if party.current == PartyStatus.TO_WARN and (party.since or party.status_at) and not is_order:
+        case = self.case
+        is_order = case.instruction and case.source in ("", StatusSource.ORDER)
+        if case.current == CaseStatus.TO_WARN and (case.since or case.status_at) and not is_order:
             return _("News needed")
-        return get_label(party.current, party.instruction)
+        return get_label(case.current, case.instruction)
 
     @property
     def age(self) -> str:
-        return _("%(time)s ago") % {"time": timesince(self.party.status_at, clock.now(), depth=1)}
+        return _("%(time)s ago") % {"time": timesince(self.case.status_at, clock.now(), depth=1)}
 
     @property
     def is_open(self) -> bool:
-        return queries.is_open(self.party.current, self.party.instruction)
+        return queries.is_open(self.case.current, self.case.instruction)
 
     @property
     def tone(self) -> str:
-        if self.party.current in engine.EMERGENCIES:
+        if self.case.current in engine.EMERGENCIES:
             return "danger"
-        return "warning" if self.is_open else "success" if self.party.current in engine.SAFE else "info"
+        return "warning" if self.is_open else "success" if self.case.current in engine.SAFE else "info"
 
     @property
     def icon(self) -> str:
-        return ICONS[self.party.kind]
+        return ICONS[self.case.kind]
 
     @property
     def rival(self) -> str:
-        return get_label(self.party.rival, self.party.instruction) if self.party.rival else ""
+        return get_label(self.case.rival, self.case.instruction) if self.case.rival else ""
 
     @property
     def is_address(self) -> bool:
-        return bool(self.party.kind == PartyKind.ADDRESS)
+        return bool(self.case.kind == CaseKind.ADDRESS)
 
     @property
     def counts(self) -> dict[str, int]:
         """A site's people: `left`, which includes `arrived`, and `missing`."""
-        shares = engine.split_site(self.party.headcount, self.party.status, self.party.counts)
+        shares = engine.split_site(self.case.headcount, self.case.status, self.case.counts)
         return {"left": shares["left"] + shares["arrived"], "arrived": shares["arrived"], "missing": shares["missing"]}
 
 
 def get_label(status: str, instruction: str) -> str:
     if status == UNANSWERED:
         return _("No answer")
-    if instruction == Instruction.RETURN and status in (PartyStatus.WARNED, PartyStatus.WELL):
-        return _("Told they may go home") if status == PartyStatus.WARNED else _("Back home")
-    if instruction == Instruction.RETURN and status == PartyStatus.TO_WARN:
+    if instruction == Instruction.RETURN and status in (CaseStatus.WARNED, CaseStatus.WELL):
+        return _("Told they may go home") if status == CaseStatus.WARNED else _("Back home")
+    if instruction == Instruction.RETURN and status == CaseStatus.TO_WARN:
         return _("To tell of the return")
-    if instruction == Instruction.LEAVE and status == PartyStatus.WARNED:
+    if instruction == Instruction.LEAVE and status == CaseStatus.WARNED:
         return _("Warned, still there")
-    return str(PartyStatus(status).label)
+    return str(CaseStatus(status).label)
 
 
-def list_buttons(party: Party) -> tuple[list[tuple[str, str]], list[tuple[str, str]]]:
+def list_buttons(case: Case) -> tuple[list[tuple[str, str]], list[tuple[str, str]]]:
     """Return the (value, label) of the usual outcomes, then those of the other statuses."""
     by_order = {Instruction.LEAVE.value: EVACUATION_BUTTONS, Instruction.RETURN.value: RETURN_BUTTONS}
-    usual = by_order.get(party.instruction, ALERT_BUTTONS if party.subscriber_id else ROUND_BUTTONS)
-    unfit = PartyStatus.WELL if party.is_evacuating else PartyStatus.REFUSES
-    rare = [each for each in PartyStatus.values if each not in (*usual, unfit)]
+    usual = by_order.get(case.instruction, ALERT_BUTTONS if case.origin == "subscriber" else ROUND_BUTTONS)
+    unfit = CaseStatus.WELL if case.is_evacuating else CaseStatus.REFUSES
+    rare = [each for each in CaseStatus.values if each not in (*usual, unfit)]
     return (
-        [(each, get_label(each, party.instruction)) for each in usual],
-        [(each, get_label(each, party.instruction)) for each in rare],
+        [(each, get_label(each, case.instruction)) for each in usual],
+        [(each, get_label(each, case.instruction)) for each in rare],
     )

@@ -9,9 +9,9 @@ from django.utils.timesince import timesince
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.during.cases import engine
+from boucle.during.cases.tally import Tally
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.people import engine
-from boucle.during.crisis.people.queries import Tally
 from boucle.foundation.core import clock
 
 
@@ -29,7 +29,9 @@ def describe_safe(tally: Tally) -> str:
     """Say how many people are safe, and how far that can be trusted."""
     count = tally.self_declared
     declared = ngettext("%(count)d self-declared", "%(count)d self-declared", count) % {"count": count}
-    parts = [_("Safe: %(count)d") % {"count": tally.safe}, declared if count else "", format_age(tally.oldest_at)]
+    doubt = _("%(count)d more may be counted twice") % {"count": tally.in_doubt} if tally.in_doubt else ""
+    safe = _("Safe: %(count)d") % {"count": tally.safe}
+    parts = [safe, doubt, declared if count else "", format_age(tally.oldest_at)]
     return " · ".join(filter(None, parts)) if tally.safe else ""
 
 

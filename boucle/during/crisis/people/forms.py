@@ -8,10 +8,11 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
-from boucle.during.crisis.enums import PartyKind, PartyStatus, StatusSource
+from boucle.during.cases import engine
+from boucle.during.cases.actions.reports import Report
+from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.crisis.forms import KeyedForm
-from boucle.during.crisis.people import engine
-from boucle.during.crisis.people.actions.reports import PartyDraft, Report
+from boucle.during.crisis.people.actions.new_cases import CaseDraft
 from boucle.during.crisis.people.display import UNANSWERED
 from boucle.during.crisis.shelters.head_counts import parse_head_count
 from boucle.during.mutual_aid.calls.views import CampaignForm
@@ -45,7 +46,7 @@ class SeenField(forms.DateTimeField):
 class StatusForm(forms.Form):
     """Long texts are cut, not refused, so that they never stop an emergency from being recorded."""
 
-    status = forms.ChoiceField(choices=[*PartyStatus.choices, (UNANSWERED, "")], required=False)
+    status = forms.ChoiceField(choices=[*CaseStatus.choices, (UNANSWERED, "")], required=False)
     seen_at = SeenField(required=False)
     place = LineField(
         label=gettext_lazy("Where they are, or are going"),
@@ -62,7 +63,7 @@ class StatusForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
-        if data.get("status") == PartyStatus.ARRIVED and not data["place"]:
+        if data.get("status") == CaseStatus.ARRIVED and not data["place"]:
             self.add_error("place", _("Say where they have arrived."))
         elif data.get("status") == "" and not (data["note"] or data["place"]):
             self.add_error("note", _("Choose a status, or write a note."))
@@ -100,15 +101,15 @@ class CountsForm(forms.Form):
         return data
 
 
-class PartyForm(KeyedForm):
+class CaseForm(KeyedForm):
     name = LineField(label=pgettext_lazy("party", "Name"), max_length=160)
     kind = forms.TypedChoiceField(
         label=gettext_lazy("Who"),
-        coerce=PartyKind,
-        choices=[(each.value, each.label) for each in (PartyKind.PERSON, PartyKind.HOUSEHOLD, PartyKind.SITE)],
+        coerce=CaseKind,
+        choices=[(each.value, each.label) for each in (CaseKind.PERSON, CaseKind.HOUSEHOLD, CaseKind.SITE)],
     )
     size = forms.IntegerField(label=gettext_lazy("Number of people"), min_value=1, max_value=MAX_PEOPLE, initial=1)
-    status = forms.ChoiceField(label=gettext_lazy("Status"), choices=PartyStatus.choices, initial=PartyStatus.TO_WARN)
+    status = forms.ChoiceField(label=gettext_lazy("Status"), choices=CaseStatus.choices, initial=CaseStatus.TO_WARN)
     address = LineField(label=gettext_lazy("Home address"), max_length=200, required=False)
     phone = UncheckedPhoneField(label=gettext_lazy("Phone"), required=False)
     place = LineField(label=gettext_lazy("Where they are, or are going"), max_length=200, required=False)
@@ -169,9 +170,9 @@ class DeclarationForm(HelpRequestForm):
     status = forms.ChoiceField(
         label=gettext_lazy("Your situation"),
         choices=[
-            (PartyStatus.LEFT.value, gettext_lazy("We have left")),
-            (PartyStatus.TRANSPORT.value, gettext_lazy("We need transport")),
-            (PartyStatus.REFUSES.value, gettext_lazy("We are staying")),
+            (CaseStatus.LEFT.value, gettext_lazy("We have left")),
+            (CaseStatus.TRANSPORT.value, gettext_lazy("We need transport")),
+            (CaseStatus.REFUSES.value, gettext_lazy("We are staying")),
         ],
         widget=forms.RadioSelect,
         error_messages={"required": gettext_lazy("Choose one of these answers.")},
@@ -212,7 +213,7 @@ class DeclarationForm(HelpRequestForm):
     def describe(self) -> str:
         """Return the answers as a text, for staff who have no list of people. It leaves out the contact details."""
         answers = self.cleaned_data
-        status = str(PartyStatus(self.build_report().status).label)
+        status = str(CaseStatus(self.build_report().status).label)
         names = ("commune", "size", "place", "note")
         lines = [f"{self.fields[name].label} — {answers[name]}" for name in names if answers.get(name)]
         return "\n".join([capfirst(status), *lines])
@@ -224,7 +225,7 @@ class DeclarationForm(HelpRequestForm):
             if name in self.errors and any(map(data.get, fallbacks)):
                 del self.errors[name]
                 data[name] = ""
-        may_call_for_help = data.get("status") == PartyStatus.TRANSPORT or data.get("note")
+        may_call_for_help = data.get("status") == CaseStatus.TRANSPORT or data.get("note")
         if data.get("size") and self._read_size() is None and not may_call_for_help:
             self.add_error("size", _("Write how many you are, as a number. Any problem goes in the last box."))
         return data
@@ -233,10 +234,10 @@ class DeclarationForm(HelpRequestForm):
         size = parse_head_count(self.cleaned_data["size"])
         return size if size and size <= MAX_HOUSEHOLD else None
 
-    def build_draft(self) -> PartyDraft:
+    def build_draft(self) -> CaseDraft:
         data = self.cleaned_data
-        return PartyDraft(
-            kind=PartyKind.HOUSEHOLD,
+        return CaseDraft(
+            kind=CaseKind.HOUSEHOLD,
             name=data["name"],
             size=self._read_size() or 1,
             phone=data["phone"][:60],
@@ -246,7 +247,7 @@ class DeclarationForm(HelpRequestForm):
     def build_report(self) -> Report:
         data = self.cleaned_data
         # Somebody who only wrote a note must be read by a person.
-        status = data["status"] or PartyStatus.HELP
+        status = data["status"] or CaseStatus.HELP
         note, details = data["note"], ""
         if data["size"] and self._read_size() is None:
             question = site_gettext("Number of people to check: “%(text)s”.") % {"text": data["size"][:200]}

@@ -3,9 +3,9 @@
 from dataclasses import dataclass, replace
 
 from boucle.commons.maps.queries import background
+from boucle.during.cases import engine, queries
 from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import Zone
-from boucle.during.crisis.people import engine, queries
 
 GRID = 3  # in map units; one dot stands for the doors of a cell, and shows the gravest
 TONES = ("success", "warning", "danger")  # in drawing order
@@ -19,7 +19,7 @@ class DoorMap:
 
 
 def build_door_map(zone: Zone) -> DoorMap | None:
-    doors = queries.select_parties(zone.room.situation).filter(zone=zone).exclude(lat=None)
+    doors = queries.select_cases(zone.room.situation).filter(zone=zone).exclude(lat=None)
     rows = list(doors.values_list("lat", "lon", "status", "instruction"))
     drawing = places.build_zone_map(zone) if rows else None
     if drawing is None:

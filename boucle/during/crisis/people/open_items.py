@@ -1,17 +1,20 @@
-"""The open items of the list of people: each party in difficulty, and each evacuation that is not finished."""
+"""The open items of the list of people: each case in difficulty, and each evacuation that is not finished."""
 
 from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
-from django.db.models import Case, Count, Exists, Max, OuterRef, Q, When
+from django.db.models import Case as Switch
+from django.db.models import Count, Exists, Max, OuterRef, Q, When
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
-from boucle.during.crisis.enums import Instruction, PartyKind, PartyStatus, StatusSource, ZoneKind
-from boucle.during.crisis.models import Party, Zone
-from boucle.during.crisis.people import engine, queries
+from boucle.during.cases import engine, queries
+from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.models import Case, Listing
+from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.models import Zone
 from boucle.during.mutual_aid.models import Callee
 from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, URGENT_CALLEE
 from boucle.foundation.core import clock, phones
@@ -20,83 +23,82 @@ from boucle.foundation.core.open_items import ItemSource, OpenItem, Person, if_p
 MAX_IDLE = timedelta(minutes=30)  # of an evacuation in which nobody is marked
 REFUSAL_DELAY = timedelta(hours=2)  # before somebody must go back
 # An alarming SMS and a request for help are already emergencies of their own.
-HAS_OWN_ITEM = Q(source__in=(StatusSource.SMS, StatusSource.REQUEST), status=PartyStatus.HELP)
+HAS_OWN_ITEM = Q(source__in=(StatusSource.SMS, StatusSource.REQUEST), status=CaseStatus.HELP)
 IS_WAITING = Q(merged_into=None) & (
-    Q(instruction=Instruction.LEAVE, status__in=(PartyStatus.TO_WARN, PartyStatus.WARNED))
-    | (Q(instruction=Instruction.RETURN, status=PartyStatus.TO_WARN) & queries.IS_NAMED & ~Q(source=StatusSource.ROUND))
+    Q(instruction=Instruction.LEAVE, status__in=(CaseStatus.TO_WARN, CaseStatus.WARNED))
+    | (Q(instruction=Instruction.RETURN, status=CaseStatus.TO_WARN) & queries.IS_NAMED & ~Q(source=StatusSource.ROUND))
 )
 IS_URGENT = Q(status__in=engine.EMERGENCIES) & ~HAS_OWN_ITEM
 NEXT_STEPS: dict[str, Any] = {
-    PartyStatus.HELP: gettext_lazy("send help"),
-    PartyStatus.MISSING: gettext_lazy("search for this person"),
-    PartyStatus.TRANSPORT: gettext_lazy("send a vehicle"),
-    PartyStatus.REFUSES: gettext_lazy("go back and persuade them"),
+    CaseStatus.HELP: gettext_lazy("send help"),
+    CaseStatus.MISSING: gettext_lazy("search for this person"),
+    CaseStatus.TRANSPORT: gettext_lazy("send a vehicle"),
+    CaseStatus.REFUSES: gettext_lazy("go back and persuade them"),
 }
 
 
 def list_item_sources() -> list[ItemSource]:
-    return [_build_party_source(), _build_evacuation_source()]
+    return [_build_case_source(), _build_evacuation_source()]
 
 
-def without_parties_in_difficulty(source: ItemSource) -> ItemSource:
+def without_cases_in_difficulty(source: ItemSource) -> ItemSource:
     """Return an item source without the routine welfare calls to people who have an item here."""
     if source.kind != "welfare_call":
         return source
-    parties = Party.objects.filter(situation=OuterRef("campaign__situation"), contact=OuterRef("contact"))
-    return replace(source, rows=source.rows.filter(URGENT_CALLEE | ~Exists(parties.filter(status__in=engine.GRAVE))))
+    cases = Case.objects.filter(pk=OuterRef("case"))
+    return replace(source, rows=source.rows.filter(URGENT_CALLEE | ~Exists(cases.filter(status__in=engine.GRAVE))))
 
 
 def find_call_page(callee: Callee) -> str:
-    party = Party.objects.filter(situation=callee.campaign.situation_id or 0, contact=callee.contact_id).first()
-    return reverse("crisis:party", args=[party.situation_id, party.merged_into_id or party.pk]) if party else ""
+    case = callee.case
+    return reverse("crisis:party", args=[callee.campaign.situation_id, case.root_id]) if case else ""
 
 
-def _build_party_source() -> ItemSource:
-    urgent_calls = Callee.objects.filter(
-        OPEN_CALLEE, URGENT_CALLEE, campaign__situation=OuterRef("situation"), contact=OuterRef("contact")
+def _build_case_source() -> ItemSource:
+    urgent_calls = Callee.objects.filter(OPEN_CALLEE, URGENT_CALLEE, case=OuterRef("pk"))
+    cases = Case.objects.filter(
+        ~Exists(urgent_calls), ~queries.IS_RELEASED, status__in=engine.GRAVE, merged_into=None, continued_as=None
     )
-    parties = Party.objects.filter(
-        ~Exists(urgent_calls), ~queries.IS_RELEASED, status__in=engine.GRAVE, merged_into=None
-    )
-    gravest = Case(*(When(status=status, then=at) for at, status in enumerate(engine.GRAVE)))
+    gravest = Switch(*(When(status=status, then=at) for at, status in enumerate(engine.GRAVE)))
     return ItemSource(
         kind="party",
         label=_("Households and sites in difficulty"),
-        rows=parties.filter(Q(situation__closed_at=None) | Q(status__in=engine.EMERGENCIES))
+        rows=cases.filter(Q(situation__closed_at=None) | Q(status__in=engine.EMERGENCIES))
         .select_related("situation__territory", "taken_by")
-        .order_by(Case(When(IS_URGENT, then=0), default=1), gravest, "status_at", "pk"),
-        build=_build_party_item,
+        .order_by(Switch(When(IS_URGENT, then=0), default=1), gravest, "status_at", "pk"),
+        build=_build_case_item,
         territory_field="situation__territory",
         situation_field="situation",
         urgent=IS_URGENT,
+        shared=Q(Exists(Listing.objects.filter(case=OuterRef("pk")))),
         unattended=~HAS_OWN_ITEM,
     )
 
 
-def _build_party_item(party: Party) -> OpenItem:
-    assert party.status_at is not None
-    has_own_item = party.status == PartyStatus.HELP and party.source in (StatusSource.SMS, StatusSource.REQUEST)
-    is_urgent = party.status in engine.EMERGENCIES and not has_own_item
-    due_at = party.taken_until or (party.status_at if is_urgent else party.status_at + REFUSAL_DELAY)
-    need = party.get_status_display()
-    public_part = party.address if party.kind == PartyKind.ADDRESS else party.street
-    is_named = party.kind not in (PartyKind.SITE, PartyKind.ADDRESS)
-    title = _join_title(need, party.name, party.address or party.street)
-    country = party.situation.territory.country
-    numbers = ", ".join(phones.format_for_display(each, country) for each in party.phones.splitlines())
-    person = Person(title=title, phone=numbers, record=party)
+def _build_case_item(case: Case) -> OpenItem:
+    assert case.status_at is not None
+    has_own_item = case.status == CaseStatus.HELP and case.source in (StatusSource.SMS, StatusSource.REQUEST)
+    is_urgent = case.status in engine.EMERGENCIES and not has_own_item
+    due_at = case.taken_until or (case.status_at if is_urgent else case.status_at + REFUSAL_DELAY)
+    need = case.get_status_display()
+    public_part = case.address if case.kind == CaseKind.ADDRESS else case.street
+    is_named = case.kind not in (CaseKind.SITE, CaseKind.ADDRESS)
+    title = _join_title(need, case.name, case.address or case.street)
+    country = case.situation.territory.country
+    numbers = ", ".join(phones.format_for_display(each, country) for each in case.phones.splitlines())
+    person = Person(title=title, phone=numbers, record=case)
     return OpenItem(
-        key=f"party:{party.pk}",
-        title=_join_title(need, "" if is_named else party.name, public_part),
+        key=f"party:{case.pk}",
+        title=_join_title(need, "" if is_named else case.name, public_part),
         person=person if is_named else None,
-        status=str(NEXT_STEPS[party.status]),
-        url=reverse("crisis:party", args=[party.situation_id, party.pk]),
-        territory_id=party.situation.territory_id,
-        situation_id=party.situation_id,
-        since=party.status_at,
-        due_at=due_at if party.taken_until or not is_urgent else None,
+        status=str(NEXT_STEPS[case.status]),
+        url=reverse("crisis:party", args=[case.situation_id, case.pk]),
+        territory_id=case.situation.territory_id,
+        situation_id=case.situation_id,
+        since=case.status_at,
+        due_at=due_at if case.taken_until or not is_urgent else None,
         is_urgent=is_urgent,
-        owner=str(party.taken_by or ""),
+        owner=str(case.taken_by or ""),
         unattended_since=None if has_own_item else if_past(due_at),
     )
 
@@ -106,9 +108,9 @@ def _join_title(need: str, *details: str) -> str:
 
 
 def _build_evacuation_source() -> ItemSource:
-    parties = Party.objects.filter(zone=OuterRef("pk"), situation=OuterRef("room"))
+    cases = Case.objects.filter(zone=OuterRef("pk"), continued_as=None)
     zones = Zone.objects.filter(
-        Exists(parties.filter(IS_WAITING)), kind=ZoneKind.EVACUATED, room__situation__closed_at=None
+        Exists(cases.filter(IS_WAITING)), kind=ZoneKind.EVACUATED, room__situation__closed_at=None
     )
     return ItemSource(
         kind="evacuation",
@@ -122,8 +124,8 @@ def _build_evacuation_source() -> ItemSource:
 
 
 def _build_evacuation_item(zone: Zone) -> OpenItem:
-    parties = zone.parties.filter(situation=zone.room_id)
-    found = parties.aggregate(count=Count("pk", filter=IS_WAITING), marked=Max("status_at"), tried=Max("tried_at"))
+    cases = zone.cases.filter(continued_as=None)
+    found = cases.aggregate(count=Count("pk", filter=IS_WAITING), marked=Max("status_at"), tried=Max("tried_at"))
     due_at = max(filter(None, [zone.created_at, found["marked"], found["tried"]])) + MAX_IDLE
     status = ngettext("%(count)d door not cleared", "%(count)d doors not cleared", found["count"])
     if zone.ended_at:

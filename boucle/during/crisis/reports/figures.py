@@ -15,13 +15,13 @@ from django.utils.text import format_lazy
 from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 
+from boucle.during.cases import tally as cases_tally
 from boucle.during.crisis import queries
 from boucle.during.crisis.enums import EntryKind, MessageCategory, Priority, Topic, VerificationLevel
 from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.models import Room, SituationReport
 from boucle.during.crisis.open_items.queries import count_emergencies, count_open, list_open_items
 from boucle.during.crisis.open_items.scope import ScopedCount, join_counts
-from boucle.during.crisis.people import queries as people_queries
 from boucle.during.crisis.reports import engine, people
 from boucle.during.crisis.signals import queue
 from boucle.foundation.accounts.models import User
@@ -170,13 +170,13 @@ def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
     page = reverse("crisis:people", args=[room.pk])
     if declared is not None:
         return _build_figure("people.evacuated", _("People evacuated"), declared, page)
-    count = people.count_evacuated(room, people_queries.count_parties(room.situation))
+    count = people.count_evacuated(room, cases_tally.count_cases(room.situation))
     return _build_figure("people.evacuated", _("People evacuated"), count, page, _("or more"))
 
 
 def _build_tally_figures(room: Room) -> Iterator[Figure]:
     """Yield the casualties, who is not accounted for, and how old the good news is."""
-    tally, page = people_queries.count_parties(room.situation), reverse("crisis:people", args=[room.pk])
+    tally, page = cases_tally.count_cases(room.situation), reverse("crisis:people", args=[room.pk])
     for name, label in CASUALTY_LABELS.items():
         address = page if name == "missing" else f"{page}?show=casualties"
         yield _build_figure(f"people.{name}", label, tally.count(name) if tally.rows.total() else None, address)

@@ -5,11 +5,12 @@ from dataclasses import dataclass
 
 from django.db.models import Exists, OuterRef, Q
 
+from boucle.during.cases import queries as cases_queries
+from boucle.during.cases import tally as cases_tally
 from boucle.during.crisis.enums import MessageCategory
 from boucle.during.crisis.models import Household, Message, Room, Shelter
 from boucle.during.crisis.open_items.queries import count_open, select_open
 from boucle.during.crisis.open_items.scope import ScopedCount
-from boucle.during.crisis.people import queries as people_queries
 from boucle.during.crisis.shelters import vulnerable
 from boucle.during.crisis.shelters.queries import count_received, select_shelters
 from boucle.during.crisis.signals import queue
@@ -40,9 +41,9 @@ class PeopleCounts:
 def count_people(room: Room) -> PeopleCounts:
     has_stays = Household.objects.filter(shelter__room=room).exists()
     sheltered = count_sheltered(room, select_shelters(room))
-    safe, total, _oldest_at = people_queries.count_registered(room.situation)
-    registered = people_queries.select_registered(room.situation).exclude(contact=None)
-    not_safe = registered.filter(people_queries.IS_OPEN).values("contact")
+    safe, total, _oldest_at = cases_tally.count_registered(room.situation)
+    registered = cases_queries.select_registered(room.situation).exclude(contact=None)
+    not_safe = registered.filter(cases_queries.IS_OPEN).values("contact")
     waiting = list(RegisteredPerson.objects.filter(contact__in=not_safe).select_related("contact"))
     called_here = Q(contact__in=registered.values("contact"))
     unmet, unsorted = _count_requests(room)
@@ -75,7 +76,7 @@ def count_sheltered(room: Room, shelters: Iterable[Shelter]) -> ScopedCount:
     return sum(counts, ScopedCount())
 
 
-def count_evacuated(room: Room, tally: people_queries.Tally) -> int | None:
+def count_evacuated(room: Room, tally: cases_tally.Tally) -> int | None:
     """Return how many people are known to have left home. The true number may be higher."""
     received = count_received(room)
     return max(tally.evacuated, received or 0) or received

@@ -5,10 +5,13 @@ from collections.abc import Iterator
 
 from django.db.models import Q
 
+from boucle.during.cases.engine.matching import build_name_key
+from boucle.during.cases.models import StatusUpdate
+from boucle.during.cases.queries import match_listed, select_all
 from boucle.during.crisis.enums import Channel, Direction
-from boucle.during.crisis.models import Household, LogEntry, Room, StatusUpdate
+from boucle.during.crisis.models import Household, LogEntry, Room
 from boucle.during.crisis.reports.sections import CITATION
-from boucle.during.crisis.shelters.queries import build_name_key, select_real_shelters
+from boucle.during.crisis.shelters.queries import select_real_shelters
 from boucle.during.crisis.signals.privacy import PUBLIC_ORIGINS
 from boucle.during.mutual_aid.models import Callee, Need, RegisteredPerson
 from boucle.foundation.core.text import fold
@@ -28,7 +31,7 @@ def find_listed_names(room: Room, text: str) -> list[str]:
     registered = RegisteredPerson.objects.filter(match_within([territory.pk], "territory"))
     stays = Household.objects.filter(Q(shelter__room=room) | Q(shelter__in=select_real_shelters(territory)))
     names = [*registered.values_list("contact__name", flat=True), *stays.values_list("name", flat=True)]
-    names += room.situation.parties.filter(kind__in=("person", "household")).values_list("name", flat=True)
+    names += select_all(room.situation).filter(kind__in=("person", "household")).values_list("name", flat=True)
     keys = {build_name_key(name) for name in names if name}
     words = re.findall(r"\w+", text)
     lengths = sorted({len(key.split()) for key in keys})
@@ -64,7 +67,7 @@ def _iter_private_texts(room: Room) -> Iterator[str]:
         Need.objects.filter(contribution__situation=room.pk).values_list("contribution__text"),
         Callee.objects.filter(campaign__situation=room.pk).values_list("known", "heard"),
         Household.objects.filter(shelter__room=room).values_list("needs"),
-        StatusUpdate.objects.filter(party__situation=room.pk).exclude(note="").values_list("note"),
+        StatusUpdate.objects.filter(match_listed(room.situation, "case__")).exclude(note="").values_list("note"),
     ):
         yield from (text for row in rows for text in row if text)
 

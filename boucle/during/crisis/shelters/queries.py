@@ -1,6 +1,5 @@
 """Query shelters and their registers."""
 
-import re
 from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import timedelta
@@ -26,10 +25,12 @@ from django.utils.translation import ngettext
 
 from boucle.before.plans.entries import presets
 from boucle.before.town.models import Refuge
-from boucle.during.crisis.enums import Instruction
-from boucle.during.crisis.models import Household, Party, Room, Shelter
+from boucle.during.cases.engine import matching
+from boucle.during.cases.engine.matching import build_name_key
+from boucle.during.cases.enums import Instruction
+from boucle.during.cases.models import Case
+from boucle.during.crisis.models import Household, Room, Shelter
 from boucle.during.crisis.queries import is_exercise
-from boucle.during.crisis.shelters import matching
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -122,7 +123,7 @@ def is_evacuated(shelter: Shelter) -> bool:
 def match_evacuated() -> Exists:
     key = Concat(Value("shelter:"), Cast(OuterRef("pk"), CharField()))
     running = Situation.objects.filter(closed_at=None)
-    return Exists(Party.objects.filter(situation__in=running, key=key, instruction=Instruction.LEAVE))
+    return Exists(Case.objects.filter(situation__in=running, key=key, instruction=Instruction.LEAVE))
 
 
 def list_unopened_refuges(room: Room) -> list[Refuge]:
@@ -151,12 +152,6 @@ def list_alternatives(shelter: Shelter) -> list[Shelter]:
     """Return the other open shelters outside evacuated zones, starting with those that have free places."""
     others = select_shelters(shelter.room).filter(~match_evacuated(), closed_at=None).exclude(pk=shelter.pk)
     return sorted(others, key=lambda each: each.is_full)
-
-
-def build_name_key(name: str) -> str:
-    """Return a comparison key that ignores case, accents, titles and word order (“Mme Léa MARTIN”, “martin lea”)."""
-    words = re.findall(r"\w+", text.fold(name))
-    return " ".join(sorted([word for word in words if word not in matching.TITLES] or words)) or name
 
 
 def find_duplicate_shelter(shelter: Shelter) -> Shelter | None:

@@ -6,8 +6,9 @@ A match on a name or phone number is only a hint: it never marks anybody as safe
 from collections.abc import Iterable
 from typing import TypeVar
 
+from boucle.during.cases.engine.matching import build_name_key
 from boucle.during.crisis.models import Household
-from boucle.during.crisis.shelters.queries import build_name_key, select_real_shelters
+from boucle.during.crisis.shelters.queries import select_real_shelters
 from boucle.during.mutual_aid.models import Callee, RegisteredPerson
 from boucle.foundation.core import phones
 from boucle.foundation.territories.models import Territory

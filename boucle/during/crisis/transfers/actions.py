@@ -7,12 +7,13 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
+from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.enums import TransferOutcome
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import Declaration, Party, Room, Signal, Transfer
+from boucle.during.crisis.models import Declaration, Room, Signal, Transfer
 from boucle.during.crisis.models.transfers import Item
-from boucle.during.crisis.people.actions import reports
+from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.signals.actions import membership
 from boucle.during.crisis.transfers import queries
 from boucle.during.mutual_aid.models import Need
@@ -76,7 +77,7 @@ def decline(*, transfer: Transfer, user: User) -> None:
     _end(Transfer.objects.filter(pk=transfer.pk), TransferOutcome.DECLINED, user)
     if transfer.offered_by_id is None:
         return
-    if isinstance(item, Signal | Need):  # a party in difficulty is never set aside
+    if isinstance(item, Signal | Need):  # a case in difficulty is never set aside
         item.attention_at = clock.now()
         item.save(update_fields=["attention_at"])
     with site_language():
@@ -97,8 +98,8 @@ def offer_to_concerned(*, item: Item, place: Territory | None, **kwargs: Any) ->
     rooms = Situation.objects.running().public()
     if place is not None:
         rooms = rooms.filter(territories_queries.match_within([place.pk]))
-    if isinstance(item, Party):  # a room that evacuates its address already lists it
-        rooms = rooms.exclude(parties__key=item.key)
+    if isinstance(item, Case):  # a room that evacuates its address already lists it
+        rooms = rooms.exclude(pk__in=item.listings.values("situation"))
     held = queries.describe(item)
     _offer(item, held.territory, rooms.exclude(territory=held.territory), None)
 
@@ -165,12 +166,12 @@ def _refresh(room: Room) -> None:
 def _move(item: Item, room: Room, user: User) -> Item:
     if isinstance(item, Signal):
         membership.move_signal(signal=item, room=room)
-    elif isinstance(item, Party):
-        reports.move_party(party=item, situation=room.situation)
+    elif isinstance(item, Case):
+        new_cases.move_case(case=item, situation=room.situation)
     else:
         needs_actions.move_need(need=item, situation=room.situation, user=user)
         if declaration := Declaration.objects.filter(need=item).first():
-            return reports.list_declaration(declaration=declaration, situation=room.situation, user=user)
+            return new_cases.list_declaration(declaration=declaration, situation=room.situation, user=user)
     return item
 
 

@@ -9,11 +9,12 @@ from django.urls import reverse
 from django.utils.text import Truncator, capfirst
 from django.utils.translation import gettext as _
 
+from boucle.during.cases import engine as cases_engine
+from boucle.during.cases import queries as cases_queries
+from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import Urgency
-from boucle.during.crisis.models import Party, Signal, Transfer
+from boucle.during.crisis.models import Signal, Transfer
 from boucle.during.crisis.models.transfers import Item
-from boucle.during.crisis.people import engine as people_engine
-from boucle.during.crisis.people import queries as people_queries
 from boucle.during.crisis.signals import queue
 from boucle.during.mutual_aid.matching.identity import find_author_contact
 from boucle.during.mutual_aid.models import Need
@@ -25,7 +26,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
-MODELS: dict[str, type[Item]] = {"signal": Signal, "need": Need, "party": Party}  # by field of `Transfer`
+MODELS: dict[str, type[Item]] = {"signal": Signal, "need": Need, "party": Case}  # by field of `Transfer`
 ANSWER_WITHIN = timedelta(minutes=15)
 UNTOUCHED_FOR = timedelta(hours=12)  # past this age, an item without a commune is not offered to a new room
 MAX_TITLE_LENGTH = 200
@@ -33,7 +34,7 @@ MAX_TEXTS = 5
 IS_URGENT = (
     Q(signal__urgency=Urgency.HIGH)
     | Q(need__urgent_since__isnull=False)
-    | Q(party__status__in=people_engine.EMERGENCIES)
+    | Q(party__status__in=cases_engine.EMERGENCIES)
 )
 
 
@@ -64,7 +65,7 @@ def describe(item: Item) -> Description:
         return _describe_signal(item)
     if isinstance(item, Need):
         return _describe_need(item)
-    return _describe_party(item)
+    return _describe_case(item)
 
 
 def list_texts(item: Item) -> list[str]:
@@ -73,7 +74,7 @@ def list_texts(item: Item) -> list[str]:
         return list(item.messages.values_list("text", flat=True)[:MAX_TEXTS])
     if isinstance(item, Need):
         return [item.contribution.text]
-    return list(people_queries.select_history(item).exclude(note="").values_list("note", flat=True)[:MAX_TEXTS])
+    return list(cases_queries.select_history(item).exclude(note="").values_list("note", flat=True)[:MAX_TEXTS])
 
 
 def select_destinations(held: Description) -> QuerySet[Situation]:
@@ -110,12 +111,12 @@ def list_held_by_group(place: Territory) -> list[Item]:
         contribution__nature__in=PUBLIC_NATURES,
         owner=None,
     )
-    parties = Party.objects.filter(
+    cases = Case.objects.filter(
         situation__in=Situation.objects.running().public().filter(territory__in=groups),
         key__startswith="self:",
-        status__in=people_engine.GRAVE,
+        status__in=cases_engine.GRAVE,
     )
-    return [*signals.distinct(), *needs, *(each for each in parties if _may_live_in(each, place))]
+    return [*signals.distinct(), *needs, *(each for each in cases if _may_live_in(each, place))]
 
 
 def match_item(item: Item) -> Q:
@@ -163,9 +164,9 @@ def _build_open_item(transfer: Any) -> OpenItem:
     )
 
 
-def _may_live_in(party: Party, place: Territory) -> bool:
-    commune = territories_queries.find_commune_in_address(party.address, inside=party.situation.territory)
-    return commune in (None, place) and people_queries.is_movable(party)
+def _may_live_in(case: Case, place: Territory) -> bool:
+    commune = territories_queries.find_commune_in_address(case.address, inside=case.situation.territory)
+    return commune in (None, place) and cases_queries.is_movable(case)
 
 
 def _describe_signal(signal: Signal) -> Description:
@@ -196,14 +197,14 @@ def _describe_need(need: Need) -> Description:
     )
 
 
-def _describe_party(party: Party) -> Description:
+def _describe_case(case: Case) -> Description:
     return Description(
-        reference=_("Entry no. %(number)s") % {"number": party.pk},
-        title=str(capfirst(party.get_status_display())),
-        address=party.address,
-        url=reverse("crisis:party", args=[party.situation_id, party.pk]),
-        territory=party.situation.territory,
-        situation=party.situation,
-        is_urgent=party.status in people_engine.EMERGENCIES,
-        is_movable=people_queries.is_movable(party),
+        reference=_("Entry no. %(number)s") % {"number": case.pk},
+        title=str(capfirst(case.get_status_display())),
+        address=case.address,
+        url=reverse("crisis:party", args=[case.situation_id, case.pk]),
+        territory=case.situation.territory,
+        situation=case.situation,
+        is_urgent=case.status in cases_engine.EMERGENCIES,
+        is_movable=cases_queries.is_movable(case),
     )

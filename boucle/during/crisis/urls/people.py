@@ -2,17 +2,17 @@
 
 from django.urls import URLPattern, path
 
-from boucle.during.crisis.people.views import doors, party, people, public
+from boucle.during.crisis.people.views import case, doors, people, public
 
 patterns: list[URLPattern] = [
     path("room/<int:number>/people/", people.people_list, name="people"),
-    path("room/<int:number>/people/add/", people.add_party, name="add_party"),
+    path("room/<int:number>/people/add/", people.add_case, name="add_party"),
     path("room/<int:number>/people/next-call/", people.next_call, name="next_call"),
     path("room/<int:number>/people/round/", people.start_round, name="round"),
     path("room/<int:number>/people/accesses/", people.access_log, name="people_accesses"),
-    path("room/<int:number>/people/<int:pk>/", party.party_detail, name="party"),
+    path("room/<int:number>/people/<int:pk>/", case.case_detail, name="party"),
     *(
-        path(f"room/<int:number>/people/<int:pk>/{verb}/", party.act_on_party, {"verb": verb}, name=f"party_{verb}")
+        path(f"room/<int:number>/people/<int:pk>/{verb}/", case.act_on_case, {"verb": verb}, name=f"party_{verb}")
         for verb in ("claim", "outside", "link", "unlink", "request")
     ),
     path("room/<int:number>/doors/", doors.street_list, name="door_streets"),

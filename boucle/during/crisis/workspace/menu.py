@@ -9,8 +9,8 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from boucle.during.cases import queries as cases_queries
 from boucle.during.crisis.models import Room, Signal
-from boucle.during.crisis.people import queries as people_queries
 from boucle.during.crisis.resources import queries as resources_queries
 from boucle.during.crisis.signals import queue
 from boucle.during.mutual_aid.queries.callees import select_callees_to_reach
@@ -232,7 +232,7 @@ def _count_waiting(situation: Situation) -> dict[str, int]:
     signals = Signal.objects.filter(queue.OPEN, queue.UNREAD | queue.URGENT, room=situation.pk)
     needs = select_open_needs().filter(match_within(inside, "contribution__territory"))
     callees = select_callees_to_reach().filter(match_within(inside, "campaign__territory"))
-    parties = people_queries.select_parties(situation)
+    cases = cases_queries.select_cases(situation)
     return count_together(
         {
             "crisis:signals": signals,
@@ -240,7 +240,7 @@ def _count_waiting(situation: Situation) -> dict[str, int]:
             "crisis:tasks": Task.objects.open().filter(situation=situation),
             "crisis:resources": resources_queries.select_idle_commitments(situation.pk),
             "mutual_aid:board": needs,
-            "crisis:people": parties.filter(people_queries.IS_NAMED, people_queries.IS_OPEN),
+            "crisis:people": cases.filter(cases_queries.IS_NAMED, cases_queries.IS_OPEN),
             "mutual_aid:campaigns": callees.exclude(campaign__situation=situation),
         }
     )

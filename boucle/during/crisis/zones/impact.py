@@ -152,7 +152,7 @@ class Impact:
         for name in () if self.is_drawn and houses else self.zone.streets:
             key_words = streets.list_key_words(shapes.extract_street_name(name))
             if not any(streets.is_in_street(words, key_words) for words in known):
-                houses.append(address_base.House(name, name, 0, None, None))
+                houses.append(address_base.House(name, name, 0, None, None, self.territory.pk, f"address:{name}"))
         return houses
 
     def select_subscribers(self) -> QuerySet[AlertSubscriber]:

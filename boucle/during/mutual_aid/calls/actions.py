@@ -91,10 +91,10 @@ def add_callees(*, campaign: Campaign, people: Iterable[RegisteredPerson]) -> No
         events.callees_added.send(sender=None, campaign=campaign, callees=callees)
 
 
-def call_again(*, situation_id: int, contact_ids: Sequence[int]) -> None:
-    """Make the calls to these people due again in a crisis's running campaigns, if they were counted as safe."""
-    running = Callee.objects.filter(campaign__situation=situation_id, campaign__ended_at=None)
-    safe, now = running.filter(contact__in=contact_ids, outcome__in=SAFE_OUTCOMES), clock.now()
+def call_again(*, case_ids: Sequence[int]) -> None:
+    """Make the calls to these people due again in the running campaigns, if they were counted as safe."""
+    running = Callee.objects.filter(Q(case__in=case_ids) | Q(case__merged_into__in=case_ids), campaign__ended_at=None)
+    safe, now = running.filter(outcome__in=SAFE_OUTCOMES), clock.now()
     safe.filter(phones=[]).update(outcome=Outcome.VISIT, due_at=now, attention_at=now + VISIT_DELAY)
     safe.update(outcome=Outcome.WAITING, due_at=now)
 

@@ -1,6 +1,5 @@
 """The register of vulnerable people, and welfare calls."""
 
-import re
 from datetime import date, timedelta
 
 from django.conf import settings
@@ -9,6 +8,8 @@ from django.db.models import Q
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from boucle.during.cases.engine.statuses import LIFE_SUPPORT
+from boucle.during.cases.models import Case
 from boucle.during.mutual_aid.enums import SAFE_OUTCOMES, Access, Outcome
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
@@ -18,10 +19,6 @@ from boucle.foundation.territories.models import Territory
 USER = settings.AUTH_USER_MODEL
 MAX_UNANSWERED = 3  # consecutive calls, after which a visit is needed
 REGISTER_RETENTION = timedelta(days=730)
-LIFE_SUPPORT = re.compile(
-    r"oxygen|\bo2\b|respirat|\bvni\b|ventil(?:ation|ee?\b)|concentrateur|tracheo|dialys|insulin|perfusion|\bsonde\b"
-    r"|haut risque vital|\bphrv\b|zuurstof|beadem|sauerstoff"
-)
 
 
 class RegisteredPerson(models.Model):
@@ -101,6 +98,7 @@ class Callee(models.Model):
 
     campaign = models.ForeignKey(Campaign, models.CASCADE, related_name="callees")
     contact = models.ForeignKey(Contact, models.CASCADE, related_name="+")
+    case = models.ForeignKey(Case, models.SET_NULL, null=True, blank=True, related_name="callees")  # in a crisis
     phones = models.JSONField(default=list)
     known = models.TextField(blank=True)  # remarks from the register, e.g. a neighbour has the key
     outcome = models.CharField(max_length=9, choices=Outcome.choices, default=Outcome.WAITING)

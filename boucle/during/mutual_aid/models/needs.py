@@ -13,6 +13,7 @@ from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from boucle.during.cases.models import Case
 from boucle.during.mutual_aid.enums import (
     ACTIVE_STATUSES,
     ANY_TIME_SLOT,
@@ -41,6 +42,7 @@ class Need(models.Model):
     """A request for help. Text, territory and theme are on the contribution; name and address on its contact."""
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="need")
+    case = models.ForeignKey(Case, models.SET_NULL, null=True, blank=True, related_name="needs", db_index=False)
     stage = models.CharField(max_length=8, choices=Stage.choices, default=Stage.WAITING)
     due_on = models.DateField(null=True, blank=True)  # the date that the requester asked for
     due_time = models.TimeField(null=True, blank=True)
@@ -106,6 +108,7 @@ class Need(models.Model):
             models.Index(fields=["stage", "due_on"], name="need_stage_due"),
             models.Index(fields=["stage", "urgent_since"], condition=Q(urgent_since__isnull=False), name="need_urgent"),
             models.Index(fields=["urgent_since"], condition=Q(urgent_since__isnull=False), name="need_latest_urgent"),
+            models.Index(fields=["case"], condition=Q(case__isnull=False), name="need_case"),
         ]
 
     def __str__(self) -> str:

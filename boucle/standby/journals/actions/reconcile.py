@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis.closure.actions.merge import move_late_rows
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Commitment, Household
-from boucle.during.crisis.people.actions import sources
+from boucle.during.crisis.people.actions import stays as stays_actions
 from boucle.standby.journals.actions.rows import Merge
 
 
@@ -16,7 +16,7 @@ def reconcile(merge: Merge, apart_since: datetime | None = None) -> None:
     move_late_rows()
     stays = [pk for label, pk in merge.contested if label == "watch.Household"]
     for stay in Household.objects.filter(pk__in=stays).exclude(name="").select_related("shelter__room__situation"):
-        sources.sync_stays(situation=stay.shelter.room.situation, stays=[stay])
+        stays_actions.record_stays(situation=stay.shelter.room.situation, stays=[stay])
     if apart_since:
         _keep_crossed_releases(merge, apart_since)
 

@@ -9,6 +9,9 @@ from typing import Any
 from django.db.models import F, Max, Q, Sum
 from django.utils.translation import gettext as _
 
+from boucle.during.cases.actions import links
+from boucle.during.cases.actions import status as cases_status
+from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.alerts.actions import outdated
 from boucle.during.crisis.classification.classifier import Classification
 from boucle.during.crisis.enums import MessageCategory, Topic, Urgency
@@ -17,17 +20,13 @@ from boucle.during.crisis.models import (
     Household,
     LogEntry,
     Message,
-    Party,
     PublicAlert,
     Room,
     Shelter,
     Signal,
     SituationReport,
-    StatusUpdate,
     Zone,
 )
-from boucle.during.crisis.people.actions import listing
-from boucle.during.crisis.people.actions import status as people_status
 from boucle.during.crisis.shelters.actions import publication, register
 from boucle.during.crisis.shelters.queries import find_similar_stay
 from boucle.during.crisis.signals.actions import attention, source_counts
@@ -67,7 +66,7 @@ def repair_derived_data(merge: Merge) -> None:
     for site_shelter, duplicate in merge.duplicate_shelters:
         _archive_duplicate_shelter(site_shelter, duplicate)
     _flag_similar_households(merge)
-    _repair_parties(merge)
+    _repair_cases(merge)
     for room in _load_affected(merge, Room, {PublicAlert: "room_id", Shelter: "room_id", Zone: "room_id"}):
         outdated.review_diverging_versions(room)
     propagate(merge)
@@ -190,20 +189,20 @@ def _repair_shelter(shelter: Shelter, *, is_contested: bool) -> None:
         publication.sync_fiche(shelter)
 
 
-def _repair_parties(merge: Merge) -> None:
+def _repair_cases(merge: Merge) -> None:
     """Compute statuses from the updates of both sides, and propose links between what each side listed."""
-    parties = list(_load_affected(merge, Party, {Party: "id", StatusUpdate: "party_id"}))
-    for party in parties:
+    cases = list(_load_affected(merge, Case, {Case: "id", StatusUpdate: "case_id"}))
+    for case in cases:
         # Each side may have linked it in another direction.
-        target = Party.objects.filter(pk=party.merged_into_id or 0).first()
+        target = Case.objects.filter(pk=case.merged_into_id or 0).first()
         if target is not None and target.merged_into_id is not None:
-            root_id = None if target.merged_into_id == party.pk else target.merged_into_id
-            Party.objects.filter(pk=party.pk).update(merged_into=root_id)
-    people_status.refresh(party.pk for party in parties)
-    new = {change.pk for change in merge.applied if change.model is Party and change.old is None}
-    unlinked = [each for each in parties if each.pk in new and not (each.similar_to_id or each.merged_into_id)]
-    for situation in Situation.objects.filter(pk__in={party.situation_id for party in unlinked}):
-        listing.propose_links(situation, [party for party in unlinked if party.situation_id == situation.pk])
+            root_id = None if target.merged_into_id == case.pk else target.merged_into_id
+            Case.objects.filter(pk=case.pk).update(merged_into=root_id)
+    cases_status.refresh(case.pk for case in cases)
+    new = {change.pk for change in merge.applied if change.model is Case and change.old is None}
+    unlinked = [each for each in cases if each.pk in new and not (each.similar_to_id or each.merged_into_id)]
+    for situation in Situation.objects.filter(pk__in={case.situation_id for case in unlinked}):
+        links.propose_links(situation, [case for case in unlinked if case.situation_id == situation.pk])
 
 
 def _archive_duplicate_shelter(site_shelter: Shelter, duplicate: Shelter) -> None:

@@ -8,12 +8,12 @@ from django.test import Client
 from django.urls import reverse
 from django.utils import translation
 
+from boucle.during.cases.actions import links
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts import display, named_shelters
 from boucle.during.crisis.alerts.actions import outdated
 from boucle.during.crisis.closure.actions import situation as closing
 from boucle.during.crisis.models import PublicAlert, Shelter
-from boucle.during.crisis.people.actions import listing
 from boucle.during.crisis.shelters import queries
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.zones import actions as zones_actions
@@ -51,7 +51,7 @@ def test_occupants_are_not_safe_until_they_are_transferred(crew, mayor):
 
 def test_campers_and_people_said_to_be_there_are_not_safe_either(crew, mayor):
     evacuate(crew)
-    listing.link(party=check_in(crew, "Morvan", 5), other=find(crew, "Camping"))
+    links.link(case=check_in(crew, "Morvan", 5), other=find(crew, "Camping"))
     say(mayor, find(crew, "Aimé"), "arrived", place="au gymnase")
     assert tally(crew).safe == 6
     evacuate(crew, "place Haute")

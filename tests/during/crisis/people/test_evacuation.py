@@ -5,8 +5,9 @@ from datetime import timedelta
 from django.test import Client
 from django.urls import reverse
 
+from boucle.during.cases.models import Case
 from boucle.during.crisis.board import debrief
-from boucle.during.crisis.models import DoorTeam, Party, PartyAccess
+from boucle.during.crisis.models import CaseAccess, DoorTeam
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.reports import figures
 from boucle.foundation.core import clock
@@ -21,9 +22,9 @@ from tests.roles import read_main
 PEOPLE = "Personnes à suivre"
 
 
-def say(client, party, status, **fields):
-    seen = party.status_at.isoformat() if party.status_at else ""
-    return client.post(url(party), {"status": status, "seen_at": seen, **fields}, follow=True)
+def say(client, case, status, **fields):
+    seen = case.status_at.isoformat() if case.status_at else ""
+    return client.post(url(case), {"status": status, "seen_at": seen, **fields}, follow=True)
 
 
 def give_streets(mayor, crew, name="Équipe 1"):
@@ -55,7 +56,7 @@ def test_an_open_item_says_the_need_and_the_next_step_and_names_the_person_to_lo
     board, felix = reverse("crisis:board", args=[crew.room.pk]), find(crew, "Félix")
     row = read_main(client_for(crew.press).get(board)).get("listitem", "Daumas").text
     assert row.startswith(f"{felix.get_status_display()} · {felix.name} · {felix.address}") and "véhicule" in row
-    assert felix.pk in crew.room.situation.party_accesses.get(user=crew.press).party_ids
+    assert felix.pk in crew.room.situation.case_accesses.get(user=crew.press).case_ids
     page = client_for(accounts.observer(crew.room.situation.territory)).get(board).text
     assert f"{felix.get_status_display()} · {felix.street}" in page and "Daumas" not in page
 
@@ -83,7 +84,7 @@ def test_a_team_marks_doors_without_an_account_and_corrects_itself_from_an_old_p
     for mark in ("unanswered", "refuses", "left"):
         assert phone.post(door, {"status": mark, "seen_at": ""}).status_code == 302
     assert find(crew, "1 Chemin").status == "left" and tally(crew).open_addresses == 3
-    assert PartyAccess.objects.filter(team="Équipe 1").exists()
+    assert CaseAccess.objects.filter(team="Équipe 1").exists()
     streets = mayor.get(reverse("crisis:door_streets", args=[crew.room.pk]))
     assert "5 sur 6" in read_main(streets).get("region", "Rues").text and 'class="dots is-success" d="M' in streets.text
     sheet = reverse("crisis:team_sheet", args=[crew.room.pk, DoorTeam.objects.get().pk])
@@ -144,7 +145,7 @@ def test_residents_give_their_news_once_and_never_clear_somebody_else(crew, mayo
     assert (tally(crew).self_declared, find(crew, "Aimé").status) == (2, "to_warn")
     assert resident.post(page, {"status": "transport"}).status_code == 422
     answer = resident.post(page, {"status": "transport", "phone": "0639", "size": "deux, et un chien"})
-    assert "urgent" in answer.text and Party.objects.latest("pk").status == "transport"
+    assert "urgent" in answer.text and Case.objects.latest("pk").status == "transport"
 
 
 def test_a_growing_zone_keeps_what_is_known_and_the_return_is_an_order(crew, mayor):
@@ -169,19 +170,19 @@ def test_a_call_for_help_from_a_door_counts_even_if_it_arrives_after_the_return(
 
 def test_names_are_for_members_are_logged_and_are_purged(crew, mayor):
     evacuate(crew)
-    party = find(crew, "Aimé")
-    assert client_for(crew.outsider).get(url(party)).status_code == 403
-    say(client_for(crew.phone), party, "left", note="Chez Berthe")
+    case = find(crew, "Aimé")
+    assert client_for(crew.outsider).get(url(case)).status_code == 403
+    say(client_for(crew.phone), case, "left", note="Chez Berthe")
     log = reverse("crisis:people_accesses", args=[crew.room.pk])
     assert "Telephone" in read_main(mayor.get(log)).text and client_for(crew.phone).get(log).status_code == 403
     Situation.objects.update(closed_at=clock.now(), closed_by=crew.mayor)
     with clock.freeze(clock.now() + timedelta(days=31)):
         erasure.purge_expired()
-    page = mayor.get(url(party)).text
+    page = mayor.get(url(case)).text
     assert "Feraud" not in page and "Berthe" not in page and tally(crew).evacuated == 1
 
 
 def test_an_exercise_lists_doors_and_sites_but_nobody_real(db):
     crew = town.build(is_exercise=True)
     evacuate(crew)
-    assert set(Party.objects.values_list("kind", flat=True)) == {"address", "site"}
+    assert set(Case.objects.values_list("kind", flat=True)) == {"address", "site"}

@@ -5,10 +5,12 @@ import pytest
 from boucle.before.town.records import types
 from boucle.before.town.records.actions import editing
 from boucle.before.town.records.sets import TownEntries
+from boucle.during.cases import queries
+from boucle.during.cases.actions import reports
+from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import AlertChannel
-from boucle.during.crisis.models import Party, Shelter
-from boucle.during.crisis.people import queries
-from boucle.during.crisis.people.actions import orders, reports, sources
+from boucle.during.crisis.models import Shelter
+from boucle.during.crisis.people.actions import orders, sources
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.head_counts import parse_head_count
 from boucle.during.crisis.subscribers import queries as subscribers_queries
@@ -35,8 +37,8 @@ def correct(crew, name, address, remarks=""):
 
 
 def describe(name):
-    party = Party.objects.filter(name=name).first()
-    return party and (party.status, party.instruction, party.is_unlocated, party.street)
+    case = Case.objects.filter(name=name).first()
+    return case and (case.status, case.instruction, case.is_unlocated, case.street)
 
 
 def test_somebody_registered_after_the_order_is_listed_at_once(crew):
@@ -71,7 +73,7 @@ def test_a_late_subscriber_is_listed_once_even_if_they_sign_up_twice(crew):
     subscriptions.enrol(details, user=crew.mayor)
     again = subscriptions._create_subscriber(details)
     subscriptions.confirm_code(subscriber=again, code=subscribers_queries.compute_code(again))
-    assert Party.objects.get(name="Noé").subscriber == again
+    assert Case.objects.get(name="Noé").key == f"subscriber:{again.pk}"
 
 
 def test_a_corrected_address_lists_somebody_and_never_unlists_them(crew):
@@ -80,7 +82,7 @@ def test_a_corrected_address_lists_somebody_and_never_unlists_them(crew):
     correct(crew, "Aimé Feraud", "2 rue des Tilleuls")
     assert describe("Paul Blanc") == ("to_warn", "leave", False, "Chemin de la Court")
     assert describe("Aimé Feraud") == ("to_warn", "leave", True, "rue des Tilleuls")
-    orders.remove_from_zone(party=town.find(crew, "Paul"), user=crew.mayor)
+    orders.remove_from_zone(case=town.find(crew, "Paul"), user=crew.mayor)
     correct(crew, "Paul Blanc", "5 chemin de la Court", "a un chien")
     assert describe("Paul Blanc")[1] == ""
 
@@ -139,7 +141,7 @@ def test_a_resident_is_asked_for_a_number_unless_they_need_help(crew, client):
     assert "en chiffres" in send("Ada", "left", "moi et ma mère (92 ans)").text and not describe("Ada")
     send("Bob", "left", "2 adultes et 1 enfant de 8 ans")
     send("Cy", "transport", "moi et ma mère (92 ans)")
-    bob, cy = (Party.objects.get(name=name) for name in ("Bob", "Cy"))
+    bob, cy = (Case.objects.get(name=name) for name in ("Bob", "Cy"))
     assert (bob.status, bob.headcount, cy.status, cy.headcount) == ("left", 3, "transport", 1)
     assert "8 ans" in bob.updates.get().note and "à vérifier" in cy.updates.get().note
 
@@ -184,9 +186,9 @@ def test_a_listed_site_follows_its_record_until_staff_count_it(crew):
         entry_set=stakes, entry=camp, user=crew.mayor, fields={"name": "Camping du Lac", "people": 250}
     )
     town.evacuate(crew, "route de Grimaud")
-    party = Party.objects.get(name__startswith="Camping")
-    assert (party.name, party.headcount) == ("Camping du Lac", 250)
+    case = Case.objects.get(name__startswith="Camping")
+    assert (case.name, case.headcount) == ("Camping du Lac", 250)
     counts = {"left": 10, "arrived": 0, "missing": 0}
-    reports.record_counts(site=party, expected=180, counts=counts, user=crew.mayor, seen_at=None)
+    reports.record_counts(site=case, expected=180, counts=counts, user=crew.mayor, seen_at=None)
     editing.update_entry(entry_set=stakes, entry=camp, user=crew.mayor, fields={"people": 300})
-    assert Party.objects.get(pk=party.pk).headcount == 180
+    assert Case.objects.get(pk=case.pk).headcount == 180

@@ -11,10 +11,11 @@ from django.urls import reverse
 from django.utils import translation
 
 from boucle.after.lessons.debrief import report
+from boucle.during.cases import queries
+from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.closure.queries import load_open_inventory
-from boucle.during.crisis.models import Household, Party, Shelter
-from boucle.during.crisis.people import queries
+from boucle.during.crisis.models import Household, Shelter
 from boucle.during.crisis.people.actions import orders
 from boucle.during.crisis.reports import figures
 from boucle.during.crisis.shelters.actions import opening, register
@@ -53,9 +54,9 @@ def test_an_empty_campsite_does_not_find_its_missing_camper(crew, mayor):
     evacuate(crew)
     mayor.post(url(find(crew, "Camping")), {"expected": 12, "left": 11, "arrived": 0, "missing": 1})
     say(mayor, find(crew, "Aimé"), "missing")
-    for party in (find(crew, "Camping"), find(crew, "Aimé")):
-        mark = {"status": "left", "seen_at": party.status_at.isoformat()}
-        Client().post(f"{give_streets(mayor, crew)}{party.pk}/", mark)
+    for case in (find(crew, "Camping"), find(crew, "Aimé")):
+        mark = {"status": "left", "seen_at": case.status_at.isoformat()}
+        Client().post(f"{give_streets(mayor, crew)}{case.pk}/", mark)
     say(mayor, find(crew, "Camping"), "left")
     assert tally(crew).count("missing") == 2
 
@@ -73,6 +74,7 @@ def test_a_shelter_inside_the_zone_is_an_emergency_and_nobody_is_sent_there(crew
 def test_news_reaches_both_crises_and_nobody_goes_home_into_the_other_ones_zone(crew, storm, mayor):
     first, second = evacuate(crew), evacuate(storm, "chemin de la Court")
     zones_actions.publish_zone(zone=first, user=crew.mayor)
+    assert find(storm, "Félix") == find(crew, "Félix")
     say(mayor, find(storm, "Félix"), "arrived", place="chez son fils")
     assert (find(crew, "Félix").status, find(crew, "Félix").place) == ("arrived", "chez son fils")
     zones_actions.end_zone(zone=first, user=crew.mayor)
@@ -86,7 +88,7 @@ def test_a_shared_shelter_tells_the_crisis_that_looks_for_somebody(crew, storm):
     evacuate(storm)
     for name in ("Aimé Feraud", "Zoé Inconnue"):
         check_in(crew, name)
-    assert [each.name for each in queries.select_parties(storm.room.situation).exclude(stay=None)] == ["Aimé Feraud"]
+    assert [each.name for each in queries.select_cases(storm.room.situation).exclude(stays=None)] == ["Aimé Feraud"]
     Situation.objects.filter(pk=crew.room.pk).update(closed_at=clock.now(), closed_by=crew.mayor)
     check_in(crew, "Léon Tardif")
     assert tally(crew).total == 2 and find(storm, "Tardif").status == "arrived"
@@ -111,8 +113,8 @@ def test_a_round_asks_for_news_of_evacuees_without_undoing_the_evacuation(crew, 
     evacuate(crew)
     say(mayor, find(crew, "Aimé"), "left", place="chez sa fille")
     mayor.post(reverse("crisis:round", args=[crew.room.pk]), {"is_for_all": whom})
-    party = find(crew, "Aimé")
-    assert (party.status, party.place, tally(crew).evacuated) == ("to_warn", "chez sa fille", 1)
+    case = find(crew, "Aimé")
+    assert (case.status, case.place, tally(crew).evacuated) == ("to_warn", "chez sa fille", 1)
 
 
 def test_a_second_crisis_starts_from_what_the_first_knows_and_a_site_is_not_its_households(crew, storm, mayor):
@@ -161,7 +163,8 @@ def test_a_residents_news_reaches_each_crisis_that_it_may_concern(crew, storm, c
     key = client.get(page).context["form"]["key"].value()
     for _attempt in range(2):
         client.post(page, {"key": key, "status": "transport", "name": name, "address": address})
-    assert [each.status for each in Party.objects.filter(key__startswith="self:")] == ["transport"] * crises
+    case = Case.objects.get(key__startswith="self:")
+    assert (case.status, queries.select_crises(case).count()) == ("transport", crises)
 
 
 def test_a_zone_evacuated_before_the_upgrade_is_listed_once(crew):
@@ -205,6 +208,6 @@ def test_an_english_session_stores_the_same_log_and_figures_as_a_french_one(crew
 def test_pages_follow_the_rank_across_people_and_addresses(crew, mayor):
     evacuate(crew)
     say(mayor, find(crew, "3 Chemin"), "help")
-    parties = queries.select_parties(crew.room.situation)
-    pages = [queries.list_ranked(crew.room.situation, parties, start, start + 3) for start in (0, 3, 6)]
-    assert [party for page in pages for party in page] == list(queries.rank(parties))
+    cases = queries.select_cases(crew.room.situation)
+    pages = [queries.list_ranked(crew.room.situation, cases, start, start + 3) for start in (0, 3, 6)]
+    assert [case for page in pages for case in page] == list(queries.rank(cases))

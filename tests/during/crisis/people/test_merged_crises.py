@@ -9,11 +9,12 @@ import pytest
 from django.urls import reverse
 
 from boucle.before.town.enums import Content
+from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts.queries import is_in_force
 from boucle.during.crisis.closure.actions import merge
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import Commitment, Household, Party, Resource, Room, Shelter, Signal
+from boucle.during.crisis.models import Commitment, Household, Resource, Room, Shelter, Signal
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.resources import actions as resources_actions
 from boucle.during.crisis.resources.queries import list_stocks
@@ -78,7 +79,7 @@ def test_people_and_planned_tasks_of_both_crises_are_counted_once(crew, twin, ma
     total = tally(crew).total
     merge_into(mayor, twin, crew)
     assert tally(crew).total == total
-    assert crew.room.situation.parties.get(name__contains="Aimé", merged_into=None).status == "missing"
+    assert crew.room.situation.held_cases.get(name__contains="Aimé", merged_into=None).status == "missing"
     assert crew.room.situation.tasks.open().filter(title="Barrer la route").count() == 1
 
 
@@ -132,7 +133,13 @@ def hand_back(*journal, since=None):
 def test_what_the_laptop_adds_to_a_crisis_merged_meanwhile_joins_the_one_that_remains(crew, twin, mayor):
     renamed = change_on_laptop(Signal, rooms.signal(twin.room, "Arbre").pk, title="Arbre sur la voie")
     merge_into(mayor, twin, crew)
-    late = Party.objects.create(situation=twin.room.situation, key="hand:1", kind="person", name="Katell")
+    late = Case.objects.create(
+        territory=twin.room.situation.territory,
+        situation=twin.room.situation,
+        key="hand:1",
+        kind="person",
+        name="Katell",
+    )
     entries.create_entry(room=twin.room, draft=entries.EntryDraft("Tardive", is_follow_up=True))
     for _exchange in range(2):
         hand_back(renamed)
@@ -142,10 +149,10 @@ def test_what_the_laptop_adds_to_a_crisis_merged_meanwhile_joins_the_one_that_re
 
 
 def test_a_household_that_left_on_one_side_is_not_counted_where_the_other_moved_it(crew):
-    party = check_in(crew, "Famille Hamon", 6)
-    left = change_on_laptop(Household, party.stay_id, left_at=clock.now())
+    case = check_in(crew, "Famille Hamon", 6)
+    left = change_on_laptop(Household, case.stays.get().pk, left_at=clock.now())
     gym = opening.open_shelter(room=crew.room, user=crew.mayor, draft=opening.ShelterDraft("Dojo"), form_key=uuid4())[0]
-    opening.close_shelter(shelter=party.stay.shelter, user=crew.mayor, destination=gym)
+    opening.close_shelter(shelter=case.stays.get().shelter, user=crew.mayor, destination=gym)
     hand_back(left)
     assert Shelter.objects.get(pk=gym.pk).occupancy == 0 and find(crew, "Hamon").status != "arrived"
 

@@ -10,10 +10,12 @@ from datetime import timedelta
 
 import pytest
 
-from boucle.during.crisis.enums import PartyStatus, StatusSource
-from boucle.during.crisis.models import Household, Party, Zone
-from boucle.during.crisis.people import engine, queries
-from boucle.during.crisis.people.actions import listing, orders, reports, status
+from boucle.during.cases import engine, queries
+from boucle.during.cases.actions import links, reports, status
+from boucle.during.cases.enums import CaseStatus, StatusSource
+from boucle.during.cases.models import Case
+from boucle.during.crisis.models import Household, Zone
+from boucle.during.crisis.people.actions import orders
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.core import clock
@@ -27,41 +29,39 @@ STEPS = 35
 class Crisis:
     def __init__(self, crew, seed):
         self.crew, self.rng, self.situation = crew, random.Random(seed), crew.room.situation
-        self.asked, self.heard, self.groups = {}, {}, {}  # by party id
+        self.asked, self.heard, self.groups = {}, {}, {}  # by case id
 
     def pick(self, **filters):
-        return self.rng.choice(list(queries.select_parties(self.situation).filter(**filters)) or [None])
+        return self.rng.choice(list(queries.select_cases(self.situation).filter(**filters)) or [None])
 
-    def ask(self, parties):
-        self.asked |= dict.fromkeys(parties.values_list("pk", flat=True), clock.now())
+    def ask(self, cases):
+        self.asked |= dict.fromkeys(cases.values_list("pk", flat=True), clock.now())
 
     def evacuate(self):
-        before = list(Party.objects.filter(instruction="leave").values_list("pk", flat=True))
+        before = list(Case.objects.filter(instruction="leave").values_list("pk", flat=True))
         town.evacuate(self.crew, *self.rng.sample(STREETS, self.rng.randint(1, 2)))
-        self.ask(Party.objects.filter(instruction="leave").exclude(pk__in=before))
+        self.ask(Case.objects.filter(instruction="leave").exclude(pk__in=before))
 
     def order_return(self):
         if zone := Zone.objects.filter(ended_at=None).first():
             zones_actions.end_zone(zone=zone, user=self.crew.mayor)
-            self.ask(zone.parties.filter(merged_into=None))
+            self.ask(zone.cases.filter(merged_into=None))
 
     def start_round(self):
         is_for_all = self.rng.random() < 0.5
         orders.start_round(room=self.crew.room, user=self.crew.mayor, is_for_all=is_for_all)
-        parties = Party.objects.filter(merged_into=None)
-        self.ask(parties if is_for_all else parties.filter(kind="person"))
+        cases = Case.objects.filter(merged_into=None)
+        self.ask(cases if is_for_all else cases.filter(kind="person"))
 
     def report(self):
         """Somebody says something, perhaps from an old page, perhaps on a phone that sends it hours later."""
-        if party := self.pick():
-            new = self.rng.choice([*PartyStatus.values, *engine.SAFE * 3])
-            said = reports.Report(
-                source=StatusSource.DOOR, status=new, seen_at=self.rng.choice([None, party.status_at])
-            )
+        if case := self.pick():
+            new = self.rng.choice([*CaseStatus.values, *engine.SAFE * 3])
+            said = reports.Report(source=StatusSource.DOOR, status=new, seen_at=self.rng.choice([None, case.status_at]))
             with clock.freeze(clock.now() - timedelta(hours=self.rng.choice([0, 0, 7]), seconds=1)):
-                reports.record(party=party, report=said)
+                reports.record(case=case, report=said)
                 if new in engine.SAFE:
-                    self.heard[party.pk] = max(self.heard.get(party.pk, clock.now()), clock.now())
+                    self.heard[case.pk] = max(self.heard.get(case.pk, clock.now()), clock.now())
 
     def count_site(self):
         if site := self.pick(kind="site"):
@@ -76,29 +76,38 @@ class Crisis:
     def check_out(self):
         if stay := Household.objects.filter(left_at=None).order_by("pk").first():
             register.set_presence(household=stay, user=self.crew.mayor, is_present=False)
-            self.heard[Party.objects.get(stay=stay).pk] = clock.now()
+            self.heard[stay.case_id] = clock.now()
 
     def link(self):
-        party, other = self.pick(kind="household"), self.pick(kind="person")
-        if party and other:
+        case, other = self.pick(kind="household"), self.pick(kind="person")
+        if case and other:
             with suppress(NotAllowedError):
-                listing.link(party=party, other=other)
-                self.groups |= {pk: other.pk for pk, root in self.groups.items() if root == party.pk}
-                self.groups[party.pk] = other.pk
+                links.link(case=case, other=other)
+                self.groups |= {pk: other.pk for pk, root in self.groups.items() if root == case.pk}
+                self.groups[case.pk] = other.pk
 
     def separate(self):
         if self.groups:
             pk = self.rng.choice(sorted(self.groups))
-            listing.separate(party=Party.objects.get(pk=self.groups.pop(pk)), other=Party.objects.get(pk=pk))
+            links.separate(case=Case.objects.get(pk=self.groups.pop(pk)), other=Case.objects.get(pk=pk))
 
     def run_worker(self):
         status.expire_statuses()
 
     def check(self):
-        rows, tally = queries.select_all(self.situation).select_related("stay"), town.tally(self.crew)
+        rows, tally = queries.select_all(self.situation), town.tally(self.crew)
         rows = list(rows.exclude(queries.IS_RELEASED))
+        stays = {stay.case_id: stay for stay in Household.objects.all()}
+        for row in rows:
+            row.stay = stays.get(row.pk)
         assert sum(tally.rows[tab] for tab in ("open", "known", "casualties")) == len(rows) - len(self.groups)
-        counted = tally.safe + tally.open_people + tally.to_tell + sum(tally.people[each] for each in engine.CASUALTIES)
+        counted = (
+            tally.safe
+            + tally.in_doubt
+            + tally.open_people
+            + tally.to_tell
+            + sum(tally.people[each] for each in engine.CASUALTIES)
+        )
         assert 0 <= tally.total - counted <= tally.people["warned"] and tally.open_people >= 0
         total, is_shelter_inside = 0, any(STREETS[-1] in zone.streets for zone in Zone.objects.filter(ended_at=None))
         for root in (row for row in rows if row.pk not in self.groups):

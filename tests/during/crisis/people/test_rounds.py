@@ -1,21 +1,17 @@
 """Good news grows old, and every source writes the same status."""
 
 from datetime import timedelta
-from importlib import import_module
-from types import SimpleNamespace
 
-from django.apps import apps
-from django.db import connection
 from django.urls import reverse
 
+from boucle.during.cases import tally as cases_tally
+from boucle.during.cases.actions import status
 from boucle.during.crisis import actions
-from boucle.during.crisis.models import Party
-from boucle.during.crisis.people import queries
-from boucle.during.crisis.people.actions import sources, status
+from boucle.during.crisis.people.actions import sources
 from boucle.during.mutual_aid.models import Callee
 from boucle.foundation.core import clock
 from tests.during.crisis.people.test_evacuation import read_figures, say
-from tests.during.crisis.people.town import check_in, evacuate, find, url
+from tests.during.crisis.people.town import evacuate, find, url
 from tests.factories import situations
 from tests.roles import read_main
 
@@ -42,7 +38,7 @@ def test_one_call_does_not_make_somebody_safe_for_a_week(crew, mayor):
 def test_calls_count_in_the_crisis_that_started_them(crew, mayor):
     newer = actions.get_or_create_room(situations.situation(crew.room.situation.territory, by=crew.mayor, name="Orage"))
     start_round(mayor, crew)
-    assert [queries.count_registered(room.situation)[1] for room in (crew.room, newer)] == [4, 0]
+    assert [cases_tally.count_registered(room.situation)[1] for room in (crew.room, newer)] == [4, 0]
 
 
 def test_a_campaigns_form_and_an_sms_write_the_same_status(crew, mayor):
@@ -63,35 +59,3 @@ def test_two_callers_get_different_people(crew, mayor):
     first = mayor.post(page).url
     mayor.force_login(crew.phone)
     assert mayor.post(page).url != first
-
-
-def test_existing_calls_and_registers_migrate_to_the_same_statuses(crew, mayor):
-    start_round(mayor, crew)
-    for name, outcomes in {"Aimé": ["again", "fine"], "Odile": ["emergency"], "Paul": ["fine", "visit"]}.items():
-        page = reverse("mutual_aid:one_call", args=[Callee.objects.get(contact__name__startswith=name).pk])
-        for outcome in outcomes:
-            mayor.post(page, {"outcome": outcome, "heard": "Sa fille passe ce soir"})
-    check_in(crew, "Paul Blanc", size=3, phone="06 39 98 00 04")
-    columns = (
-        "key",
-        "name_key",
-        "phones",
-        "status",
-        "place",
-        "headcount",
-        "evacuated",
-        "is_fragile",
-        "similar_to__key",
-    )
-    expected = set(Party.objects.values_list(*columns))
-    Party.objects.all().delete()
-    migration = import_module("boucle.during.crisis.migrations.0029_list_known_people")
-    migration.fill(apps, SimpleNamespace(connection=connection))
-    assert set(Party.objects.values_list(*columns)) == expected
-    status.refresh(Party.objects.values_list("pk", flat=True))
-    assert set(Party.objects.values_list(*columns)) == expected
-    assert list(find(crew, "Aimé").updates.values_list("status", "note")) == [
-        ("", "Sa fille passe ce soir"),
-        ("well", "Sa fille passe ce soir"),
-    ]
-    assert find(crew, "Aimé").expires_at

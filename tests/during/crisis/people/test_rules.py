@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 
-from boucle.during.crisis.people.engine.standing import Facts, Stay, compute_standing
+from boucle.during.cases.engine.standing import Facts, Stay, compute_standing
 
 NOON = datetime(2026, 7, 1, 12, tzinfo=UTC)
 

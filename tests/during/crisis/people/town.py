@@ -5,10 +5,12 @@ from uuid import uuid4
 from django.urls import reverse
 
 from boucle.before.town.enums import Content, StakeType
+from boucle.during.cases import queries
+from boucle.during.cases import tally as cases_tally
+from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import address_base
-from boucle.during.crisis.models import Party, Shelter
-from boucle.during.crisis.people import queries
+from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.mutual_aid.register import actions as register_actions
@@ -58,17 +60,17 @@ def evacuate(crew, *streets):
 def check_in(crew, name, size=1, phone=""):
     drafts = [register.HouseholdDraft(name, size, phone)]
     register.check_in(shelter=Shelter.objects.first(), user=crew.mayor, drafts=drafts, form_key=uuid4())
-    return Party.objects.latest("pk")
+    return Case.objects.latest("pk")
 
 
 def find(crew, text):
-    parties = queries.select_parties(crew.room.situation)
-    return parties.filter(name__contains=text).first() or parties.get(kind="address", address__startswith=text)
+    cases = queries.select_cases(crew.room.situation)
+    return cases.filter(name__contains=text).first() or cases.get(kind="address", address__startswith=text)
 
 
-def url(party, route="party"):
-    return reverse(f"crisis:{route}", args=[party.situation_id, party.pk])
+def url(case, route="party"):
+    return reverse(f"crisis:{route}", args=[case.situation_id, case.pk])
 
 
 def tally(crew):
-    return queries.count_parties(crew.room.situation)
+    return cases_tally.count_cases(crew.room.situation)

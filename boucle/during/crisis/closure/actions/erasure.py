@@ -1,14 +1,13 @@
-"""Erase callers, households and listed people. Dates, statuses and counts remain for the debrief."""
+"""Erase callers and households. Dates, statuses and counts remain for the debrief."""
 
 from datetime import timedelta
 
 from django.db import transaction
-from django.db.models import CharField, Q, QuerySet, Value
-from django.db.models.functions import Cast, Concat, StrIndex, Substr
+from django.db.models import Q, QuerySet
 
+from boucle.during.cases.rules import NAME_RETENTION, UNRESOLVED_RETENTION
 from boucle.during.crisis.enums import Origin
-from boucle.during.crisis.models import DoorTeam, Household, Message, Party, PartyAccess, RegisterAccess, Signal
-from boucle.during.crisis.rules import NAME_RETENTION
+from boucle.during.crisis.models import CaseAccess, DoorTeam, Household, Message, RegisterAccess, Signal
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals import queue
@@ -22,7 +21,6 @@ from boucle.foundation.personal_data.engine import MASK
 from boucle.foundation.sms.models import IncomingSms
 from boucle.foundation.tasks.models import Task
 
-UNRESOLVED_RETENTION = timedelta(days=730)  # of what nobody marked as dealt with, emergencies apart
 ACCESS_LOG_RETENTION = timedelta(days=365)
 
 
@@ -48,10 +46,6 @@ def match_expired_households() -> Q:
     return (has_left | is_played | Q(left_at__lt=clock.now() - UNRESOLVED_RETENTION)) & ~Q(name="")
 
 
-def match_expired_parties() -> Q:
-    return Q(situation__closed_at__lt=clock.now() - NAME_RETENTION) & ~Q(key__contains=":purged:")
-
-
 def erase_messages(messages: QuerySet[Message]) -> None:
     rows = list(messages.defer("photo"))
     texted = [each.external_id for each in rows if each.origin == Origin.SMS and each.external_id.isdigit()]
@@ -69,14 +63,6 @@ def erase_households(households: QuerySet[Household]) -> None:
     columns.blank(households)
 
 
-def erase_parties(parties: QuerySet[Party]) -> None:
-    origin = Substr("key", 1, StrIndex("key", Value(":")))
-    key = Concat(origin, Value("purged:"), Cast("pk", CharField()))
-    emptied = dict.fromkeys(("name", "name_key", "phones", "address", "street", "remarks", "place"), "")
-    unlinked = dict.fromkeys(("contact", "subscriber", "stay", "similar_to", "lat", "lon"))
-    parties.update(key=key, number=0, is_fragile=False, **emptied, **unlinked)
-
-
 def purge_withdrawn_reports() -> int:
     """Erase the old reports that left the room, and whatever still quotes a deleted one."""
     # A task that was open when its messages were erased has kept the address.
@@ -92,5 +78,5 @@ def purge_withdrawn_reports() -> int:
 def purge_access_logs() -> int:
     limit = clock.now() - ACCESS_LOG_RETENTION
     teams = DoorTeam.objects.filter(situation__closed_at__lt=clock.now() - NAME_RETENTION)
-    old = (teams, PartyAccess.objects.filter(at__lt=limit), RegisterAccess.objects.filter(at__lt=limit))
+    old = (teams, CaseAccess.objects.filter(at__lt=limit), RegisterAccess.objects.filter(at__lt=limit))
     return sum(rows.delete()[0] for rows in old)

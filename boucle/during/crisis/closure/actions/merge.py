@@ -9,13 +9,11 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.models import Activation
 from boucle.commons.moderation.actions import close
+from boucle.during.cases.actions import crises
 from boucle.during.crisis import actions, models
-from boucle.during.crisis.enums import PartyKind
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import LogEntry, LogFile, Party, Room
+from boucle.during.crisis.models import LogEntry, LogFile, Room
 from boucle.during.crisis.open_items.duplicate_crises import select_mergeable
-from boucle.during.crisis.people import queries as people_queries
-from boucle.during.crisis.people.actions import listing, status
 from boucle.during.initiatives.models import PendingProposal
 from boucle.during.mutual_aid.models import Campaign
 from boucle.foundation.accounts import rules as accounts_rules
@@ -34,7 +32,7 @@ OF_ROOM: tuple[Any, ...] = (
     *(models.FieldMember, models.Signal, models.Message, models.SimilarityKey, models.ResourceRequest),
     *(models.Shelter, models.PublicAlert, models.Zone, models.Resource, models.Commitment, models.Transfer),
 )
-OF_SITUATION: tuple[Any, ...] = (Task, Campaign, PendingProposal, models.Proposal, models.DoorTeam, models.PartyAccess)
+OF_SITUATION: tuple[Any, ...] = (Task, Campaign, PendingProposal, models.Proposal, models.DoorTeam, models.CaseAccess)
 
 
 @transaction.atomic
@@ -85,8 +83,7 @@ def move_late_reports() -> bool:
 def _move_everything(old: Room, kept: Room, user: User | None) -> None:
     _move_rows(old, kept, user)
     _copy_log(old, kept)
-    if old.situation.parties.exists():
-        _move_parties(old.situation, kept.situation)
+    crises.merge_lists(duplicate=old.situation, into=kept.situation)
     close.move_fiches(situation=old.situation, into=kept.situation)
 
 
@@ -144,23 +141,3 @@ def _copy_log(old: Room, kept: Room) -> None:
         live_actions.broadcast(kept.channel, what="line", line=line)
     kept.roles = list(dict.fromkeys([*kept.roles, *old.roles]))
     kept.save(update_fields=["last_line", "roles"])
-
-
-def _move_parties(duplicate: Situation, into: Situation) -> None:
-    """Somebody who is on both lists is counted once, with both histories."""
-    kept, moved = {each.key: each for each in into.parties.all()}, list(duplicate.parties.all())
-    addresses = set(duplicate.parties.filter(people_queries.IS_ADDRESS).values_list("pk", flat=True))
-    twins = {party: kept[party.key] for party in moved if party.key in kept}
-    for party in moved:
-        party.situation = into
-        if party in twins:
-            party.key = f"{party.key.partition(':')[0]}:merged:{party.pk}"
-            party.size *= party.kind != PartyKind.PERSON  # linked people are added up
-            party.merged_into_id = twins[party].pk if party.pk in addresses else party.merged_into_id
-    Party.objects.bulk_update(moved, ["situation", "key", "size", "merged_into"], batch_size=500)
-    for party, twin in twins.items():
-        if party.pk not in addresses:
-            listing.link(party=party, other=twin)
-    status.refresh(party.pk for party in moved)
-    single = (each for each in moved if each not in twins and each.pk not in addresses)
-    listing.propose_links(into, [each for each in single if not (each.similar_to_id or each.merged_into_id)])

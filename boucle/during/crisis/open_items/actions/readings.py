@@ -6,9 +6,9 @@ from dataclasses import replace
 from typing import Any
 
 from boucle.before.plans.activation.actions import activations
-from boucle.during.crisis.models import Party
+from boucle.during.cases.models import Case
 from boucle.during.crisis.open_items.ranking import RankedItem
-from boucle.during.crisis.people.actions import listing
+from boucle.during.crisis.people.actions import access
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.accounts.models import User
 
@@ -26,14 +26,14 @@ def name_people(rows: list[RankedItem], reader: User) -> list[RankedItem]:
     return [replace(row, person=row.item.person) for row in rows]
 
 
-def _log_parties(parties: list[Party], reader: User) -> None:
-    for situation in {party.situation for party in parties}:
-        own = [party for party in parties if party.situation_id == situation.pk]
-        listing.log_access(situation=situation, parties=own, user=reader)
+def _log_cases(cases: list[Case], reader: User) -> None:
+    for situation in {case.situation for case in cases}:
+        own = [case for case in cases if case.situation_id == situation.pk]
+        access.log_access(situation=situation, cases=own, user=reader)
 
 
 ACCESS_LOGS: dict[str, Callable[[list[Any], User], None]] = {
-    "party": _log_parties,
+    "party": _log_cases,
     "recipient": activations.log_reading,
     "welfare_call": register_actions.log_callees_read,
 }

@@ -7,10 +7,14 @@ from django.db import transaction
 
 from boucle.before.town.enums import EntryVerb
 from boucle.before.town.models import Stake
-from boucle.during.crisis.enums import StatusSource, ZoneKind
-from boucle.during.crisis.models import AlertSubscriber, Party, StatusUpdate, Zone
+from boucle.during.cases import queries
+from boucle.during.cases.actions import listing, status
+from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.models import AlertSubscriber, Zone
 from boucle.during.crisis.people import addresses
-from boucle.during.crisis.people.actions import listing, orders, residents, status
+from boucle.during.crisis.people.actions import orders, residents
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import clock, text
@@ -30,13 +34,13 @@ def _iter_orders(territory_id: int) -> Iterator[Impact]:
 
 @transaction.atomic
 def _order_unlisted(zone: Zone, found: Iterable[residents.Found]) -> None:
-    """Staff may have taken a listed party out of the zone, and an order must not put it back."""
+    """Staff may have taken a listed case out of the zone, and an order must not put it back."""
     drafts = list(found)
-    listed = Party.objects.filter(situation=zone.room_id, key__in=[draft.key for draft, _cannot_leave in drafts])
+    listed = queries.select_all(zone.room.situation).filter(key__in=[draft.key for draft, _cannot_leave in drafts])
     # One that another order could not place may be plainly inside this one.
     settled = set(listed.exclude(is_unlocated=True).values_list("key", flat=True))
     if new := [each for each in drafts if each[0].key not in settled]:
-        orders.order_parties(zone, new, [])
+        orders.order_cases(zone, new, [])
 
 
 def add_people(*, people: Sequence[RegisteredPerson], **kwargs: Any) -> None:
@@ -56,16 +60,19 @@ def follow_sites(*, entries: Sequence[Stake], verb: EntryVerb, changed: dict[str
 def _correct_site(site: Stake, changed: dict[str, list[str]]) -> None:
     """The record's head count holds until staff count the site's people themselves."""
     old_name, old_address = (changed.get(name, [getattr(site, name)])[0] for name in ("name", "address"))
-    listed = Party.objects.filter(match_containing(site.town_id, "situation__territory"), situation__closed_at=None)
-    for party in listed.filter(key=residents.build_site_key(old_name, old_address)).select_related("situation__room"):
-        draft = residents.build_site(party.situation.room, site, is_unlocated=party.is_unlocated)
+    is_here = match_containing(site.town_id)
+    listed = Case.objects.filter(match_containing(site.town_id, "situation__territory"), situation__closed_at=None)
+    for case in listed.filter(is_here, key=residents.build_site_key(old_name, old_address)).select_related(
+        "situation__room"
+    ):
+        draft = residents.build_site(case.situation.room, site, is_unlocated=case.is_unlocated)
         fields = {name: getattr(draft, name) for name in (*listing.IDENTITY, "lat", "lon")}
-        if not listed.filter(situation=party.situation_id, key=draft.key).exists():
+        if not listed.filter(situation=case.situation_id, key=draft.key).exists():
             fields["key"] = draft.key
-        if site.people and not party.updates.filter(counts__isnull=False).exists():
+        if site.people and not case.updates.filter(counts__isnull=False).exists():
             fields["size"] = draft.size
-        Party.objects.filter(pk=party.pk).update(**fields)
-        status.refresh([party.pk])
+        Case.objects.filter(pk=case.pk).update(**fields)
+        status.refresh([case.pk])
 
 
 def add_subscriber(*, subscriber: AlertSubscriber, **kwargs: Any) -> None:
@@ -77,33 +84,35 @@ def add_subscriber(*, subscriber: AlertSubscriber, **kwargs: Any) -> None:
 def _adopt_former_entry(subscriber: AlertSubscriber, zone: Zone) -> bool:
     """Signing up again replaces a subscription. Its household stays one entry, with its history."""
     keys = [f"subscriber:{pk}" for pk in subscriber.replaced.values_list("pk", flat=True)]
-    former = Party.objects.filter(situation=zone.room_id, key__in=keys).first()
+    former = queries.select_all(zone.room.situation).filter(key__in=keys).first()
     if former is None or text.tokenize(former.address) != text.tokenize(subscriber.address):
         return False
-    Party.objects.filter(pk=former.pk).update(subscriber=subscriber, key=f"subscriber:{subscriber.pk}")
+    Case.objects.filter(pk=former.pk).update(key=f"subscriber:{subscriber.pk}")
     return True
 
 
 def update_registered(*, instance: RegisteredPerson, created: bool, **kwargs: Any) -> None:
     """Follow a correction of the register. This receives `post_save`."""
-    parties = Party.objects.filter(contact=instance.contact_id, situation__closed_at=None)
-    for party in () if created else parties.select_related("situation__territory"):
-        draft = listing.build_registered(party.situation, instance.contact, instance.phones, instance.remarks)
-        has_moved = text.tokenize(draft.address) != text.tokenize(party.address)
-        Party.objects.filter(pk=party.pk).update(**{name: getattr(draft, name) for name in listing.IDENTITY})
+    cases = Case.objects.filter(contact=instance.contact_id, situation__closed_at=None)
+    for case in () if created else cases.select_related("situation__territory"):
+        draft = listing.build_registered(
+            case.situation, instance.contact, instance.phones, instance.remarks, instance.territory_id
+        )
+        has_moved = text.tokenize(draft.address) != text.tokenize(case.address)
+        Case.objects.filter(pk=case.pk).update(**{name: getattr(draft, name) for name in listing.IDENTITY})
         if has_moved:
-            party.address = draft.address
-            _follow_move(party, instance)
-        status.refresh([party.pk])
+            case.address = draft.address
+            _follow_move(case, instance)
+        status.refresh([case.pk])
 
 
-def _follow_move(party: Party, person: RegisteredPerson) -> None:
+def _follow_move(case: Case, person: RegisteredPerson) -> None:
     """A new address outside the zone takes nobody off the list: only a member does, with a reason."""
-    if party.is_evacuating:
-        addresses.StreetIndex.load(party.situation).place(party)
-        Party.objects.filter(pk=party.pk).update(street=party.street, number=party.number, is_unlocated=True)
+    if case.is_evacuating:
+        addresses.StreetIndex.load(case.situation).place(case)
+        Case.objects.filter(pk=case.pk).update(street=case.street, number=case.number, is_unlocated=True)
         note = site_gettext("The address was corrected in the register.")
-        status.add_updates([StatusUpdate(party=party, source=StatusSource.STAFF, at=clock.now(), note=note)])
-    for zone in addresses.select_evacuated_zones(party.situation):
-        if found := list(residents.iter_people(Impact(zone), [person])):
-            orders.order_parties(zone, found, [])
+        status.add_updates([StatusUpdate(case=case, source=StatusSource.STAFF, at=clock.now(), note=note)])
+    for impact in _iter_orders(person.territory_id):
+        if found := list(residents.iter_people(impact, [person])):
+            orders.order_cases(impact.zone, found, [])

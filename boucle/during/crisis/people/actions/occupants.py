@@ -3,12 +3,13 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+from boucle.during.cases import engine, queries
+from boucle.during.cases.actions import status
+from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts import named_shelters
 from boucle.during.crisis.alerts.actions import outdated
-from boucle.during.crisis.enums import StatusSource
-from boucle.during.crisis.models import Party, Room, Shelter
-from boucle.during.crisis.people import engine, queries
-from boucle.during.crisis.people.actions import status
+from boucle.during.crisis.models import Room, Shelter
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.actions import publication
 
@@ -21,7 +22,7 @@ def follow_shelters(room: Room) -> Iterator[None]:
     yield
     after = list(shelters.all()) if before else []
     for shelter in (each for each in after if each.is_evacuated != before.get(each.pk)):
-        present = Party.objects.filter(stay__shelter=shelter, stay__left_at=None, situation__closed_at=None)
+        present = Case.objects.filter(stays__shelter=shelter, stays__left_at=None, situation__closed_at=None)
         status.refresh(present.values_list("pk", flat=True))
         if shelter.is_evacuated:
             _ask_unregistered(room, shelter, after)
@@ -32,8 +33,8 @@ def follow_shelters(room: Room) -> Iterator[None]:
 def _ask_unregistered(room: Room, shelter: Shelter, shelters: list[Shelter]) -> None:
     """Ask again for news of those who were said to have gone there, but are not in its register."""
     lists = [room.situation, *queries.select_overlapping(room.situation)]
-    gone = Party.objects.filter(queries.IS_NAMED, situation__in=lists, status__in=engine.OUT, merged_into=None)
+    gone = Case.objects.filter(queries.IS_NAMED, situation__in=lists, status__in=engine.OUT, merged_into=None)
     gone = gone.exclude(source=StatusSource.SHELTER)
     places = set(gone.values_list("place", flat=True))
     there = [each for each in places if shelter in named_shelters.search(named_shelters.normalize(each), shelters)]
-    status.ask_again(parties=gone.filter(place__in=there), source=StatusSource.ROUND)
+    status.ask_again(cases=gone.filter(place__in=there), source=StatusSource.ROUND)

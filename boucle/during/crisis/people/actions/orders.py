@@ -7,12 +7,16 @@ from django.db import connection, transaction
 from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import gettext as _
 
+from boucle.during.cases import queries
+from boucle.during.cases.actions import listing, sharing, status
+from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.during.crisis import actions, rules
-from boucle.during.crisis.enums import Instruction, PartyKind, PartyStatus, StatusSource, ZoneKind
+from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import DoorTeam, Party, Room, Shelter, StatusUpdate, Zone
-from boucle.during.crisis.people import addresses, engine, queries
-from boucle.during.crisis.people.actions import listing, occupants, residents, status
+from boucle.during.crisis.models import DoorTeam, Room, Shelter, Zone
+from boucle.during.crisis.people import addresses
+from boucle.during.crisis.people.actions import occupants, residents
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters.queries import select_shelters
 from boucle.during.crisis.zones.impact import Impact
@@ -25,7 +29,7 @@ from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.queries import match_within
 
-ADDRESS_COLUMNS = ("key", "address", "street", "number", "lat", "lon")
+ADDRESS_COLUMNS = ("territory_id", "key", "address", "street", "number", "lat", "lon")
 
 
 @transaction.atomic
@@ -34,13 +38,16 @@ def order_evacuation(*, zone: Zone) -> None:
     room, impact = actions.lock_room(zone.room), Impact(zone)
     with occupants.follow_shelters(room):
         again = _list_addresses(zone, impact)
-        order_parties(zone, _build_named_parties(room, impact), again)
+        order_cases(zone, _build_named_cases(room, impact), again)
 
 
 def list_earlier_evacuations() -> int:
     """List the zones that a release without the list of people evacuated, and return their number."""
-    doors = Party.objects.filter(queries.IS_ADDRESS, situation=OuterRef("room"), key__startswith="address:")
-    zones = Zone.objects.filter(~Exists(doors), kind=ZoneKind.EVACUATED, ended_at=None, room__situation__closed_at=None)
+    doors = Case.objects.filter(queries.IS_ADDRESS, situation=OuterRef("room"), key__startswith="address:")
+    shared = Listing.objects.filter(situation=OuterRef("room"), is_ordered=True)
+    zones = Zone.objects.filter(
+        ~Exists(doors), ~Exists(shared), kind=ZoneKind.EVACUATED, ended_at=None, room__situation__closed_at=None
+    )
     if not zones.exists():
         return 0
     with transaction.atomic():  # a crisis with one zone listed is not looked at again
@@ -57,78 +64,69 @@ def place_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
     holders = [zone for zone in zones if shelter in _list_shelters(Impact(zone))]
     for zone in holders:
         with occupants.follow_shelters(zone.room):
-            order_parties(zone, [(_build_shelter(zone.room, shelter), True)], [])
+            order_cases(zone, [(_build_shelter(zone.room, shelter), True)], [])
     if zones and not holders:
-        for party in Party.objects.filter(situation__in=lists, key=f"shelter:{shelter.pk}").exclude(instruction=""):
-            remove_from_zone(party=party, user=user)
+        for case in Case.objects.filter(situation__in=lists, key=f"shelter:{shelter.pk}").exclude(instruction=""):
+            remove_from_zone(case=case, user=user)
 
 
-def order_parties(zone: Zone, found: list[residents.Found], again: list[int]) -> None:
+def order_cases(zone: Zone, found: list[residents.Found], again: list[int]) -> None:
     situation = zone.room.situation
     index = addresses.StreetIndex.load(situation)
     for draft, _cannot_leave in found:
         index.place(draft)
-    stored = listing.add_parties(situation=situation, drafts=[draft for draft, _cannot_leave in found])
-    roots = Party.objects.in_bulk({party.merged_into_id or party.pk for party in stored})
+    stored = listing.add_cases(situation=situation, drafts=[draft for draft, _cannot_leave in found])
+    roots = Case.objects.in_bulk({case.root_id for case in stored})
+    sharing.mark_ordered(situation=situation, case_ids=roots)
     ordered, stranded = {}, set()
-    for party, (draft, cannot_leave) in zip(stored, found, strict=True):
-        root = roots[party.merged_into_id or party.pk]
+    for case, (draft, cannot_leave) in zip(stored, found, strict=True):
+        root = roots[case.root_id]
         if root.is_evacuating and root.pk not in ordered and not (root.is_unlocated and not draft.is_unlocated):
             continue
         root.zone, root.instruction, root.is_unlocated = zone, Instruction.LEAVE, draft.is_unlocated
         root.street, root.number, ordered[root.pk] = draft.street, draft.number, root
         stranded |= {root.pk} if cannot_leave and not draft.is_unlocated else set()
     bulk_update(list(ordered.values()), ["zone", "instruction", "is_unlocated", "street", "number"])
-    for start in range(0, len(changed := [*again, *ordered]), status.CHUNK_SIZE):
-        parties = Party.objects.filter(pk__in=changed[start : start + status.CHUNK_SIZE])
-        parties.update(zone=zone, instruction=Instruction.LEAVE)
-        status.ask_again(parties=parties, source=StatusSource.ORDER)
-    _inherit_news(zone)
-    waiting = Party.objects.filter(pk__in=stranded, status=PartyStatus.TO_WARN)
+    for chunk in status.iter_chunks([*again, *ordered]):
+        cases = Case.objects.filter(pk__in=chunk)
+        cases.update(zone=zone, instruction=Instruction.LEAVE)
+        status.ask_again(cases=cases, source=StatusSource.ORDER)
+    waiting = Case.objects.filter(pk__in=stranded, status=CaseStatus.TO_WARN)
     note = site_gettext("Presumed unable to leave alone.")
-    presumed = {"status": PartyStatus.TRANSPORT, "source": StatusSource.ORDER, "at": clock.now()}
-    status.add_updates([StatusUpdate(party=party, note=note, **presumed) for party in waiting])
+    presumed = {"status": CaseStatus.TRANSPORT, "source": StatusSource.ORDER, "at": clock.now()}
+    status.add_updates([StatusUpdate(case=case, note=note, **presumed) for case in waiting])
     status.announce(situation.pk)
 
 
-def _inherit_news(zone: Zone) -> None:
-    """Copy what overlapping crises already know of the zone's parties: who has evacuated, and who is in difficulty."""
-    is_known = Q(status__in=engine.GRAVITY) | Q(status__in=engine.OUT, instruction=Instruction.LEAVE)
-    elsewhere = Party.objects.filter(situation__in=queries.select_overlapping(zone.room.situation))
-    twins = (
-        elsewhere.filter(is_known | Q(counts__isnull=False)).exclude(source=StatusSource.ORDER).exclude(status_at=None)
-    )
-    by_key = {twin.key: twin for twin in twins.filter(stay=None).select_related("situation")}
-    updates = []
-    for party in zone.parties.filter(status_at=None, key__in=twins.values("key")) if by_key else ():
-        if (twin := by_key.get(party.key)) and twin.status_at:
-            Party.objects.filter(pk=party.pk).update(size=twin.size, since=twin.since)
-            source = StatusSource.STAFF if twin.source in ("", StatusSource.SHELTER) else twin.source
-            known = {"status": twin.status, "at": twin.status_at, "place": twin.place, "counts": twin.counts}
-            note = site_gettext("Known from the crisis “%(name)s”.") % {"name": twin.situation.name}
-            updates.append(StatusUpdate(party=party, source=source, note=note, **known))
-    status.add_updates(updates)
-
-
 def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
-    """Insert the zone's new addresses, and return the ids of those that were listed without an order to leave."""
-    rows = {}
-    for house in impact.list_houses():
-        rows[f"address:{house.address}"] = (house.address, house.street, house.number, house.lat, house.lon)
-    listed = zone.room.situation.parties.filter(queries.IS_ADDRESS).values_list("key", "pk", "instruction")
-    again = [pk for key, pk, instruction in listed if rows.pop(key, None) and instruction != Instruction.LEAVE]
+    """List the zone's addresses, and return the ids of those that were known without an order to leave."""
+    situation, houses = zone.room.situation, impact.list_houses()
+    rows = {
+        (each.territory_id, each.key): (each.address, each.street, each.number, each.lat, each.lon) for each in houses
+    }
+    # Earlier releases filed a group's doors under the group, with the commune's name in their key.
+    former_keys = {
+        (situation.territory_id, f"address:{each.address}"): (each.territory_id, each.key) for each in houses
+    }
+    known = queries.select_current(situation).filter(queries.IS_ADDRESS)
+    found = {}
+    for pk, instruction, place, key in known.values_list("pk", "instruction", "territory", "key"):
+        if rows.pop(former_keys.get((place, key), (place, key)), None):
+            found[pk] = instruction
+    sharing.share(situation=situation, case_ids=found)
+    sharing.mark_ordered(situation=situation, case_ids=found)
     # Tuples, because a zone may have 20,000 addresses.
-    blank = Party(situation_id=zone.room_id, kind=PartyKind.ADDRESS.value, size=0, headcount=0, zone=zone)
-    blank.instruction, blank.status = Instruction.LEAVE.value, PartyStatus.TO_WARN.value
+    blank = Case(situation_id=zone.room_id, kind=CaseKind.ADDRESS.value, size=0, headcount=0, zone=zone)
+    blank.instruction, blank.status = Instruction.LEAVE.value, CaseStatus.TO_WARN.value
     blank.since = connection.ops.adapt_datetimefield_value(clock.now())
-    fields = [each for each in Party._meta.concrete_fields if each.name not in ("id", *ADDRESS_COLUMNS)]
+    fields = [each for each in Case._meta.concrete_fields if each.attname not in ("id", *ADDRESS_COLUMNS)]
     shared = {str(each.column): value for each in fields if (value := getattr(blank, each.attname)) is not None}
     values = tuple(shared.values())
-    insert_rows(Party, [*ADDRESS_COLUMNS, *shared], [(key, *row, *values) for key, row in rows.items()])
-    return again
+    insert_rows(Case, [*ADDRESS_COLUMNS, *shared], [(*key, *row, *values) for key, row in rows.items()])
+    return [pk for pk, instruction in found.items() if instruction != Instruction.LEAVE]
 
 
-def _build_named_parties(room: Room, impact: Impact) -> list[residents.Found]:
+def _build_named_cases(room: Room, impact: Impact) -> list[residents.Found]:
     return [
         *residents.iter_sites(impact, impact.select_sites()),
         *((_build_shelter(room, shelter), True) for shelter in _list_shelters(impact)),
@@ -142,11 +140,13 @@ def _list_shelters(impact: Impact) -> list[Shelter]:
     return [each for each in shelters if impact.contains_place(each.address, each.territory_id, each.lat, each.lon)]
 
 
-def _build_shelter(room: Room, shelter: Shelter) -> Party:
+def _build_shelter(room: Room, shelter: Shelter) -> Case:
     """Its occupants are listed already. The entry makes staff move them, and stops others from being sent there."""
     remarks = site_gettext("This shelter is inside the zone. Close it, and transfer its occupants.")
     identity = listing.describe(room.situation, shelter.name, [shelter.phone], shelter.address, remarks)
-    return Party(key=f"shelter:{shelter.pk}", kind=PartyKind.ADDRESS, size=0, **identity)
+    return Case(
+        key=f"shelter:{shelter.pk}", kind=CaseKind.ADDRESS, territory_id=shelter.territory_id, size=0, **identity
+    )
 
 
 @transaction.atomic
@@ -156,50 +156,55 @@ def order_return(*, zone: Zone) -> bool:
     Those whom another zone holds, in any crisis, pass to that zone. Return whether there are any.
     """
     situation, now, impact = zone.room.situation, clock.now(), Impact(zone)
-    stays = situation.parties.filter(instruction="", merged_into=None).exclude(stay=None).exclude(address="")
+    stays = queries.select_cases(situation).filter(instruction="", key__startswith="stay:").exclude(address="")
     from_zone = [each.pk for each in stays if impact.contains_address(each.address, situation.territory)]
-    situation.parties.filter(pk__in=from_zone).update(zone=zone, instruction=Instruction.LEAVE)
+    Case.objects.filter(pk__in=from_zone).update(zone=zone, instruction=Instruction.LEAVE)
+    sharing.mark_ordered(situation=situation, case_ids=from_zone)
     lists = [situation, *queries.select_overlapping(situation)]
     others = [other for each in lists for other in addresses.select_evacuated_zones(each) if other != zone]
-    held = [_pass_parties(zone, other) for other in others]
+    held = [_pass_cases(zone, other) for other in others]
     with occupants.follow_shelters(zone.room):
-        zone.parties.update(instruction=Instruction.RETURN)
-    lapsed = Q(status=PartyStatus.REFUSES) | Q(status=PartyStatus.TRANSPORT, source=StatusSource.ORDER)
-    lifted = {"status": PartyStatus.TO_WARN, "source": StatusSource.ORDER, "at": now}
-    parties = zone.parties.filter(merged_into=None)
-    ended = [StatusUpdate(party=each, seen_at=each.status_at, **lifted) for each in parties.filter(lapsed)]
-    status.ask_again(parties=parties.exclude(lapsed | queries.IS_ADDRESS), source=StatusSource.ORDER)
+        zone.cases.filter(continued_as=None).update(instruction=Instruction.RETURN)
+    lapsed = Q(status=CaseStatus.REFUSES) | Q(status=CaseStatus.TRANSPORT, source=StatusSource.ORDER)
+    lifted = {"status": CaseStatus.TO_WARN, "source": StatusSource.ORDER, "at": now}
+    cases = zone.cases.filter(merged_into=None, continued_as=None)
+    ended = [StatusUpdate(case=each, seen_at=each.status_at, **lifted) for each in cases.filter(lapsed)]
+    status.ask_again(cases=cases.exclude(lapsed | queries.IS_ADDRESS), source=StatusSource.ORDER)
     status.add_updates(ended)
     status.announce(situation.pk)
     return any(held)
 
 
-def _pass_parties(zone: Zone, other: Zone) -> int:
-    impact, territory = Impact(other), zone.room.situation.territory
-    keys = {f"address:{house.address}" for house in impact.list_houses()}
-    keys |= {f"shelter:{shelter.pk}" for shelter in _list_shelters(impact)}
+def _pass_cases(zone: Zone, other: Zone) -> int:
+    impact = Impact(other)
+    houses = impact.list_houses()
+    keys = {(house.territory_id, house.key) for house in houses}
+    keys |= {(impact.territory.pk, f"address:{house.address}") for house in houses}  # as earlier releases filed them
+    shelters = {f"shelter:{shelter.pk}" for shelter in _list_shelters(impact)}
     held = [
-        party
-        for party in zone.parties.all()
-        if party.key in keys or (party.kind != PartyKind.ADDRESS and impact.contains_address(party.address, territory))
+        case
+        for case in zone.cases.filter(continued_as=None).prefetch_related("territory")
+        if (case.territory_id, case.key) in keys
+        or case.key in shelters
+        or (case.kind != CaseKind.ADDRESS and impact.contains_address(case.address, case.territory))
     ]
-    for party in held:
-        party.zone = other
+    for case in held:
+        case.zone = other
     bulk_update(held, ["zone"])
+    sharing.share(situation=other.room.situation, case_ids=[case.root_id for case in held])
+    sharing.mark_ordered(situation=other.room.situation, case_ids=[case.pk for case in held])
     return len(held)
 
 
 @transaction.atomic
-def remove_from_zone(*, party: Party, user: User) -> None:
-    """Record that a party's address is outside the zone, so that the order does not concern it."""
-    with occupants.follow_shelters(party.situation.room):
-        Party.objects.filter(queries.match_group(party)).update(
-            zone=None, instruction="", is_unlocated=False, street=""
-        )
-    update = StatusUpdate(party=party, source=StatusSource.STAFF, user=user, at=clock.now())
+def remove_from_zone(*, case: Case, user: User) -> None:
+    """Record that a case's address is outside the zone, so that the order does not concern it."""
+    with occupants.follow_shelters(case.situation.room):
+        Case.objects.filter(queries.match_group(case)).update(zone=None, instruction="", is_unlocated=False, street="")
+    update = StatusUpdate(case=case, source=StatusSource.STAFF, user=user, at=clock.now())
     update.note = site_gettext("The address is outside the zone.")
-    if (party.status, party.source) == (PartyStatus.TRANSPORT, StatusSource.ORDER):
-        update.status, update.seen_at = PartyStatus.TO_WARN, party.status_at
+    if (case.status, case.source) == (CaseStatus.TRANSPORT, StatusSource.ORDER):
+        update.status, update.seen_at = CaseStatus.TO_WARN, case.status_at
     status.add_updates([update])
 
 
@@ -211,10 +216,8 @@ def start_round(
     rules.check_operate(room, user)
     situation = _lock_open_room(room).situation
     Room.objects.filter(pk=room.pk).update(round_hours=hours or room.round_hours)
-    parties = queries.select_parties(situation)
-    status.ask_again(
-        parties=parties if is_for_all else parties.filter(kind=PartyKind.PERSON), source=StatusSource.ROUND
-    )
+    cases = queries.select_cases(situation)
+    status.ask_again(cases=cases if is_for_all else cases.filter(kind=CaseKind.PERSON), source=StatusSource.ROUND)
     running = Callee.objects.filter(campaign__situation=situation, campaign__ended_at=None)
     register = RegisteredPerson.objects.filter(match_within([situation.territory_id], "territory"))
     people = [] if is_exercise(room) else list(register.exclude(contact__in=running.values("contact")))
@@ -227,7 +230,7 @@ def start_round(
             people=people,
             situation=situation,
         )
-    elif not parties.exists():
+    elif not cases.exists():
         raise NotAllowedError(_("Nobody is on the list, and the register of vulnerable people is empty."))
     else:
         entries.create_entry(

@@ -4,21 +4,24 @@ from collections.abc import Iterable, Iterator
 
 from boucle.before.town.enums import NEVER_OPEN_STAKES, StakeType
 from boucle.before.town.models import Stake
-from boucle.during.crisis.enums import AlertChannel, PartyKind
-from boucle.during.crisis.models import AlertSubscriber, Party, Room
-from boucle.during.crisis.people import engine
-from boucle.during.crisis.people.actions import listing
+from boucle.during.cases import engine
+from boucle.during.cases.actions import listing
+from boucle.during.cases.enums import CaseKind
+from boucle.during.cases.models import Case
+from boucle.during.crisis.enums import AlertChannel
+from boucle.during.crisis.models import AlertSubscriber, Room
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import text
+from boucle.foundation.situations.models import Situation
 
 CARE_SITES = (StakeType.CARE, StakeType.HOSPITAL, StakeType.VULNERABLE)  # their people cannot leave alone
 OCCUPIED_SITES = (*CARE_SITES, StakeType.SCHOOL, StakeType.CAMP, StakeType.CROWD)
 
 BY_PHONE = (AlertChannel.SMS, AlertChannel.CALL)
 
-Found = tuple[Party, bool]  # a draft, and whether it cannot leave alone
+Found = tuple[Case, bool]  # a draft, and whether it cannot leave alone
 
 
 def iter_sites(impact: Impact, sites: Iterable[Stake]) -> Iterator[Found]:
@@ -35,7 +38,9 @@ def iter_people(impact: Impact, people: Iterable[RegisteredPerson]) -> Iterator[
     room = impact.zone.room
     for person in () if is_exercise(room) else people:
         if (verdict := impact.contains_address(person.contact.street, person.territory)) is not False:
-            draft = listing.build_registered(room.situation, person.contact, person.phones, person.remarks)
+            draft = listing.build_registered(
+                room.situation, person.contact, person.phones, person.remarks, person.territory_id
+            )
             draft.is_unlocated = verdict is None
             yield draft, _cannot_leave_alone(draft) or not person.phones
 
@@ -44,10 +49,24 @@ def iter_subscribers(impact: Impact, subscribers: Iterable[AlertSubscriber]) -> 
     room = impact.zone.room
     for subscriber in () if is_exercise(room) else subscribers:
         if (verdict := impact.judge_subscriber(subscriber)) is not False:
-            draft = listing.build_subscriber(room.situation, subscriber)
+            draft = build_subscriber(room.situation, subscriber)
             draft.is_unlocated = verdict is None
             if draft.phones or (draft.name and not _has_phone_too(subscriber)):
                 yield draft, _cannot_leave_alone(draft)
+
+
+def build_subscriber(situation: Situation, subscriber: AlertSubscriber) -> Case:
+    numbers = [subscriber.destination] * (subscriber.channel in (AlertChannel.SMS, AlertChannel.CALL))
+    numbers += subscriber.other_numbers
+    identity = listing.describe(situation, subscriber.name, numbers, subscriber.address, subscriber.remarks)
+    point = {"lat": subscriber.lat, "lon": subscriber.lon}
+    return Case(
+        key=f"subscriber:{subscriber.pk}",
+        kind=CaseKind.HOUSEHOLD,
+        territory_id=subscriber.territory_id,
+        **point,
+        **identity,
+    )
 
 
 def _has_phone_too(subscriber: AlertSubscriber) -> bool:
@@ -61,13 +80,13 @@ def build_site_key(name: str, address: str) -> str:
     return f"site:{text.fold(f'{name} {address}')}"[:240]
 
 
-def build_site(room: Room, site: Stake, *, is_unlocated: bool) -> Party:
+def build_site(room: Room, site: Stake, *, is_unlocated: bool) -> Case:
     numbers = [site.contact.phone] if site.contact and not is_exercise(room) else []
     identity = listing.describe(room.situation, site.name, numbers, site.address, site.need)
     key = build_site_key(site.name, site.address)
     place = {"lat": site.lat, "lon": site.lon, "is_unlocated": is_unlocated}
-    return Party(key=key, kind=PartyKind.SITE, size=site.people or 1, **place, **identity)
+    return Case(key=key, kind=CaseKind.SITE, territory_id=site.town_id, size=site.people or 1, **place, **identity)
 
 
-def _cannot_leave_alone(party: Party) -> bool:
-    return party.is_fragile or bool(engine.CANNOT_LEAVE_ALONE.search(text.fold(party.remarks)))
+def _cannot_leave_alone(case: Case) -> bool:
+    return case.is_fragile or bool(engine.CANNOT_LEAVE_ALONE.search(text.fold(case.remarks)))

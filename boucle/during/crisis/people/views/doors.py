@@ -14,10 +14,12 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_http_methods, require_safe
 
-from boucle.during.crisis.enums import StatusSource
+from boucle.during.cases import queries
+from boucle.during.cases.actions import reports
+from boucle.during.cases.enums import StatusSource
 from boucle.during.crisis.models import DoorTeam
-from boucle.during.crisis.people import addresses, display, maps, queries
-from boucle.during.crisis.people.actions import listing, orders, reports
+from boucle.during.crisis.people import addresses, display, maps
+from boucle.during.crisis.people.actions import access, orders
 from boucle.during.crisis.people.forms import StatusForm, TeamForm
 from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.views import get_room_context, render_room, room_view
@@ -65,7 +67,7 @@ def team_sheet(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
         orders.dismiss_team(team=team)
         return redirect("crisis:door_streets", number)
     doors = list(queries.select_doors(situation, team.streets).filter(queries.IS_OPEN))
-    listing.log_access(situation=situation, parties=doors, user=ctx.user)
+    access.log_access(situation=situation, cases=doors, user=ctx.user)
     context = {
         "team": team,
         "link": request.build_absolute_uri(reverse("crisis:doors", args=[team.pk, team.link_key])),
@@ -86,7 +88,7 @@ def door_list(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
     streets = queries.list_streets(team.situation, team.streets)
     street = next((each for each in streets if each["street"] == request.GET.get("street")), next(iter(streets), None))
     doors = list(queries.select_doors(team.situation, [street["street"]])) if street else []
-    listing.log_access(situation=team.situation, parties=doors, user=None, team=team.name)
+    access.log_access(situation=team.situation, cases=doors, user=None, team=team.name)
     for each in streets:
         each["url"] = f"{request.path}?{urlencode({'street': each['street']})}"
         each["is_current"] = each is street
@@ -107,17 +109,17 @@ def door_detail(request: HttpRequest, pk: int, key: str, door: int) -> HttpRespo
     team = _find_team(request, pk, key)
     if team is None:
         return _render_closed(request)
-    party = get_object_or_404(queries.select_all(team.situation).exclude(street=""), pk=door)
+    case = get_object_or_404(queries.select_all(team.situation).exclude(street=""), pk=door)
     form = StatusForm(form_actions.get_post_data(request))
     back = reverse("crisis:doors", args=[pk, key])
-    back += f"?{urlencode({'street': party.street})}#door-{party.pk}"
+    back += f"?{urlencode({'street': case.street})}#door-{case.pk}"
     if form.is_valid():
-        reports.record(party=party, report=form.build_report(source=StatusSource.DOOR, team=team.name))
+        reports.record(case=case, report=form.build_report(source=StatusSource.DOOR, team=team.name))
         return redirect(back)
-    if party.street not in team.streets:
+    if case.street not in team.streets:
         return redirect(back)
-    listing.log_access(situation=team.situation, parties=[party], user=None, team=team.name)
-    context = {"form": form, "row": display.Row(party), "party": party, "back": back}
+    access.log_access(situation=team.situation, cases=[case], user=None, team=team.name)
+    context = {"form": form, "row": display.Row(case), "case": case, "back": back}
     return _render(request, "crisis/people/door.html", team, context, form_actions.get_form_status(form))
 
 

@@ -12,14 +12,18 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext_lazy
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from boucle.during.cases import queries
+from boucle.during.cases import tally as cases_tally
+from boucle.during.cases.actions import reports
+from boucle.during.cases.enums import CaseStatus, StatusSource
+from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts import evacuations
 from boucle.during.crisis.alerts import queries as alerts_queries
-from boucle.during.crisis.enums import PartyStatus, StatusSource
-from boucle.during.crisis.models import Party, Zone
-from boucle.during.crisis.people import addresses, figures, queries
-from boucle.during.crisis.people.actions import calls, listing, orders, reports
+from boucle.during.crisis.models import Zone
+from boucle.during.crisis.people import addresses, figures
+from boucle.during.crisis.people.actions import access, calls, new_cases, orders
 from boucle.during.crisis.people.display import Row
-from boucle.during.crisis.people.forms import PartyForm, RoundForm
+from boucle.during.crisis.people.forms import CaseForm, RoundForm
 from boucle.during.crisis.shelters.forms import SearchForm
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
@@ -43,22 +47,16 @@ def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """List who is not accounted for, gravest first. A search is posted, so that no name appears in a URL."""
     ctx = get_room_context(request, number)
     situation, search = ctx.room.situation, SearchForm(form_actions.get_post_data(request))
-    tally = queries.count_parties(situation)
+    tally = cases_tally.count_cases(situation)
     context: dict[str, Any] = {"tally": tally, "search": search, "safe": figures.describe_safe(tally)}
     context["unannounced"] = _list_unannounced(ctx)
     context["figures"] = figures.list_open_figures(ctx.room, tally)
     if search.is_valid():
-        found = [
-            party
-            for each in queries.list_searched_situations(situation)
-            for party in queries.search(each, search.cleaned_data["query"]).select_related("situation")[:PAGE_SIZE]
-        ]
+        found = list(queries.search(situation, search.cleaned_data["query"]).select_related("situation")[:PAGE_SIZE])
     else:
         context |= _build_page(request, ctx, tally)
         found = list(context["page"])
-    for each in {party.situation_id for party in found}:
-        shown = [party for party in found if party.situation_id == each]
-        listing.log_access(situation=situation if each == number else shown[0].situation, parties=shown, user=ctx.user)
+    access.log_access(situation=situation, cases=found, user=ctx.user)
     context["tabs"] = [
         (label, f"?show={name}", tally.rows[name], name == context.get("tab"))
         for name, label in TAB_LABELS.items()
@@ -74,16 +72,16 @@ def _list_unannounced(ctx: RoomContext) -> list[Zone]:
     return [zone for zone in zones if not evacuations.is_announced(zone, alerts)]
 
 
-def _build_page(request: HttpRequest, ctx: RoomContext, tally: queries.Tally) -> dict[str, Any]:
+def _build_page(request: HttpRequest, ctx: RoomContext, tally: cases_tally.Tally) -> dict[str, Any]:
     tab, street = request.GET.get("show", ""), request.GET.get("street", "").replace("\x00", "")
     tab = tab if tab in queries.TABS else "open" if tally.rows["open"] else "known"
-    parties = queries.select_parties(ctx.room.situation)
-    parties = parties.filter(street=street) if street else parties.filter(queries.TABS[tab])
-    paginator = Paginator(parties, PAGE_SIZE)
+    cases = queries.select_cases(ctx.room.situation)
+    cases = cases.filter(street=street) if street else cases.filter(queries.TABS[tab])
+    paginator = Paginator(cases, PAGE_SIZE)
     if not street:
         paginator.count = tally.rows[tab]  # already counted
     page = paginator.get_page(request.GET.get("page"))
-    page.object_list = queries.list_ranked(ctx.room.situation, parties, (page.number - 1) * PAGE_SIZE, page.end_index())
+    page.object_list = queries.list_ranked(ctx.room.situation, cases, (page.number - 1) * PAGE_SIZE, page.end_index())
     return {"tab": "" if street else tab, "street": street, "page": page}
 
 
@@ -95,31 +93,31 @@ def next_call(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def redirect_to_next_call(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
-    if party := calls.claim_next_call(room=ctx.room, user=ctx.user):
-        return redirect(f"{reverse('crisis:party', args=[ctx.room.pk, party.pk])}?calling=1")
+    if case := calls.claim_next_call(room=ctx.room, user=ctx.user):
+        return redirect(f"{reverse('crisis:party', args=[ctx.room.pk, case.pk])}?calling=1")
     messages.info(request, _("No call is due right now. Check the list below for visits and later calls."))
     return redirect("crisis:people", ctx.room.pk)
 
 
 @require_http_methods(FORM_METHODS)
 @room_view
-def add_party(request: HttpRequest, number: int) -> HttpResponseBase:
+def add_case(request: HttpRequest, number: int) -> HttpResponseBase:
     """Add a person, a household or a site to the list, such as somebody whom a relative is looking for."""
     ctx = get_room_context(request, number)
 
-    def save(data: dict[str, Any]) -> Party:
-        draft = reports.PartyDraft(**{name: data[name] for name in ("kind", "name", "size", "phone", "address")})
+    def save(data: dict[str, Any]) -> Case:
+        draft = new_cases.CaseDraft(**{name: data[name] for name in ("kind", "name", "size", "phone", "address")})
         reported = {name: data[name] for name in ("status", "place", "note")}
         report = reports.Report(source=StatusSource.STAFF, user=ctx.user, **reported)
-        return reports.add_party(situation=ctx.room.situation, draft=draft, report=report, form_key=data["form_key"])
+        return new_cases.add_case(situation=ctx.room.situation, draft=draft, report=report, form_key=data["form_key"])
 
     return form_actions.form_page(
         request,
-        PartyForm,
+        CaseForm,
         title=_("Add to the list of people"),
         save=save,
-        next_url=lambda party: reverse("crisis:party", args=[number, party.pk]),
-        form_options={"initial": {"status": PartyStatus.MISSING} if "missing" in request.GET else {}},
+        next_url=lambda case: reverse("crisis:party", args=[number, case.pk]),
+        form_options={"initial": {"status": CaseStatus.MISSING} if "missing" in request.GET else {}},
         submit_label=_("Add"),
         cancel_url=reverse("crisis:people", args=[number]),
     )
@@ -152,5 +150,5 @@ def access_log(request: HttpRequest, number: int) -> HttpResponseBase:
     ctx = get_room_context(request, number)
     situation = ctx.room.situation
     accounts_rules.check_right(ctx.user, Right.DECIDE, territory_id=situation.territory_id, theme_id=None)
-    page = Paginator(situation.party_accesses.select_related("user"), PAGE_SIZE).get_page(request.GET.get("page"))
+    page = Paginator(situation.case_accesses.select_related("user"), PAGE_SIZE).get_page(request.GET.get("page"))
     return render_room(request, ctx, "crisis/people/accesses.html", {"page": page})

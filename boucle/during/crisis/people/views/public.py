@@ -10,9 +10,10 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
+from boucle.during.cases import engine
 from boucle.during.crisis import events
-from boucle.during.crisis.people import addresses, engine
-from boucle.during.crisis.people.actions import reports
+from boucle.during.crisis.people import addresses
+from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.people.forms import DeclarationForm
 from boucle.during.crisis.signals import routing
 from boucle.during.crisis.signals.reporting.views import submit_as_help_request
@@ -61,7 +62,7 @@ def _save_declaration(request: HttpRequest, form: DeclarationForm, context: dict
     report = form.build_report()
     situation = addresses.find_evacuating_situation(place, draft.address) or routing.find_receiving_situation(place)
     if situation is None:
-        declare = partial(reports.save_declaration, draft=draft, report=report)
+        declare = partial(new_cases.save_declaration, draft=draft, report=report)
         return submit_as_help_request(
             request,
             context,
@@ -78,10 +79,10 @@ def _save_declaration(request: HttpRequest, form: DeclarationForm, context: dict
         )
     if place.level == Level.COMMUNE and place != situation.territory:
         draft = replace(draft, address=text.join_address(draft.address, place.name))
-    party = reports.add_party(
+    case = new_cases.add_case(
         situation=situation, draft=draft, report=report, form_key=form.cleaned_data["key"], place=place
     )
     if routing.Route(place, situation).may_concern_others:
-        events.others_concerned.send(type(party), item=party, place=place)
-    receipt = {"needs_help": party.status in engine.EMERGENCIES, "is_staying": party.status == "refuses"}
+        events.others_concerned.send(type(case), item=case, place=place)
+    receipt = {"needs_help": case.status in engine.EMERGENCIES, "is_staying": case.status == "refuses"}
     return layout.render_page(request, "crisis/people/declared.html", context | receipt | {"place": place})

@@ -7,6 +7,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.before.town.models import Refuge
+from boucle.during.cases.engine.matching import build_name_key
 from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.models import Household, Room, Shelter
 from boucle.during.crisis.queries import is_exercise
@@ -74,9 +75,9 @@ def open_shelter(*, room: Room, user: User, draft: ShelterDraft, form_key: UUID)
     room = actions.lock_room(room)
     if replay := room.shelters.filter(form_key=form_key).first():
         return replay, False
-    wanted = queries.build_name_key(f"{draft.name} {draft.address}")
+    wanted = build_name_key(f"{draft.name} {draft.address}")
     for shelter in queries.select_shelters(room).filter(closed_at=None):
-        if queries.build_name_key(f"{shelter.name} {shelter.address}") == wanted:
+        if build_name_key(f"{shelter.name} {shelter.address}") == wanted:
             return shelter, False
     return _save_and_publish(
         Shelter(room=room, territory=room.situation.territory, form_key=form_key, **vars(draft)), user

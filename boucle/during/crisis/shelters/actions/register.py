@@ -13,7 +13,9 @@ from django.db.models import Sum
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.during.crisis import actions, events, rules
+from boucle.during.cases.engine.matching import build_name_key
+from boucle.during.cases.rules import NAME_RETENTION
+from boucle.during.crisis import actions, events
 from boucle.during.crisis.enums import Channel, Direction, Origin
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Household, RegisterAccess, Shelter
@@ -122,7 +124,7 @@ def _describe_movement(count: int, *, is_arrival: bool) -> str:
 def _copy_draft_fields(household: Household, draft: HouseholdDraft) -> None:
     if draft.needs != household.needs:
         household.needs_met_at = None
-    household.name, household.name_key, household.size = draft.name, queries.build_name_key(draft.name), draft.size
+    household.name, household.name_key, household.size = draft.name, build_name_key(draft.name), draft.size
     household.phone, household.address, household.needs = draft.phone, draft.address, draft.needs
 
 
@@ -148,7 +150,7 @@ def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID) -> None:
     details = lifecycle_actions.ContactDetails(name=draft.name[:80], phone=draft.phone[:30], street=draft.address[:200])
     contact = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
     if contact is not None:
-        contact.keep_until = max(shelter.room.situation.end_review_on, clock.today()) + rules.NAME_RETENTION
+        contact.keep_until = max(shelter.room.situation.end_review_on, clock.today()) + NAME_RETENTION
         contact.save(update_fields=["keep_until"])
     message = ingest.MessageDraft(
         text=f"{draft.needs or site_gettext('Somebody may be in danger.')}\n({shelter.name})",

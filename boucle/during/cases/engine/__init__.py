@@ -1,7 +1,7 @@
 """Decide who is safe, without the database. `docs/reference/statuses.md` states the rules."""
 
-from boucle.during.crisis.people.engine.history import find_peak_missing, get_site_status, resolve, split_site
-from boucle.during.crisis.people.engine.statuses import (
+from boucle.during.cases.engine.history import find_peak_missing, get_site_status, resolve, split_site
+from boucle.during.cases.engine.statuses import (
     CANNOT_LEAVE_ALONE,
     CASUALTIES,
     EMERGENCIES,

@@ -19,3 +19,7 @@ CANNOT_LEAVE_ALONE = re.compile(
     r"|ne (?:conduit|marche|se deplace)"
     r"|(?:sans|pas de|ni|aucune?) (?:voiture|vehicule|moyen)|chaise roulante|rolstoel|bedlegerig|rollstuhl"
 )
+LIFE_SUPPORT = re.compile(
+    r"oxygen|\bo2\b|respirat|\bvni\b|ventil(?:ation|ee?\b)|concentrateur|tracheo|dialys|insulin|perfusion|\bsonde\b"
+    r"|haut risque vital|\bphrv\b|zuurstof|beadem|sauerstoff"
+)

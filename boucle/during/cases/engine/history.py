@@ -1,4 +1,4 @@
-"""Replay a party's updates, and share a site's people between statuses."""
+"""Replay a case's updates, and share a site's people between statuses."""
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
@@ -7,7 +7,7 @@ from datetime import datetime
 from itertools import accumulate
 from typing import Any, Protocol
 
-from boucle.during.crisis.people.engine.statuses import CASUALTIES, GRAVITY, OUT, RESETS, SAFE
+from boucle.during.cases.engine.statuses import CASUALTIES, GRAVITY, OUT, RESETS, SAFE
 
 
 class Update(Protocol):
@@ -104,7 +104,7 @@ def split_site(expected: int, status: str, counts: Mapping[str, int] | None) -> 
 
 
 def find_peak_missing(histories: Iterable[tuple[int, Sequence[Update]]]) -> int:
-    """Return the most people missing at one time, given each party's (headcount, updates)."""
+    """Return the most people missing at one time, given each case's (headcount, updates)."""
     changes: Counter[datetime] = Counter()
     for headcount, updates in histories:
         before = 0

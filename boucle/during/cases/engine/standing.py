@@ -1,12 +1,12 @@
-"""The rules that turn a party's history into its standing: its status, where it is, and how many it counts for."""
+"""The rules that turn a case's history into its standing: its status, where it is, and how many it counts for."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from boucle.during.crisis.people.engine import history
-from boucle.during.crisis.people.engine.history import Update
-from boucle.during.crisis.people.engine.statuses import GRAVITY, OUT
+from boucle.during.cases.engine import history
+from boucle.during.cases.engine.history import Update
+from boucle.during.cases.engine.statuses import GRAVITY, OUT
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -18,7 +18,7 @@ class Stay:
 
 @dataclass(frozen=True, kw_only=True)
 class Facts:
-    """What is known of a party and of the entries linked to it, besides its history."""
+    """What is known of a case and of the entries linked to it, besides its history."""
 
     kind: str
     instruction: str = ""  # "leave", "return" or none

@@ -76,3 +76,9 @@ def _is_misspelt(word: str, candidates: list[str]) -> bool:
     return len(word) >= MIN_MISSPELT_LETTERS and any(
         OSA.distance(word, each, score_cutoff=1) <= 1 for each in candidates
     )
+
+
+def build_name_key(name: str) -> str:
+    """Return a comparison key that ignores case, accents, titles and word order (“Mme Léa MARTIN”, “martin lea”)."""
+    words = re.findall(r"\w+", text.fold(name))
+    return " ".join(sorted([word for word in words if word not in TITLES] or words)) or name

@@ -1,0 +1,93 @@
+"""Record what staff, teams and residents say about a case."""
+
+from dataclasses import dataclass, replace
+from datetime import datetime
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.cases import engine, events, queries
+from boucle.during.cases.actions import status
+from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.models import Case, StatusUpdate
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_language
+from boucle.foundation.danger import detector
+
+
+@dataclass(frozen=True, kw_only=True)
+class Report:
+    source: StatusSource
+    status: str = ""  # empty: only a note, or nobody answered
+    seen_at: datetime | None = None  # the date of the status that the author's page showed
+    user: User | None = None
+    team: str = ""
+    place: str = ""
+    note: str = ""
+    details: str = ""  # kept with the note, but already understood, so they raise no alarm
+    is_unanswered: bool = False
+    counts: dict[str, int] | None = None
+
+
+@transaction.atomic
+@site_language()
+def record(*, case: Case, report: Report) -> Case:
+    """Add the report to the history, and return the case as it now is. A report is never refused.
+
+    It is kept on the row that it was given for, and so leaves with that row if a link is undone.
+    """
+    row = Case.objects.get(pk=case.continued_as_id or case.pk)
+    root = Case.objects.get(pk=row.merged_into_id) if row.merged_into_id else row
+    if report.status == CaseStatus.WELL and root.instruction == Instruction.RETURN:
+        events.returning_home.send(Case, case=root, user=report.user)
+    report = _keep_site_counts(root, replace(report, seen_at=_find_seen_at(root, report)))
+    values, now = dict(vars(report)), clock.acted_at()
+    values["note"] = f"{report.note} {values.pop('details')}".strip()
+    updates = [StatusUpdate(case=row, at=now, **values)]
+    if is_alarming := _is_alarming(root, report):
+        note = _("Set automatically, because this note may describe a danger.")
+        who = {"source": report.source, "user": report.user, "team": report.team}
+        updates.append(StatusUpdate(case=row, at=now, status=CaseStatus.HELP, note=note, **who))
+    [saved] = status.add_updates(updates)
+    if saved.status != root.status or saved.status not in engine.GRAVE:
+        Case.objects.filter(pk=root.pk).update(taken_by=None, taken_until=None)
+    events.reported.send(Case, case=saved, former_status=root.status, report=report, is_alarming=is_alarming)
+    return saved
+
+
+def _find_seen_at(case: Case, report: Report) -> datetime | None:
+    """Return the date of the status that the report may replace, even if that one is graver."""
+    if case.counts and case.counts["missing"] and report.counts is None:
+        return None  # only new counts say that a site's missing people were found
+    if not report.team or case.status_at is None:
+        return report.seen_at
+    # A team that corrects its own mark knows it, even on a page that could not be reloaded since.
+    if case.updates.filter(team=report.team, at=case.status_at, status=case.status).exists():
+        return case.status_at
+    return None if case.status in ("missing", *engine.CASUALTIES) else report.seen_at  # an empty house ends neither
+
+
+def _keep_site_counts(case: Case, report: Report) -> Report:
+    """A team that finds a site empty does not know where its people are."""
+    if not (report.team and report.status in engine.OUT and case.counts and case.counts["left"] < case.headcount):
+        return report
+    note = _("The team found the site empty: check its counts.")
+    return replace(report, status="", note=f"{note} {report.note}".strip())
+
+
+def _is_alarming(case: Case, report: Report) -> bool:
+    """Whoever ends an emergency has read it, and may well repeat its words in their note."""
+    is_judged = report.status in engine.GRAVITY or (case.status in engine.GRAVE and report.seen_at == case.status_at)
+    return bool(report.note) and not is_judged and detector.may_be_in_danger(report.note)
+
+
+@transaction.atomic
+def record_counts(*, site: Case, expected: int, counts: dict[str, int], user: User, seen_at: datetime | None) -> Case:
+    Case.objects.filter(queries.match_group(site), kind=CaseKind.SITE).update(size=expected)
+    # A site that needs a coach still needs it until everybody has left.
+    waiting = site.status if site.status in ("help", "transport", "refuses") else CaseStatus.WARNED
+    new = engine.get_site_status(expected, counts, waiting)
+    return record(
+        case=site, report=Report(source=StatusSource.STAFF, status=new, counts=counts, user=user, seen_at=seen_at)
+    )

@@ -1,0 +1,115 @@
+"""Add updates to cases, and store the status that they give."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import islice, product
+
+from django.db import transaction
+from django.db.models import Q, QuerySet
+
+from boucle.during.cases import events, registry
+from boucle.during.cases.engine import standing
+from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
+from boucle.during.cases.models import COMPUTED, Case, Listing, StatusUpdate
+from boucle.foundation.core import clock
+from boucle.foundation.core.actions import bulk_insert, bulk_update
+
+CHUNK_SIZE = 2000
+DEFAULT_ROUND_HOURS = 24
+
+
+@transaction.atomic
+def add_updates(updates: Sequence[StatusUpdate]) -> list[Case]:
+    """Save the updates, and return the cases that they concern, as they now are."""
+    bulk_insert(updates)
+    return refresh({update.case_id for update in updates})
+
+
+@transaction.atomic
+def refresh(case_ids: Iterable[int]) -> list[Case]:
+    """Compute the status of these cases again, or that of the cases into which they were merged."""
+    return [root for ids in iter_chunks(case_ids) for root in _refresh_chunk(ids)]
+
+
+def iter_chunks(ids: Iterable[int]) -> Iterator[list[int]]:
+    """Split ids, in order, so that no statement has too many parameters."""
+    remaining = iter(sorted(set(ids)))
+    while chunk := list(islice(remaining, CHUNK_SIZE)):
+        yield chunk
+
+
+def announce(*situation_ids: int) -> None:
+    events.list_changed.send(Case, situation_ids=set(situation_ids))
+
+
+def _refresh_chunk(ids: list[int]) -> list[Case]:
+    root_ids = {root or pk for pk, root in Case.objects.filter(pk__in=ids).values_list("pk", "merged_into")}
+    grouped = Case.objects.filter(Q(pk__in=root_ids) | Q(merged_into__in=root_ids))
+    # Locked before the updates are read, so that the later of two writers sees both.
+    rows = {row.pk: row for row in grouped.select_for_update()}
+    stays = _find_stays([row.pk for row in rows.values() if row.origin == "stay"])
+    groups, updates = defaultdict(list), defaultdict(list)
+    for row in rows.values():
+        groups[row.root_id].append(row)
+    for update in StatusUpdate.objects.filter(case__in=rows):
+        is_superseded = update.case_id in stays and stays[update.case_id] is None
+        if not (update.source == StatusSource.SHELTER and is_superseded):
+            updates[rows[update.case_id].root_id].append(update)
+    crises = {pk: {rows[pk].situation_id} for pk in root_ids}
+    for pk, situation_id in Listing.objects.filter(case__in=root_ids).values_list("case", "situation"):
+        crises[pk].add(situation_id)
+    concerned = set().union(*crises.values())
+    hours = {pk: found for find in registry.ROUND_FINDERS for pk, found in find(concerned).items()}
+    for pk in root_ids:
+        round_hours = min(hours.get(each, DEFAULT_ROUND_HOURS) for each in crises[pk])
+        facts = _gather_facts(rows[pk], groups[pk], round_hours, stays)
+        computed = standing.compute_standing(facts, updates[pk], clock.now())
+        for row, name in product(groups[pk], COMPUTED):
+            setattr(row, name, getattr(computed, name))
+    bulk_update(list(rows.values()), COMPUTED)
+    announce(*concerned)
+    return [rows[pk] for pk in sorted(root_ids)]
+
+
+def _find_stays(ids: list[int]) -> dict[int, standing.Stay | None]:
+    return {pk: stay for find in registry.STAY_FINDERS for pk, stay in find(ids).items()} if ids else {}
+
+
+def _gather_facts(root: Case, group: list[Case], hours: int, stays: dict[int, standing.Stay | None]) -> standing.Facts:
+    ids = {row.pk for row in group}
+    rejoined = [row for row in group if row.split_from_id in ids]
+    entries = [row for row in group if row.pk not in stays and row not in rejoined]
+    return standing.Facts(
+        kind=root.kind,
+        instruction=root.instruction,
+        since=max(filter(None, (row.since for row in group)), default=None),
+        is_fragile=root.is_fragile,
+        round_hours=hours,
+        registered=sum(row.size for row in entries if row.kind == CaseKind.PERSON),
+        largest_entry=max((row.size for row in entries), default=0) + sum(row.size for row in rejoined),
+        stays=[stay for row in group if (stay := stays.get(row.pk))],
+        evacuated=root.evacuated,
+    )
+
+
+@transaction.atomic
+def ask_again(*, cases: QuerySet[Case], source: StatusSource) -> list[Case]:
+    """Put the cases back to "to warn". Grave statuses and presence in a shelter stay."""
+    now, rows = clock.now(), list(cases.values_list("pk", "status", "status_at"))
+    for ids in iter_chunks(row[0] for row in rows):
+        Case.objects.filter(pk__in=ids).update(since=now)
+    changed = add_updates(
+        [
+            StatusUpdate(case_id=pk, status=CaseStatus.TO_WARN, source=source, at=now)
+            for pk, _status, status_at in rows
+            if status_at is not None
+        ]
+    )
+    events.asked_again.send(Case, cases=changed)
+    return changed
+
+
+def expire_statuses() -> int:
+    """Make the next round's calls due. Pages and figures do not wait for this."""
+    due = Case.objects.filter(expires_at__lte=clock.now(), situation__closed_at=None, merged_into=None)
+    return len(ask_again(cases=due, source=StatusSource.ROUND)) if due.exists() else 0

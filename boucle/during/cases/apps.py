@@ -1,0 +1,15 @@
+from django.apps import AppConfig
+
+MINUTE_SECONDS = 60
+
+
+class CasesConfig(AppConfig):
+    name = "boucle.during.cases"
+    label = "cases"
+
+    def ready(self) -> None:
+        from boucle.during.cases.actions import crises, status
+        from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+
+        register_periodic(PeriodicTask("rounds of calls", MINUTE_SECONDS, status.expire_statuses))
+        register_periodic(PeriodicTask("cases of several crises", MINUTE_SECONDS, crises.reconcile_crises))

@@ -1,0 +1,52 @@
+"""What this package stores about people, why and for how long."""
+
+from django.db.models import Q
+from django.utils.translation import gettext_lazy as _
+
+from boucle.during.cases import engine, rules
+from boucle.during.cases.actions import erasure
+from boucle.foundation.personal_data.enums import Basis
+from boucle.foundation.personal_data.registry import Activity, Hold, Role, Table, declare, declare_impersonal
+
+PEOPLE = Activity(
+    name=_("Shelters and evacuations"),
+    purpose=_("Know who is safe, and who must be warned or rescued"),
+    people=_("Sheltered, evacuated or missing people"),
+    data=_("Name, address, phone, needs, whereabouts"),
+    recipients=_("Crisis staff and their teams; access is logged"),
+    basis=Basis.PUBLIC_TASK,
+    retention=_(
+        "Shelter register: %(names)d days after leaving, or %(open)d with an unmet need. List of people: %(names)d "
+        "days after the crisis, unless an emergency is open"
+    ),
+    periods={"names": rules.NAME_RETENTION, "open": rules.UNRESOLVED_RETENTION},
+    has_health_data=True,
+)
+IN_DANGER = Hold(lambda: Q(status__in=engine.EMERGENCIES, continued_as=None))
+
+declare(
+    PEOPLE,
+    Table(
+        "cases.Case",
+        "key name name_key phones address street counts lat lon",
+        "remarks place",
+        "territory",
+        holds=[IN_DANGER],
+    ),
+    Table("cases.StatusUpdate", "place note", "place note", "case__territory"),
+    Role(
+        "listed",
+        _("List of people to account for"),
+        "cases.Case",
+        "territory",
+        name="name",
+        phone="phones",
+        address="address",
+        related={"cases.StatusUpdate": "case"},
+        erase=erasure.erase_cases,
+        holds=[IN_DANGER, Hold(lambda: Q(situation__closed_at=None), _("Needed until the crisis closes"))],
+        expired=erasure.match_expired_cases,
+        situation="situation",
+    ),
+)
+declare_impersonal("cases", StatusUpdate="team counts")

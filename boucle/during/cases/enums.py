@@ -1,0 +1,46 @@
+"""What a case is, how it stands, and who says so."""
+
+from django.db import models
+from django.utils.translation import pgettext_lazy
+
+
+class CaseKind(models.TextChoices):
+    PERSON = "person", pgettext_lazy("party", "Person")
+    HOUSEHOLD = "household", pgettext_lazy("party", "Household")
+    SITE = "site", pgettext_lazy("party", "Site")
+    ADDRESS = "address", pgettext_lazy("party", "Address")
+
+
+class CaseStatus(models.TextChoices):
+    """In the order of the list of people: whoever needs staff most comes first."""
+
+    HELP = "help", pgettext_lazy("party", "Needs help")
+    MISSING = "missing", pgettext_lazy("party", "Missing")
+    TRANSPORT = "transport", pgettext_lazy("party", "Needs transport")
+    REFUSES = "refuses", pgettext_lazy("party", "Refuses to leave")
+    TO_WARN = "to_warn", pgettext_lazy("party", "To warn")
+    WARNED = "warned", pgettext_lazy("party", "Warned")
+    DECEASED = "deceased", pgettext_lazy("party", "Deceased")
+    HOSPITAL = "hospital", pgettext_lazy("party", "Injured or in hospital")
+    LEFT = "left", pgettext_lazy("party", "Left")
+    ARRIVED = "arrived", pgettext_lazy("party", "Arrived")
+    WELL = "well", pgettext_lazy("party", "Safe and well")
+
+
+class StatusSource(models.TextChoices):
+    STAFF = "staff", pgettext_lazy("status source", "crisis team")
+    CALL = "call", pgettext_lazy("status source", "phone call")
+    DOOR = "door", pgettext_lazy("status source", "door to door")
+    SHELTER = "shelter", pgettext_lazy("status source", "shelter register")
+    SMS = "sms", pgettext_lazy("status source", "self-declared by SMS")
+    SELF = "self", pgettext_lazy("status source", "self-declared")
+    REQUEST = "request", pgettext_lazy("status source", "request for help")
+    ORDER = "order", pgettext_lazy("status source", "new order")
+    ROUND = "round", pgettext_lazy("status source", "new round")
+
+
+class Instruction(models.TextChoices):
+    """What the order in force asks of the people at an address."""
+
+    LEAVE = "leave", pgettext_lazy("party", "Must evacuate")
+    RETURN = "return", pgettext_lazy("party", "May go home")

@@ -1,0 +1,136 @@
+"""Cases, the crises that share them, and their history."""
+
+from typing import Any
+
+from django.conf import settings
+from django.db import models
+
+from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+
+USER = settings.AUTH_USER_MODEL
+COMPUTED = "status status_at source place expires_at rival headcount counts evacuated unanswered tried_at".split()
+RARE_LINKS = ("contact", "similar_to", "merged_into", "split_from", "continued_as", "taken_by")
+RARE: dict[str, Any] = {"null": True, "blank": True, "db_index": False}  # see the partial indexes
+
+
+class Case(models.Model):
+    """A person, household, site or address to account for.
+
+    Each channel that names somebody adds a row. Rows that are the same people are linked into one case through
+    `merged_into`, so that a wrong link is undone without loss. `erase_cases` later erases the personal fields.
+    """
+
+    # Its commune, or the group while the commune is not known.
+    territory = models.ForeignKey(Territory, models.PROTECT, related_name="+", db_index=False)
+    # The crisis whose room is in charge. It passes to another crisis that lists the case when this one closes.
+    situation = models.ForeignKey(Situation, models.CASCADE, related_name="held_cases", db_index=False)
+    key = models.CharField(max_length=240)  # its origin, such as "register:12", so that it is listed once
+    kind = models.CharField(max_length=9, choices=CaseKind.choices)
+    # In the register of vulnerable people.
+    contact = models.ForeignKey(Contact, models.SET_NULL, related_name="cases", **RARE)
+    name = models.CharField(max_length=160, blank=True)
+    name_key = models.TextField(blank=True)  # see `build_name_key`
+    phones = models.TextField(blank=True)  # one per line, in E.164 where possible
+    address = models.CharField(max_length=200, blank=True)
+    street = models.CharField(max_length=200, blank=True)  # set if a team must knock at this door
+    number = models.PositiveIntegerField(default=0)  # of the house, for sorting
+    lat = models.FloatField(null=True, blank=True)
+    lon = models.FloatField(null=True, blank=True)
+    remarks = models.TextField(blank=True)
+    size = models.PositiveIntegerField(default=1)  # 0 for an address, whose occupants are not known
+    is_fragile = models.BooleanField(default=False)
+    # The order that holds it. It is named, not imported, because orders are given by the crisis room above.
+    zone = models.ForeignKey("watch.Zone", models.SET_NULL, null=True, blank=True, related_name="cases")
+    instruction = models.CharField(max_length=6, choices=Instruction.choices, blank=True)
+    is_unlocated = models.BooleanField(default=False)  # the address may be outside the zone
+    since = models.DateTimeField(null=True, blank=True)  # the last order or round: earlier good news does not count
+    similar_to = models.ForeignKey("self", models.SET_NULL, related_name="+", **RARE)  # to confirm
+    merged_into = models.ForeignKey("self", models.SET_NULL, related_name="merged", **RARE)
+    split_from = models.ForeignKey("self", models.SET_NULL, related_name="+", **RARE)
+    # Set on the dated copy that a closed crisis keeps of a case which another crisis still follows.
+    continued_as = models.ForeignKey("self", models.SET_NULL, related_name="+", **RARE)
+    taken_by = models.ForeignKey(USER, models.SET_NULL, related_name="+", **RARE)
+    taken_until = models.DateTimeField(null=True, blank=True)
+
+    # `actions.status.refresh` computes the fields below from the updates, and copies them to the merged rows.
+    status = models.CharField(max_length=9, choices=CaseStatus.choices, default=CaseStatus.TO_WARN)
+    status_at = models.DateTimeField(null=True, blank=True)
+    source = models.CharField(max_length=7, choices=StatusSource.choices, blank=True)
+    place = models.CharField(max_length=200, blank=True)
+    expires_at = models.DateTimeField(null=True, blank=True)
+    rival = models.CharField(max_length=9, choices=CaseStatus.choices, blank=True)  # what another source says
+    headcount = models.PositiveIntegerField(default=1)  # with the merged rows
+    counts = models.JSONField(null=True, blank=True)  # of a site: left, arrived, missing
+    evacuated = models.PositiveIntegerField(default=0)  # people who left, even if they have gone home since
+    unanswered = models.PositiveIntegerField(default=0)  # tries since the status
+    tried_at = models.DateTimeField(null=True, blank=True)
+
+    class Meta:
+        ordering = ["id"]
+        constraints = [models.UniqueConstraint(fields=["situation", "key", "territory"], name="case_once")]
+        indexes = [
+            models.Index(fields=["situation", "kind", "status", "instruction"], name="case_tally"),
+            models.Index(fields=["status"], name="case_status"),
+            models.Index(fields=["expires_at"], condition=models.Q(expires_at__isnull=False), name="case_expiry"),
+            # Partial, because an order inserts up to 20,000 doors that have none of these.
+            *(
+                models.Index(fields=[name], condition=models.Q((f"{name}__isnull", False)), name=f"case_{name}")
+                for name in RARE_LINKS
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+    @property
+    def is_evacuating(self) -> bool:
+        return self.instruction == Instruction.LEAVE
+
+    @property
+    def root_id(self) -> int:
+        """The id of the row that stands for this one and for those linked to it."""
+        return self.merged_into_id or self.pk
+
+    @property
+    def origin(self) -> str:
+        return self.key.partition(":")[0]
+
+
+class Listing(models.Model):
+    """A case's place on the list of one of the crises that share it. A case of a single crisis needs none."""
+
+    case = models.ForeignKey(Case, models.CASCADE, related_name="listings", db_index=False)
+    situation = models.ForeignKey(Situation, models.CASCADE, related_name="+")
+    is_ordered = models.BooleanField(default=False)  # to leave, by this crisis, which then counts it as evacuated
+
+    class Meta:
+        ordering = ["id"]
+        constraints = [models.UniqueConstraint(fields=["case", "situation"], name="listing_once")]
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
+class StatusUpdate(models.Model):
+    """What one source said about a case. Without a status, it is a note or an unanswered try."""
+
+    case = models.ForeignKey(Case, models.CASCADE, related_name="updates")
+    status = models.CharField(max_length=9, choices=CaseStatus.choices, blank=True)
+    source = models.CharField(max_length=7, choices=StatusSource.choices)
+    at = models.DateTimeField()
+    seen_at = models.DateTimeField(null=True, blank=True)  # the date of the status that its author saw
+    user = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
+    team = models.CharField(max_length=60, blank=True)
+    place = models.CharField(max_length=200, blank=True)
+    note = models.TextField(blank=True)
+    counts = models.JSONField(null=True, blank=True)
+    is_unanswered = models.BooleanField(default=False)
+
+    class Meta:
+        ordering = ["at", "id"]
+
+    def __str__(self) -> str:
+        return str(self.pk)

@@ -1,0 +1,159 @@
+"""Select and search the cases of a crisis."""
+
+from typing import Any
+
+from django.db.models import Case as Switch
+from django.db.models import Count, F, Q, QuerySet, Value, When
+from django.db.models.functions import Coalesce
+
+from boucle.during.cases import engine
+from boucle.during.cases.engine import matching
+from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.models import Case, Listing, StatusUpdate
+from boucle.foundation.core import clock
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.queries import match_containing, match_within
+
+# Somebody who was told to evacuate is not accounted for until they have left.
+IS_OPEN = Q(current__in=(*engine.GRAVE, CaseStatus.TO_WARN)) | Q(
+    current=CaseStatus.WARNED, instruction=Instruction.LEAVE
+)
+IS_ADDRESS = Q(kind=CaseKind.ADDRESS)
+IS_NAMED = Q(kind__in=(CaseKind.PERSON, CaseKind.HOUSEHOLD, CaseKind.SITE))  # not negated, so that it uses the index
+# Nobody can tell an empty house that it may come back: the alert does that. Its row stays, for marks sent late.
+IS_RELEASED = IS_ADDRESS & Q(instruction=Instruction.RETURN) & ~Q(status__in=(*engine.EMERGENCIES, *engine.CASUALTIES))
+TABS = {
+    "open": IS_OPEN,
+    "known": ~IS_OPEN & ~Q(current__in=engine.CASUALTIES),
+    "casualties": Q(current__in=engine.CASUALTIES),
+    "return": IS_NAMED & Q(instruction=Instruction.RETURN) & ~Q(current__in=(CaseStatus.WELL, *engine.CASUALTIES)),
+    "similar": Q(similar_to__isnull=False),
+}
+
+
+def match_listed(situation: Situation, path: str = "") -> Q:
+    """Match the cases on a crisis's list: those that its room holds, and those that it shares with another."""
+    shared = Listing.objects.filter(situation=situation).values("case")
+    return Q(**{f"{path}situation": situation}) | Q(**{f"{path}id__in": shared})
+
+
+def with_current(cases: QuerySet[Case], situation: Situation) -> QuerySet[Case]:
+    """Annotate `current`, the status now: it expires on time even if no worker runs."""
+    is_expired = Q(expires_at__lte=situation.closed_at or clock.now())
+    current = Switch(When(is_expired, then=Value(CaseStatus.TO_WARN.value)), default=F("status"))
+    annotated: QuerySet[Case] = cases.annotate(current=current)
+    return annotated
+
+
+def select_all(situation: Situation) -> QuerySet[Case]:
+    """Select every row of a crisis's list, with `current`."""
+    return with_current(Case.objects.filter(match_listed(situation)), situation)
+
+
+def select_known(situation: Situation) -> QuerySet[Case]:
+    """Select the rows that a crisis's staff may read: its list, and its territory's cases in other open crises."""
+    is_ours = Q(match_within([situation.territory_id]), situation__in=select_overlapping(situation))
+    return with_current(Case.objects.filter(match_listed(situation) | is_ours), situation)
+
+
+def select_current(situation: Situation) -> QuerySet[Case]:
+    """Select the rows that may be the same people as this crisis's. They are compared, and never shown."""
+    return Case.objects.filter(
+        situation__in=[situation.pk, *select_overlapping(situation).values_list("pk", flat=True)]
+    )
+
+
+def select_crises(case: Case) -> QuerySet[Situation]:
+    """Select the crises that list a case."""
+    return Situation.objects.filter(Q(pk=case.situation_id) | Q(pk__in=case.listings.values("situation")))
+
+
+def select_cases(situation: Situation) -> QuerySet[Case]:
+    """Select one row for each case: rows that were confirmed to be the same as another are left out."""
+    return select_all(situation).filter(merged_into=None).exclude(IS_RELEASED)
+
+
+def rank(cases: QuerySet[Case]) -> QuerySet[Case]:
+    by_status = Switch(*(When(current=status, then=at) for at, status in enumerate(CaseStatus.values)))
+    is_plain_address = Switch(When(IS_ADDRESS & ~Q(status__in=engine.GRAVE), then=1), default=0)
+    is_elsewhere = Switch(When(instruction=Instruction.LEAVE, then=0), default=1)
+    return cases.order_by(is_plain_address, by_status, is_elsewhere, "-is_fragile", "street", "number", "id")
+
+
+def list_ranked(situation: Situation, cases: QuerySet[Case], start: int, stop: int) -> list[Case]:
+    """Return a slice of `rank(cases)`. Plain addresses are many and come last, so they are sorted only if needed."""
+    listed = Case.objects.filter(match_listed(situation)).order_by().values("pk")
+    first = listed.filter(IS_NAMED).union(listed.filter(IS_ADDRESS, status__in=engine.GRAVE), all=True)
+    found = list(rank(cases.filter(pk__in=first))[start:stop])
+    return found if len(found) == stop - start else list(rank(cases)[start:stop])
+
+
+def is_open(status: str, instruction: str) -> bool:
+    is_still_inside = status == CaseStatus.WARNED and instruction == Instruction.LEAVE
+    return is_still_inside or status in (*engine.GRAVE, CaseStatus.TO_WARN)
+
+
+def select_registered(situation: Situation) -> QuerySet[Case]:
+    """Select one row for each person of the register of vulnerable people who is on the list."""
+    return select_all(situation).filter(kind=CaseKind.PERSON, key__startswith="register:")
+
+
+def select_to_call(situation: Situation) -> QuerySet[Case]:
+    waiting = select_cases(situation).filter(IS_NAMED, Q(current=CaseStatus.TO_WARN)).exclude(phones="")
+    # A call does not move the occupants of an evacuated shelter: its own entry is the emergency.
+    return waiting.exclude(status=CaseStatus.TO_WARN, source=StatusSource.SHELTER)
+
+
+def search(situation: Situation, query: str) -> QuerySet[Case]:
+    """Select the known cases that match a name, an address or the digits of a phone number."""
+    wanted = matching.Query(query)
+    listed = select_known(situation).order_by()
+    # Plain addresses are many and share few streets, so each street is compared once.
+    streets = listed.filter(IS_ADDRESS, name="").values_list("street", flat=True).distinct()
+    candidates = listed.filter(
+        ~Q(IS_ADDRESS, name="") | Q(street__in=[each for each in streets if wanted.may_be_in(each)])
+    )
+    rows = candidates.values_list(Coalesce("continued_as", "merged_into", "id"), "name", "address", "phones")
+    found = {pk for pk, *described in rows if wanted.finds(*described)}
+    return rank(with_current(Case.objects.filter(pk__in=found), situation).exclude(IS_RELEASED))
+
+
+def select_overlapping(situation: Situation) -> QuerySet[Situation]:
+    """Select the other open real crises that may list the same people. An exercise has none."""
+    place = situation.territory_id
+    others = Situation.objects.public().filter(
+        match_within([place], "territory") | match_containing(place, "territory")
+    )
+    return (
+        others.filter(closed_at=None).exclude(pk=situation.pk) if situation.nature in PUBLIC_NATURES else others.none()
+    )
+
+
+def list_streets(situation: Situation, names: list[str] | None = None) -> list[dict[str, Any]]:
+    """Return each street's `street`, `doors`, `remaining` and `grave`, those with the most to do first."""
+    doors = select_cases(situation).exclude(street="").order_by().values("street")
+    doors = doors.filter(instruction=Instruction.LEAVE, **({} if names is None else {"street__in": names}))
+    counts = doors.annotate(
+        doors=Count("id"), remaining=Count("id", filter=IS_OPEN), grave=Count("id", filter=Q(status__in=engine.GRAVE))
+    )
+    return sorted(map(dict, counts), key=lambda row: (not row["grave"], not row["remaining"], row["street"]))
+
+
+def select_doors(situation: Situation, streets: list[str]) -> QuerySet[Case]:
+    doors = select_cases(situation).filter(street__in=streets, instruction=Instruction.LEAVE)
+    return doors.order_by("street", "number", "address", "name", "id")
+
+
+def match_group(case: Case, path: str = "") -> Q:
+    """Match the case and the rows merged into it. `path` is the lookup prefix that leads to a case."""
+    return Q(**{f"{path}id": case.pk}) | Q(**{f"{path}merged_into": case.pk})
+
+
+def is_movable(case: Case) -> bool:
+    """Return whether a case may change lists. One that comes from a register or a shelter belongs with its source."""
+    return case.origin in ("self", "staff") and case.merged_into_id is None and not case.merged.exists()
+
+
+def select_history(case: Case) -> QuerySet[StatusUpdate]:
+    return StatusUpdate.objects.filter(match_group(case, "case__")).select_related("user").order_by("-at", "-id")

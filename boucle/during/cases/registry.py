@@ -1,0 +1,10 @@
+"""What the channels know that a case's status depends on. They register their finders in their `apps.py`."""
+
+from collections.abc import Callable, Collection, Mapping
+
+from boucle.during.cases.engine.standing import Stay
+
+# By case id, its line in a shelter's register. None: a line that a later stay replaces.
+STAY_FINDERS: list[Callable[[Collection[int]], Mapping[int, Stay | None]]] = []
+# By situation id, the hours for which good news of a person counts.
+ROUND_FINDERS: list[Callable[[Collection[int]], Mapping[int, int]]] = []

@@ -1,0 +1,162 @@
+"""Count the people and the doors of a crisis's list."""
+
+from collections import Counter, defaultdict
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any
+
+from django.db.models import Count, Min, Q, QuerySet, Sum
+from django.db.models.functions import Coalesce
+
+from boucle.during.cases import engine
+from boucle.during.cases.engine import doubts
+from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.models import Case, Listing, StatusUpdate
+from boucle.during.cases.queries import (
+    IS_ADDRESS,
+    IS_NAMED,
+    IS_RELEASED,
+    is_open,
+    match_listed,
+    select_cases,
+    select_registered,
+)
+from boucle.foundation.situations.models import Situation
+
+
+@dataclass
+class Tally:
+    """People are counted by head. Addresses are counted apart, because nobody knows how many live there."""
+
+    people: Counter[str] = field(default_factory=Counter)  # by status
+    rows: Counter[str] = field(default_factory=Counter)  # by tab
+    open_people: int = 0
+    to_tell: int = 0  # that they may go home; they had left, so they are not among the open people
+    addresses: int = 0
+    open_addresses: int = 0
+    evacuated: int = 0
+    self_declared: int = 0  # among the safe people
+    in_doubt: int = 0  # said to be safe, but perhaps counted already
+    oldest_at: datetime | None = None  # of the good news that still counts, apart from shelters' registers
+    has_sites: bool = False
+    grave_addresses: Counter[str] = field(default_factory=Counter)
+
+    @property
+    def total(self) -> int:
+        return self.people.total()
+
+    @property
+    def safe(self) -> int:
+        return sum(self.people[status] for status in engine.SAFE) - self.in_doubt
+
+    @property
+    def done_addresses(self) -> int:
+        return self.addresses - self.open_addresses
+
+    def count(self, *statuses: str) -> int:
+        """Count the people with these statuses. An address with a grave status stands for at least one person."""
+        return sum(self.people[status] + self.grave_addresses[status] for status in statuses)
+
+
+def count_cases(situation: Situation) -> Tally:
+    tally, cases = Tally(), select_cases(situation).filter(IS_NAMED).order_by()
+    # Addresses are many, but never expire or merge, so the index alone counts them.
+    doors = Case.objects.filter(IS_ADDRESS, ~IS_RELEASED).order_by().values_list("status", "instruction")
+    shared = doors.filter(listings__situation=situation).exclude(situation=situation)
+    held = doors.filter(situation=situation)
+    for status, instruction, count in held.annotate(count=Count("*")).union(
+        shared.annotate(count=Count("*")), all=True
+    ):
+        tally.rows[_get_tab(status, instruction)] += count
+        tally.addresses += count
+        tally.open_addresses += count * is_open(status, instruction)
+        tally.grave_addresses[status] += count * (status in engine.GRAVITY)
+    columns = ("kind", "current", "instruction", "source")
+    evacuated = Sum("evacuated", filter=_match_evacuated_by(situation), default=0)
+    totals = {"rows": Count("id"), "people": Sum("headcount"), "evacuated": evacuated, "at": Min("status_at")}
+    for group in cases.values(*columns).annotate(similar=Count("similar_to"), **totals):
+        _add_group(tally, group)
+    for site in cases.filter(kind=CaseKind.SITE) if tally.has_sites else ():
+        for status, count in engine.split_site(site.headcount, site.status, site.counts).items():
+            tally.people[status] += count
+            tally.open_people += count * is_open(status, site.instruction)
+        if site.counts and site.counts["left"] and site.status_at:
+            tally.oldest_at = min(tally.oldest_at or site.status_at, site.status_at)
+    tally.open_people -= tally.to_tell
+    if tally.rows["similar"]:
+        _take_lower_reading(tally, cases)
+    return tally
+
+
+def _match_evacuated_by(situation: Situation) -> Q:
+    """A crisis that only phones the evacuees of another has not evacuated them."""
+    only_followed = Listing.objects.filter(situation=situation, is_ordered=False).values("case")
+    return Q(zone=None) | ~Q(pk__in=only_followed)
+
+
+def _take_lower_reading(tally: Tally, cases: QuerySet[Case]) -> None:
+    """Until somebody answers, count possible duplicates as the same people wherever that gives the lower figure."""
+    doubtful = cases.exclude(similar_to=None)
+    rows = cases.filter(Q(similar_to__isnull=False) | Q(pk__in=doubtful.values("similar_to")))
+    entries = [
+        doubts.Entry(each.pk, each.similar_to_id, each.kind == CaseKind.SITE, _count_safe(each), each.evacuated)
+        for each in rows
+    ]
+    tally.in_doubt = doubts.count_overlap(entries, lambda entry: entry.safe)
+    tally.evacuated -= min(tally.evacuated, doubts.count_overlap(entries, lambda entry: entry.evacuated))
+
+
+def _count_safe(case: Any) -> int:
+    shares = engine.split_site(case.headcount, case.current, case.counts)
+    return sum(shares[status] for status in engine.SAFE)
+
+
+def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
+    status, rows = group["current"], group["rows"]
+    opens = is_open(status, group["instruction"])
+    tally.rows[_get_tab(status, group["instruction"])] += rows
+    tally.rows["similar"] += group["similar"]
+    if group["instruction"] == Instruction.RETURN and status not in (CaseStatus.WELL, *engine.CASUALTIES):
+        tally.rows["return"] += rows
+        if (status, group["source"]) == (CaseStatus.TO_WARN, StatusSource.ORDER):
+            tally.to_tell += group["evacuated"]
+    tally.evacuated += group["evacuated"]
+    if status in engine.SAFE and group["source"] != StatusSource.SHELTER:
+        tally.oldest_at = min(tally.oldest_at or group["at"], group["at"])
+    if group["kind"] == CaseKind.SITE:
+        tally.has_sites = True
+    else:
+        tally.people[status] += group["people"]
+        tally.open_people += group["people"] * opens
+        tally.self_declared += group["people"] * (status in engine.SAFE and group["source"] in engine.SELF_DECLARED)
+
+
+def _get_tab(status: str, instruction: str) -> str:
+    if is_open(status, instruction):
+        return "open"
+    return "casualties" if status in engine.CASUALTIES else "known"
+
+
+def count_registered(situation: Situation) -> tuple[int, int, datetime | None]:
+    """Return (vulnerable people safe or in hospital, those on the list, the date of the oldest such news)."""
+    is_safe = Q(current__in=(*engine.SAFE, CaseStatus.HOSPITAL))
+    counts = (
+        select_registered(situation)
+        .exclude(status=CaseStatus.DECEASED)
+        .aggregate(safe=Count("id", filter=is_safe), total=Count("id"), oldest=Min("status_at", filter=is_safe))
+    )
+    return counts["safe"], counts["total"], counts["oldest"]
+
+
+def count_peak_missing(situation: Situation) -> int:
+    """Return the largest number of people who were missing at the same time."""
+    updates = StatusUpdate.objects.filter(match_listed(situation, "case__")).annotate(
+        root=Coalesce("case__merged_into", "case")
+    )
+    roots = Case.objects.in_bulk(set(updates.filter(status=CaseStatus.MISSING).values_list("root", flat=True)))
+    histories = defaultdict(list)
+    for update in updates.filter(root__in=list(roots)):
+        if (roots[update.root].kind, update.source) != (CaseKind.SITE, StatusSource.SHELTER):
+            histories[update.root].append(update)
+    return engine.find_peak_missing((root.headcount or 1, histories[pk]) for pk, root in roots.items())

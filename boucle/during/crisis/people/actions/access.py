@@ -1,0 +1,28 @@
+"""Record who reads the names on a list of people."""
+
+from collections.abc import Iterable
+from datetime import timedelta
+
+from boucle.during.cases.models import Case
+from boucle.during.crisis.models import CaseAccess
+from boucle.during.mutual_aid.models import RegisteredPerson
+from boucle.during.mutual_aid.register import actions as register_actions
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.situations.models import Situation
+
+SAME_READING = timedelta(minutes=10)  # a page that refreshes itself is logged once in this time
+
+
+def log_access(*, situation: Situation, cases: Iterable[Case], user: User | None, team: str = "") -> None:
+    named = [case for case in cases if case.name or case.phones]
+    if not named:
+        return
+    recent = situation.case_accesses.filter(user=user, team=team, at__gt=clock.now() - SAME_READING)
+    seen = {pk for ids in recent.values_list("case_ids", flat=True) for pk in ids}
+    if new := [case for case in named if case.pk not in seen]:
+        ids = [case.pk for case in new]
+        CaseAccess.objects.create(situation=situation, user=user, team=team, case_ids=ids, at=clock.now())
+        if contacts := [case.contact_id for case in new if case.contact_id]:
+            people = RegisteredPerson.objects.filter(contact__in=contacts).select_related("territory", "contact")
+            register_actions.log_view(people=people, user=user)

@@ -1,0 +1,43 @@
+"""What a crisis room does when a case changes: lock, refresh its pages, write its log."""
+
+from collections.abc import Collection
+from functools import partial
+from typing import Any
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.cases import engine, queries
+from boucle.during.cases.actions.reports import Report
+from boucle.during.cases.enums import CaseStatus
+from boucle.during.cases.models import Case
+from boucle.during.crisis import actions
+from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.models import Room
+from boucle.foundation.live import actions as live_actions
+from boucle.foundation.situations.models import Situation
+
+
+def lock_list(*, situation: Situation, **kwargs: Any) -> None:
+    actions.lock_room(actions.get_or_create_room(situation))
+
+
+def refresh_pages(*, situation_ids: Collection[int], **kwargs: Any) -> None:
+    for pk in situation_ids:
+        transaction.on_commit(partial(live_actions.broadcast, Room(pk=pk).channel, what="overview"), robust=True)
+
+
+def log_grave_change(*, case: Case, former_status: str, report: Report, is_alarming: bool, **kwargs: Any) -> None:
+    if case.status == former_status or not engine.GRAVITY.keys() & {case.status, former_status}:
+        return
+    text = _("List of people, no. %(number)d: %(status)s (%(source)s).")
+    text %= {"number": case.pk, "status": CaseStatus(case.status).label, "source": report.source.label}
+    if is_alarming:
+        text += " " + _("Set automatically, because this note may describe a danger.")
+    for situation in queries.select_crises(case).order_by("pk"):
+        draft = entries.EntryDraft(text, sender=report.team or str(report.user or ""), is_follow_up=True)
+        entries.create_entry(room=actions.get_or_create_room(situation), draft=draft)
+
+
+def find_round_hours(situation_ids: Collection[int]) -> dict[int, int]:
+    return dict(Room.objects.filter(pk__in=situation_ids).values_list("pk", "round_hours"))

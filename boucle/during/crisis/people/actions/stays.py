@@ -1,0 +1,116 @@
+"""Write a shelter's arrivals, transfers and departures to the history of their cases."""
+
+from collections.abc import Collection, Sequence
+from typing import Any
+
+from django.db import transaction
+
+from boucle.during.cases import engine, queries
+from boucle.during.cases.actions import links, listing, status
+from boucle.during.cases.engine.standing import Stay
+from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
+from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.crisis.models import Household, Shelter
+from boucle.during.crisis.people.actions import calls, new_cases
+from boucle.during.crisis.shelters.actions import register
+from boucle.during.crisis.shelters.queries import match_evacuated
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core.actions import bulk_update
+from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.situations.models import Situation
+
+DESCRIBED = ("name", "name_key", "phones", "address", "size")
+
+
+def find_stays(case_ids: Collection[int]) -> dict[int, Stay | None]:
+    stays = list(Household.objects.filter(case__in=case_ids))
+    shelters = Shelter.objects.filter(match_evacuated(), pk__in={stay.shelter_id for stay in stays})
+    unsafe = dict(shelters.values_list("pk", "name"))
+    return {stay.case_id or 0: None if stay.is_superseded else _describe(stay, unsafe) for stay in stays}
+
+
+def _describe(stay: Household, unsafe: dict[int, str]) -> Stay:
+    return Stay(size=stay.size, is_present=stay.left_at is None, unsafe_shelter=unsafe.get(stay.shelter_id, ""))
+
+
+@transaction.atomic
+def record_stays(*, situation: Situation, stays: Sequence[Household], user: User | None = None, **kwargs: Any) -> None:
+    """Follow these entries of a shelter's register: arrivals, corrections, transfers and departures."""
+    _list_stays(situation, [stay for stay in stays if stay.case_id is None])
+    cases = Case.objects.select_related("situation__territory").in_bulk([stay.case_id for stay in stays])
+    shelter_updates = StatusUpdate.objects.filter(case__in=cases, source=StatusSource.SHELTER)
+    last = {each.case_id: each for each in shelter_updates.order_by("at", "pk")}
+    updates = []
+    for stay in stays:
+        case = cases[stay.case_id]
+        before = last.get(case.pk)
+        if before is not None:
+            _follow_correction(case, stay)
+        update = _build_stay_update(case, stay, is_first=before is None)
+        if before is None or (before.status, before.place) != (update.status, update.place):
+            # The register has the last word, even if a departure is learnt after a later transfer.
+            update.user, update.at = user, max(update.at, before.at) if before else update.at
+            updates.append(update)
+    StatusUpdate.objects.bulk_create(updates)
+    for case in status.refresh(cases):
+        if case.origin != "stay":
+            calls.align_calls(case, user)
+
+
+def _list_stays(situation: Situation, stays: Sequence[Household]) -> None:
+    """A shelter outlives its crisis: its later arrivals go to the newest open one."""
+    if not stays:
+        return
+    newest = queries.select_overlapping(situation).order_by("pk").last() if situation.is_closed else None
+    home = newest or situation
+    drafts = [_build_case(home, stay) for stay in stays]
+    for stay, case in zip(stays, listing.add_cases(situation=home, drafts=drafts), strict=True):
+        stay.case = case
+    bulk_update(stays, ["case"])
+
+
+def _follow_correction(case: Case, stay: Household) -> None:
+    draft = _build_case(case.situation, stay)
+    is_renamed = (case.name, case.phones, case.address) != (draft.name, draft.phones, draft.address)
+    fields = {name: getattr(draft, name) for name in DESCRIBED}
+    Case.objects.filter(pk=case.pk).exclude(**fields).update(**fields)
+    if is_renamed and not case.merged_into_id:
+        links.propose_links(case.situation, [Case.objects.get(pk=case.pk)])
+
+
+def _build_case(situation: Situation, stay: Household) -> Case:
+    identity = listing.describe(situation, stay.name, [stay.phone], stay.address, "")
+    territory = new_cases.find_commune(situation, stay.address)
+    return Case(key=f"stay:{stay.form_key}", kind=CaseKind.HOUSEHOLD, territory=territory, size=stay.size, **identity)
+
+
+def _build_stay_update(case: Case, stay: Household, *, is_first: bool) -> StatusUpdate:
+    update = StatusUpdate(case=case, source=StatusSource.SHELTER)
+    if stay.left_at is None:
+        update.status, update.place = CaseStatus.ARRIVED, stay.shelter.name
+        update.at = stay.arrived_at if is_first else clock.acted_at()
+    else:
+        update.status, update.at = CaseStatus.LEFT, stay.left_at
+        update.note = site_gettext("Checked out of %(shelter)s.") % {"shelter": stay.shelter.name}
+    return update
+
+
+def close_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
+    """End the emergency of a shelter that was inside an evacuated zone."""
+    closed = {"status": CaseStatus.LEFT, "source": StatusSource.STAFF, "user": user, "at": clock.now()}
+    cases = Case.objects.filter(status__in=engine.GRAVE, key=f"shelter:{shelter.pk}")
+    status.add_updates([StatusUpdate(case=case, seen_at=case.status_at, **closed) for case in cases])
+
+
+def merge_stays(*, kept: Household, other: Household, **kwargs: Any) -> None:
+    """Follow a shelter's confirmation that two entries are one household."""
+    if kept.case and other.case and queries.select_current(kept.case.situation).filter(pk=other.case.pk).exists():
+        links.link(case=kept.case, other=other.case)
+    status.refresh(filter(None, [kept.case_id, other.case_id]))
+
+
+def check_out(*, case: Case, user: User | None, **kwargs: Any) -> None:
+    """Somebody who is back home is no longer in their shelter."""
+    for stay in Household.objects.filter(queries.match_group(case, "case__"), left_at=None):
+        register.set_presence(household=stay, user=user, is_present=False)

@@ -1,0 +1,132 @@
+"""One case's page: what to say, its status and history, and its links to other entries."""
+
+from collections.abc import Callable
+from typing import Any
+
+from django.contrib import messages
+from django.db.models import Q
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
+
+from boucle.during.cases import engine, queries
+from boucle.during.cases.actions import links, reports
+from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
+from boucle.during.cases.models import Case
+from boucle.during.crisis.alerts.display import build_alert_texts
+from boucle.during.crisis.people import channels, display
+from boucle.during.crisis.people.actions import access, calls, new_cases, orders
+from boucle.during.crisis.people.forms import CountsForm, StatusForm
+from boucle.during.crisis.people.views.people import redirect_to_next_call
+from boucle.during.crisis.shelters.queries import list_available
+from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.mutual_aid.queries.callees import select_other_open_calls
+from boucle.foundation.core import phones
+from boucle.foundation.core.params import get_post_int
+from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.lifecycle.views import form_actions
+
+MAX_HISTORY = 50
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def case_detail(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+    """Show a person, household, site or address, and record news of it. Reading its name is logged."""
+    ctx = get_room_context(request, number)
+    case, data = _get_case(ctx, pk), form_actions.get_post_data(request)
+    has_counts = data is not None and "expected" in data and case.kind == CaseKind.SITE
+    source = StatusSource.CALL if case.phones and case.status not in engine.GRAVE else StatusSource.STAFF
+    form = StatusForm(None if has_counts else data, initial={"source": source, "place": case.place})
+    counts = CountsForm(data if has_counts else None, initial={"expected": case.headcount, **display.Row(case).counts})
+    if form.is_valid():
+        report = form.build_report(user=ctx.user)
+        return _redirect_after(request, ctx, reports.record(case=case, report=report), report.status)
+    if counts.is_valid():
+        values = {name: counts.cleaned_data.pop(name) for name in ("left", "arrived", "missing")}
+        saved = reports.record_counts(site=case, counts=values, user=ctx.user, **counts.cleaned_data)
+        return _redirect_after(request, ctx, saved, "")
+    context = {"form": form, "counts": counts, **_build_context(ctx, case)}
+    status = form_actions.get_form_status(counts if has_counts else form)
+    return render_room(request, ctx, "crisis/people/case.html", context, status=status)
+
+
+def _get_case(ctx: RoomContext, pk: int) -> Case:
+    """Return the case that this row is part of. A closed crisis still leads to those that it has passed on."""
+    situation = ctx.room.situation
+    row = queries.select_known(situation).filter(pk=pk).first() or situation.held_cases.filter(continued_as=pk).first()
+    if row is None:
+        raise Http404
+    cases = queries.with_current(Case.objects.select_related("zone", "taken_by"), situation)
+    case = cases.get(pk=row.continued_as_id or row.pk)
+    return cases.get(pk=case.merged_into_id) if case.merged_into_id else case
+
+
+def _redirect_after(request: HttpRequest, ctx: RoomContext, case: Case, asked: str) -> HttpResponseBase:
+    url = reverse("crisis:party", args=[ctx.room.pk, case.pk])
+    if case.status in engine.GRAVE and asked and asked != case.status:
+        message = _("Saved, but the graver status stays: %(status)s. Read its history, then decide.")
+        messages.warning(request, message % {"status": CaseStatus(case.status).label})
+        return redirect(url)
+    messages.success(request, _("Saved: %(name)s.") % {"name": display.Row(case).title})
+    if case.status in engine.EMERGENCIES or case.kind == CaseKind.SITE:
+        return redirect(url)
+    return redirect_to_next_call(request, ctx) if "calling" in request.GET else redirect("crisis:people", ctx.room.pk)
+
+
+def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
+    cases = queries.select_known(ctx.room.situation)
+    merged = list(cases.filter(merged_into=case))
+    similar = list(cases.filter(Q(similar_to=case) | Q(pk=case.similar_to_id or 0), merged_into=None))
+    access.log_access(situation=ctx.room.situation, cases=[case, *merged, *similar], user=ctx.user)
+    callees, (usual, rare) = list(channels.select_callees(case)), display.list_buttons(case)
+    alert_calls = channels.select_alert_calls(case).select_related("alert__room__situation__territory")
+    return {
+        "case": case,
+        "row": display.Row(case),
+        "phones": [
+            phones.format_for_display(each, ctx.room.situation.territory.country) for each in case.phones.splitlines()
+        ],
+        "remarks": list(dict.fromkeys(each.remarks for each in (case, *merged) if each.remarks)),
+        "merged": list(map(display.Row, merged)),
+        "similar": list(map(display.Row, similar)),
+        "requests": channels.list_similar_requests(case),
+        "history": queries.select_history(case)[:MAX_HISTORY],
+        "callee": max(callees, key=lambda each: (each.is_urgent, each.needs_help), default=None),
+        "other_calls": channels.exclude_own_calls(select_other_open_calls(callees[0]), case) if callees else [],
+        "alerts": [build_alert_texts(call.alert)[0] for call in alert_calls.order_by("-alert")[:1]],
+        "shelters": list_available(ctx.room),
+        "is_grave": case.status in engine.GRAVE,
+        "usual": usual,
+        "rare": rare,
+    }
+
+
+@require_POST
+@room_view
+def act_on_case(request: HttpRequest, number: int, pk: int, verb: str) -> HttpResponseBase:
+    """Take charge of a case, put it outside its zone, or confirm or reject its link to another entry or a request."""
+    ctx = get_room_context(request, number)
+    case, other_id = _get_case(ctx, pk), get_post_int(request, "other")
+
+    def get_other() -> Case:
+        if (other := queries.select_known(ctx.room.situation).filter(pk=other_id).first()) is None:
+            raise NotAllowedError(_("No entry of this list has that number."))
+        return other
+
+    def link_request() -> None:
+        for need, _contact in channels.list_similar_requests(case):
+            if need.pk == other_id:
+                new_cases.link_request(case=case, need=need, user=ctx.user)
+
+    commands: dict[str, Callable[[], object]] = {
+        "claim": lambda: calls.claim(case=case, user=ctx.user),
+        "outside": lambda: orders.remove_from_zone(case=case, user=ctx.user),
+        "link": lambda: calls.align_calls(links.link(case=case, other=get_other()), ctx.user),
+        "unlink": lambda: links.separate(case=case, other=get_other()),
+        "request": link_request,
+    }
+    form_actions.run_with_message(request, _("Your changes are saved."), commands[verb])
+    return redirect("crisis:party", number, case.pk)
