@@ -34,6 +34,7 @@ class StatusSource(models.TextChoices):
     SHELTER = "shelter", pgettext_lazy("status source", "shelter register")
     SMS = "sms", pgettext_lazy("status source", "self-declared by SMS")
     SELF = "self", pgettext_lazy("status source", "self-declared")
+    SIGNAL = "signal", pgettext_lazy("status source", "call or report")
     REQUEST = "request", pgettext_lazy("status source", "request for help")
     ORDER = "order", pgettext_lazy("status source", "new order")
     ROUND = "round", pgettext_lazy("status source", "new round")

@@ -157,3 +157,15 @@ def is_movable(case: Case) -> bool:
 
 def select_history(case: Case) -> QuerySet[StatusUpdate]:
     return StatusUpdate.objects.filter(match_group(case, "case__")).select_related("user").order_by("-at", "-id")
+
+
+def select_roots(rows: QuerySet[Case]) -> QuerySet[Case]:
+    """Select the cases of which these rows are part."""
+    return Case.objects.filter(pk__in=rows.order_by().values_list(Coalesce("continued_as", "merged_into", "id")))
+
+
+def list_with_phone(situation: Situation, numbers: list[str]) -> list[Case]:
+    """Return the people who have one of these numbers, in this crisis or an overlapping one. Sites are left out."""
+    people = select_current(situation).filter(kind__in=(CaseKind.PERSON, CaseKind.HOUSEHOLD), merged_into=None)
+    found = {case.pk: case for number in numbers for case in people.filter(phones__contains=number)}
+    return [case for case in found.values() if not set(numbers).isdisjoint(case.phones.splitlines())]

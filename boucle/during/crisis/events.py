@@ -6,7 +6,10 @@ Each is sent inside the sender's transaction, with the arguments named beside it
 from django.dispatch import Signal
 
 emergencies_received = Signal()  # room, messages
-sms_received = Signal()  # number, message, is_urgent
+sms_received = Signal()  # message, number
+call_recorded = Signal()  # message, choice: a case's id, "new", or nothing
+signal_moved = Signal()  # moved: the signal whose address was corrected; former: its old address
+messages_erased = Signal()  # case_ids: the rows that they referred to
 others_concerned = Signal()  # item, place: it may be for any room in the place or, without one, on the site
 denial_reopened = Signal()  # reopened: the signal that must be checked again
 

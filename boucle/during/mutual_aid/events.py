@@ -16,3 +16,9 @@ callee_changed = Signal()
 
 # Sent with the `people` of one territory's register who were added or saved, inside the transaction.
 people_saved = Signal()
+
+# Sent with `need` when a member has entered it or its author has revised it, inside the transaction.
+need_described = Signal()
+
+# Sent with `need` just before it is erased, inside the transaction.
+need_erasing = Signal()

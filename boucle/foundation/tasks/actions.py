@@ -140,6 +140,15 @@ def finish_task(*, task: Task, by: User, evidence: str = "") -> Task:
     return _set_status(locked, TaskStatus.DONE, by, cleaned_evidence)
 
 
+@transaction.atomic
+def end_as_settled(*, task: Task, by: User | None, evidence: str) -> None:
+    """Finish a task whose purpose was met some other way. The caller has checked who may say so."""
+    locked = _lock_task(task)
+    if locked.is_open:
+        locked.evidence, locked.ended_at, locked.ended_by = evidence, _get_action_time(locked), by
+        _set_status(locked, TaskStatus.DONE, by, evidence)
+
+
 def _amend_evidence(task: Task, by: User, evidence: str) -> Task:
     """Add evidence to a finished task.
 

@@ -14,3 +14,7 @@ danger_noted = Signal()
 # Sent for every step after a task's creation, inside the transaction. The arguments are `task`, `source` (its former
 # status), `user` and `note`.
 task_changed = Signal()
+
+# Sent with `task`, `user` and the posted `data` after a form has finished a task, for the fields that other packages
+# add to that form. `user` is None for a private link.
+finish_posted = Signal()

@@ -25,7 +25,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
 from boucle.foundation.situations.views import layout
-from boucle.foundation.tasks import actions, queries, rules
+from boucle.foundation.tasks import actions, events, queries, rules
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.forms import AssignForm, CommandForm, EvidenceForm, ReasonForm
 from boucle.foundation.tasks.models import Task
@@ -84,6 +84,8 @@ def update_task(request: MemberRequest, uid: UUID) -> HttpResponseBase:
             if command["seen"] and (task.is_open or action == "reopen"):
                 actions.check_unchanged(task=task, by=user, seen=command["seen"])
             TASK_ACTIONS[action](task, user, form.cleaned_data if form else {})
+            if action == "finish":
+                events.finish_posted.send(Task, task=task, user=user, data=request.POST)
     except rules.TaskChangedError as error:
         messages.error(request, str(error))
         response = _render_task(request, task, form)
@@ -151,6 +153,8 @@ def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
             actions.report_failure(task=task, contact=contact, note=note)
         else:
             actions.update_status_as_contact(task=task, contact=contact, target=target, evidence=note)
+        if action == "finish":
+            events.finish_posted.send(Task, task=task, user=None, data=request.POST)
     except NotAllowedError as denied:
         error = str(denied)
     if live_views.is_background_write(request):

@@ -101,8 +101,9 @@ def link(*, case: Case, other: Case) -> Case:
     return status.refresh([kept.pk])[0]
 
 
-def _rank_as_root(case: Case) -> tuple[bool, int, bool, int]:
-    return case.split_from_id is not None, KIND_PRECEDENCE.index(case.kind), case.contact_id is None, case.pk
+def _rank_as_root(case: Case) -> tuple[bool, int, bool, bool, int]:
+    kind = KIND_PRECEDENCE.index(case.kind)
+    return case.split_from_id is not None, kind, case.contact_id is None, not case.name, case.pk
 
 
 def absorb(kept: Case, merged: Case) -> None:

@@ -34,7 +34,9 @@ def list_item_sources() -> list[ItemSource]:
 def build_signal_source() -> ItemSource:
     is_followed = Q(room__situation__closed_at=None) | Q(attention_at__isnull=False)
     tasks = Task.objects.open().filter(signals=OuterRef("pk"), is_refused=False)
+    latest = Message.objects.filter(signal=OuterRef("pk"), received_at__gte=OuterRef("attention_at")).order_by("-pk")
     signals = Signal.objects.filter(queue.OPEN, is_followed).annotate(
+        typed_by=Subquery(latest.values("entered_by")[:1]),
         has_task=Exists(tasks),
         has_done_task=Exists(Task.objects.filter(signals=OuterRef("pk"), status=TaskStatus.DONE)),
         has_refused_task=Exists(Task.objects.filter(signals=OuterRef("pk"), is_refused=True)),
@@ -90,7 +92,7 @@ def _build_signal_item(signal: Any) -> OpenItem:
         due_at=None if is_urgent and signal.unread else due_at,  # an unread emergency is due at once
         is_urgent=is_urgent,
         is_danger=is_urgent or (signal.is_borderline and bool(signal.unread)),
-        author_id=signal.unread[0].entered_by_id if signal.unread else None,
+        author_id=signal.unread[0].entered_by_id if signal.unread else signal.typed_by,
         owner=str(signal.holder) if signals_queries.is_claimed(signal) else signal.task_role or "",
         unattended_since=if_past(due_at),
     )

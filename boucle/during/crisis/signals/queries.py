@@ -5,10 +5,13 @@ from uuid import UUID, uuid5
 
 from django.db.models import QuerySet
 
+from boucle.during.cases import queries as cases_queries
+from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import VerificationLevel
 from boucle.during.crisis.models import Household, Message, Signal
 from boucle.during.crisis.signals.engine import independence
 from boucle.foundation.core import clock
+from boucle.foundation.tasks.models import Task
 
 MESSAGE_PREFIX = "shelter:"
 
@@ -17,6 +20,19 @@ DECIDED_LEVELS = (VerificationLevel.CONFIRMED, VerificationLevel.DENIED)
 
 def is_claimed(signal: Signal) -> bool:
     return signal.holder_id is not None and signal.held_until is not None and signal.held_until > clock.now()
+
+
+def select_rows(signal: Signal) -> QuerySet[Case]:
+    """Select the rows of the list of people to which a signal's messages refer."""
+    return Case.objects.filter(pk__in=signal.messages.values("case"))
+
+
+def select_cases(signal: Signal) -> QuerySet[Case]:
+    return cases_queries.select_roots(select_rows(signal))
+
+
+def select_task_cases(task: Task) -> QuerySet[Case]:
+    return cases_queries.select_roots(Case.objects.filter(messages__signal__tasks=task))
 
 
 def iter_message_refs(messages: QuerySet[Message]) -> Iterator[tuple[int, independence.MessageRef]]:

@@ -3,8 +3,12 @@
 from collections import defaultdict
 from dataclasses import dataclass
 
+from django.db.models import Q
+
 from boucle.before.plans.activation import duties, recipients
+from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import FieldMember, Message, Room, Seat
+from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.live.summaries import Reader
@@ -42,7 +46,12 @@ def list_task_messages(task: Task) -> list[str]:
     report leaves no trace.
     """
     messages = Message.objects.filter(signal__tasks=task, is_unread=False, copies=None).order_by("-is_urgent", "pk")
-    texts = messages.values_list("text", flat=True)[:MAX_TASK_MESSAGES] if task.is_open else ()
+    if not task.is_open:
+        return []
+    texts = list(messages.values_list("text", flat=True)[:MAX_TASK_MESSAGES])
+    sent_for = messages.filter(origin=Origin.LOG).values("case")  # a team sent from a case or from its request
+    asked = select_open_needs().filter(Q(case__in=sent_for) | Q(case__merged_into__in=sent_for))
+    texts += asked.filter(attention_at=None).values_list("contribution__text", flat=True)[:MAX_TASK_MESSAGES]
     return [each for each in dict.fromkeys(texts) if text.clean_line(each) != task.title]
 
 

@@ -6,9 +6,15 @@ from functools import cached_property
 from typing import Any
 
 from django.db import transaction
+from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.utils.translation import gettext as _
 
+from boucle.during.cases import queries as cases_queries
+from boucle.during.cases.actions import mentions
+from boucle.during.cases.actions import reports as cases_reports
+from boucle.during.cases.forms import bind_outcomes
+from boucle.during.cases.models import Case
 from boucle.during.mutual_aid.actions import claim_need, lock_need, lower_urgency
 from boucle.during.mutual_aid.board import forms
 from boucle.during.mutual_aid.enums import ACTIVE_STATUSES, NOT_SENSITIVE, Stage
@@ -19,13 +25,15 @@ from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.during.mutual_aid.needs.forms import SensitivitiesForm
 from boucle.during.mutual_aid.policy.queries import get_required_trust, get_safe_trust, list_sensitivities
 from boucle.during.mutual_aid.volunteers.actions import set_trust
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views.form_actions import clean_or_refuse
 
 # These commands only record a fact. They do not show that the dispatcher has read the request.
-NON_ACKNOWLEDGING_COMMANDS = ("called", "unanswered", "report", "write", "read")
+NON_ACKNOWLEDGING_COMMANDS = ("called", "unanswered", "report", "write", "read", "disown")
 
 
 @dataclass
@@ -92,6 +100,27 @@ def _close_need(command: Command, stage: Stage) -> None:
     workflow.close_need(
         command.need, stage, service=command.data["service"], outcome=command.data["outcome"], user=command.user
     )
+    for form in bind_outcomes(command.request.POST, cases_queries.select_roots(_select_own_row(command))):
+        if report := form.build_report(user=command.user):
+            cases_reports.record(case=form.case, report=report)
+
+
+def _lower_urgency(command: Command) -> None:
+    lower_urgency(need=command.need, user=command.user)
+    mentions.lift_alarm(rows=Case.objects.filter(pk=command.need.case_id or 0))
+
+
+def _disown_case(command: Command) -> None:
+    for row in _select_own_row(command).filter(mentions.IS_MENTION):
+        mentions.disown(row=row)
+
+
+def _select_own_row(command: Command) -> QuerySet[Case]:
+    """A referent for one theme handles its requests, but has no access to the list of people."""
+    territory_id = command.need.contribution.territory_id
+    if not accounts_rules.can(command.user, Right.OPERATE, territory_id=territory_id, theme_id=None):
+        return Case.objects.none()
+    return Case.objects.filter(pk=command.need.case_id or 0)
 
 
 def _decide_reports(command: Command, *, keeps_apart: bool) -> None:
@@ -163,7 +192,8 @@ def _set_volunteer_trust(command: Command) -> None:
 
 COMMANDS: dict[str, Callable[[Command], object]] = {
     "claim": lambda command: claim_need(need=command.need, user=command.user),
-    "lower": lambda command: lower_urgency(need=command.need, user=command.user),
+    "lower": _lower_urgency,
+    "disown": _disown_case,
     "cares": _review_sensitivities,
     "deadline": _change_deadline,
     "propose": _propose_match,

@@ -12,6 +12,7 @@ from uuid import UUID
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from boucle.during.mutual_aid import events
 from boucle.during.mutual_aid.actions import claim_need, flag_need_as_urgent, lock_need, save_need_fields
 from boucle.during.mutual_aid.engine import text_rules
 from boucle.during.mutual_aid.enums import Stage
@@ -66,6 +67,8 @@ def submit_need(
             flag_need_as_urgent(need=need, text=alarm)
         elif is_by_agent and user:
             claim_need(need=need, user=user)
+        if is_by_agent:
+            events.need_described.send(Need, need=need)
         if contact.email and follow:
             notifications.send_receipt(contribution=submission.contribution, path=follow(submission.secret))
 
@@ -113,6 +116,7 @@ def revise_need(
         save_need_fields(need, are_sensitivities_reviewed=False)
     is_rescheduled = need.next_due_at != previous.next_due_at or (need.is_weekly and not previous.is_weekly)
     workflow.update_match_after_revision(need=need, has_new_terms=has_moved or is_rescheduled)
+    events.need_described.send(Need, need=need)
 
 
 def _renew_emergency(need: Need, previous: Need, former_street: str) -> None:

@@ -92,9 +92,37 @@ def mark_read(signal: Signal) -> None:
         signal.save(update_fields=["attention_at"])
 
 
+def mark_typed(message: Message) -> None:
+    """Count a call as read by the member who typed it. Colleagues are still alerted at once to an emergency.
+
+    It stays unread if a team is on its way, since whoever sent the team has not heard it.
+    """
+    signal = message.signal
+    if signal.tasks.open().exists():
+        return
+    message.is_unread = False
+    message.save(update_fields=["is_unread"])
+    recompute_unread_since(signal)
+    if signal.unread_since is None and signal.urgency != Urgency.HIGH:
+        signal.attention_at = clock.now() + ANSWER_WITHIN
+        signal.save(update_fields=["attention_at"])
+
+
+def raise_to_emergency(message: Message) -> None:
+    """Make a message an emergency, because its case is one: the signal is then their one open item."""
+    message.is_urgent = True
+    message.save(update_fields=["is_urgent"])
+    signal = message.signal
+    signal.urgency, signal.reading, signal.attention_at = Urgency.HIGH, MessageCategory.REQUEST, message.received_at
+    signal.save(update_fields=["urgency", "reading", "attention_at"])
+
+
 def check_all_seen(signal: Signal) -> None:
-    """Raise NotAllowedError if the signal has unread messages that the user's page did not show."""
-    if signal.messages.filter(is_unread=True).count() > _select_shown(signal).count():
+    """Raise NotAllowedError if the signal has unread messages, or a colleague's call, that the page did not show."""
+    has_new_call = False
+    if signal.last_seen_message is not None:
+        has_new_call = signal.messages.filter(pk__gt=signal.last_seen_message, entered_by__isnull=False).exists()
+    if has_new_call or signal.messages.filter(is_unread=True).count() > _select_shown(signal).count():
         raise NotAllowedError(_("This signal has messages that your page did not show. Read them first."))
 
 

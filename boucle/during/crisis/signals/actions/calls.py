@@ -6,12 +6,12 @@ from typing import Any
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.during.crisis import rules
+from boucle.during.crisis import events, rules
 from boucle.during.crisis.enums import Channel, Direction, Origin, Priority
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import Message, Room
-from boucle.during.crisis.signals.actions import quotations
+from boucle.during.crisis.signals.actions import attention, quotations
 from boucle.during.crisis.signals.actions.ingest import MessageDraft, ingest_messages
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
@@ -43,6 +43,8 @@ def record_call(
         entered_by=user,
     )
     message = ingest_messages(room=room, drafts=[draft])[0]
+    events.call_recorded.send(Message, message=message, choice=form_data.get("case"))
+    attention.mark_typed(message)
     if is_logged:
         log_message(message=message, user=user, role=role, is_urgent=message.is_urgent)
     return message

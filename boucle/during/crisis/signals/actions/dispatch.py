@@ -6,7 +6,8 @@ from uuid import uuid5
 
 from django.utils.translation import gettext as _
 
-from boucle.during.crisis import actions
+from boucle.during.cases.engine import EMERGENCIES
+from boucle.during.crisis import actions, events
 from boucle.during.crisis.enums import Origin, Priority, Urgency
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Signal
@@ -22,7 +23,7 @@ URGENT_DELAY, DELAY = timedelta(minutes=30), timedelta(hours=4)
 
 
 def build_task_draft(signal: Signal, title: str, role: str) -> tasks_actions.TaskDraft:
-    is_rescue = signal.urgency == Urgency.HIGH
+    is_rescue = signal.urgency == Urgency.HIGH or signal.messages.filter(case__status__in=EMERGENCIES).exists()
     due_at = clock.now() + (URGENT_DELAY if is_rescue else DELAY)
     return tasks_actions.TaskDraft(title=title, role=role, detail=signal.place, due_at=due_at, is_rescue=is_rescue)
 
@@ -43,6 +44,7 @@ def notify_address_change(*, signal: Signal, former: str) -> None:
     """
     if not signal.place or signal.place == former:
         return
+    events.signal_moved.send(Signal, moved=signal, former=former)
     text = _("Address corrected: %(new)s (before: %(old)s).") % {"new": signal.place, "old": former or "?"}
     for task in signal.tasks.open():
         entry = entries.create_entry(

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.db.models import Exists, OuterRef
 from django.utils.translation import gettext as _
 
-from boucle.during.crisis import actions
+from boucle.during.crisis import actions, events
 from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.enums import CLAIM_DURATION, MessageCategory, Urgency, VerificationLevel
 from boucle.during.crisis.models import Message, Notice, Room, Signal, SimilarityKey
@@ -154,6 +154,7 @@ def delete_messages(messages: Iterable[Message]) -> None:
         quotations.mask_quotations(signal, [message])
         message.delete()
         _refresh_signals([signal], former_text=message.text)
+        events.messages_erased.send(Message, case_ids=[message.case_id])
 
 
 @transaction.atomic
@@ -176,6 +177,7 @@ def blank_messages(messages: Iterable[Message]) -> None:
         SimilarityKey.objects.filter(signal=signal).delete()
         index_signals(room, ((signal, similarity_index.extract_message_features(each)) for each in others))
         live_actions.broadcast(room.channel, what="signal", id=signal_id, count=0)
+        events.messages_erased.send(Message, case_ids=[each.case_id for each in erased])
 
 
 @transaction.atomic

@@ -122,7 +122,7 @@ def _ingest_in_room(sms: IncomingSms, text: str, situation: Situation, conversat
         signal_id=conversation.signal_id if conversation else None,
     )
     [received] = ingest_messages(room=room, drafts=[draft])
-    events.sms_received.send(None, number=sms.number, message=text, is_urgent=received.is_urgent)
+    events.sms_received.send(Message, message=received, number=sms.number)
     return received
 
 

@@ -7,6 +7,7 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
+from boucle.during.cases.actions import mentions
 from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.enums import Direction, MessageCategory, Topic, Urgency
 from boucle.during.crisis.log.actions import entries
@@ -61,6 +62,7 @@ def triage_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> 
         if former_urgency == Urgency.HIGH:
             text = _("No longer treated as an emergency: “%(title)s”.") % {"title": locked.title}
             entries.create_entry(room=locked.room, draft=EntryDraft(text, signal=locked), user=user)
+            mentions.lift_alarm(rows=queries.select_rows(locked))
     elif locked.urgency == Urgency.HIGH > former_urgency and locked.reading == MessageCategory.NOISE:
         locked.reading = MessageCategory.REQUEST
     locked.save(update_fields=[*CHOICE_FIELDS, *TEXT_FIELD_LIMITS, "lat", "lon", "is_sorted"])
@@ -152,6 +154,11 @@ def end_signal(*, signal: Signal, user: User, role: str = "", outcome: str = "")
         raise NotAllowedError(_("Say what was done before ending an emergency."))
     attention.check_all_seen(locked)
     attention.mark_read(locked)
+    return save_end(locked, user=user, role=role, outcome=outcome)
+
+
+def save_end(locked: Signal, *, user: User | None, role: str = "", outcome: str) -> Signal:
+    """End a signal whose room is locked, and log it."""
     locked.ended_at, locked.outcome = clock.now(), core_text.clean_line(outcome)[:300]
     locked.save(update_fields=["ended_at", "outcome"])
     _sync_shelter_needs(locked)

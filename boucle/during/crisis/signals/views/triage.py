@@ -11,8 +11,11 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
+from boucle.during.cases.engine import GRAVE
+from boucle.during.cases.forms import FALSE_ALARM, bind_outcomes
 from boucle.during.crisis.models import Message, Signal
-from boucle.during.crisis.signals.actions import calls, membership, sms, triage
+from boucle.during.crisis.signals import queries
+from boucle.during.crisis.signals.actions import calls, membership, outcomes, sms, triage
 from boucle.during.crisis.signals.forms import CommandForm, TriageForm
 from boucle.during.crisis.signals.queue import parse_filters
 from boucle.during.crisis.signals.views.pages import get_signal_or_404, parse_page_number, render_signal
@@ -74,6 +77,22 @@ def _get_message(signal: Signal, data: Data) -> Message:
     return message
 
 
+def _end(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> Signal:
+    answers = bind_outcomes(request.POST, queries.select_cases(signal))
+    news = {each.case: report for each in answers if (report := each.build_report(user=ctx.user))}
+    false_alarms = [each.case for each in answers if each.answer == FALSE_ALARM]
+    ended = outcomes.end_with_news(
+        signal=signal, user=ctx.user, role=ctx.role, outcome=data["outcome"], news=news, false_alarms=false_alarms
+    )
+    if queries.select_cases(ended).filter(status__in=GRAVE).exists():
+        messages.warning(request, _("Somebody is still not accounted for: they stay on the list of people."))
+    return ended
+
+
+def _disown(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> None:
+    outcomes.disown(signal=signal, user=ctx.user, case_id=data["other"])
+
+
 def _merge(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> Signal:
     other = ctx.room.signals.filter(pk=data["other"]).first()
     if other is None:
@@ -107,9 +126,8 @@ def _pass_on(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data)
 
 
 HANDLERS: dict[str, Callable[[HttpRequest, RoomContext, Signal, Data], Signal | None]] = {
-    "end": lambda request, ctx, signal, data: triage.end_signal(
-        signal=signal, user=ctx.user, role=ctx.role, outcome=data["outcome"]
-    ),
+    "end": _end,
+    "disown": _disown,
     "reopen": lambda request, ctx, signal, data: triage.reopen_signal(signal=signal, user=ctx.user),
     "pass": _pass_on,
     "task": _assign_task,

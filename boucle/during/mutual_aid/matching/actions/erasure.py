@@ -11,6 +11,7 @@ from django.db import transaction
 from django.db.models import Q, QuerySet
 from django.utils.translation import gettext as _
 
+from boucle.during.mutual_aid import events
 from boucle.during.mutual_aid.actions import lock_need
 from boucle.during.mutual_aid.matching.actions import withdrawal
 from boucle.during.mutual_aid.models import Match, Need, Offer
@@ -56,6 +57,8 @@ def check_hold_and_end_matches(contribution: Contribution) -> None:
     if find_erasure_hold(_lock_need_or_offer(contribution)):
         raise rules.NotAllowedError(_("This cannot be deleted yet. Ask for its deletion on its private page."))
     withdrawal.end_matches(contribution)
+    if contribution.kind == "need":
+        events.need_erasing.send(Need, need=lock_need(contribution.need))
 
 
 @transaction.atomic

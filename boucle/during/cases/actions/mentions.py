@@ -1,0 +1,78 @@
+"""Take back what a message or a request said of a case: its alarm, whom it named, or the whole of it."""
+
+from collections.abc import Iterable
+
+from django.db import transaction
+from django.db.models import Q, QuerySet
+
+from boucle.during.cases import engine, events
+from boucle.during.cases.actions import erasure, links, status
+from boucle.during.cases.engine.mentions import MESSAGE, REQUEST
+from boucle.during.cases.engine.statuses import RESETS
+from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.models import Case, StatusUpdate
+from boucle.foundation.core.languages import site_gettext
+
+SOURCES = (StatusSource.SIGNAL, StatusSource.SMS, StatusSource.REQUEST)
+IS_MENTION = Q(key__startswith=f"{MESSAGE}:") | Q(key__startswith=f"{REQUEST}:")
+
+
+@transaction.atomic
+def lift_alarm(*, rows: QuerySet[Case]) -> None:
+    """A member found that nobody is in danger. The earlier status applies again, and an unnamed person is unlisted."""
+    found = list(rows)
+    alarms = StatusUpdate.objects.filter(case__in=found, source__in=SOURCES, status__in=engine.EMERGENCIES)
+    alarms.update(status="", note=site_gettext("False alarm."))
+    status.refresh(row.pk for row in found)
+    unnamed = Case.objects.filter(IS_MENTION, pk__in=[row.pk for row in found], name="", phones="")
+    for row in unnamed.filter(status_at=None).order_by("-pk"):
+        if not _has_other_news(row) and not row.merged.exists():
+            _delete(row)
+
+
+@transaction.atomic
+def disown(*, row: Case) -> None:
+    """Undo a wrong link or a wrong name. The row then stands for an unidentified person, with its own news."""
+    detach(row=row)
+    Case.objects.filter(pk=row.pk).update(name="", name_key="", phones="", similar_to=None)
+    status.announce(row.situation_id)
+
+
+@transaction.atomic
+def detach(*, row: Case) -> None:
+    """Take a row out of its case. The other rows stay together, even if this one stood for them."""
+    events.list_changing.send(Case, situation=row.situation)
+    if row.merged_into is not None:
+        links.separate(case=row.merged_into, other=row)
+    others = list(row.merged.all())
+    for other in others:
+        links.separate(case=row, other=other)
+    for other in others[1:]:
+        links.link(case=others[0], other=other)
+
+
+@transaction.atomic
+def forget(*, rows: Iterable[Case]) -> None:
+    """Remove the rows of erased messages or requests. One that has other news stays for the counts, without a name."""
+    for pk in [row.pk for row in rows]:
+        row = Case.objects.get(pk=pk)
+        if not _has_other_news(row):
+            detach(row=row)
+            _delete(row)
+            continue
+        others = list(row.merged.all())
+        erasure.erase_cases(Case.objects.filter(pk=pk))
+        row.updates.update(place="", note="")
+        row.merged.update(merged_into=None)
+        for other in others:
+            links.link(case=row, other=other)
+        status.refresh([pk])
+
+
+def _has_other_news(row: Case) -> bool:
+    return row.updates.exclude(source__in=(*SOURCES, *RESETS)).exists()
+
+
+def _delete(row: Case) -> None:
+    Case.objects.filter(pk=row.pk).delete()
+    status.announce(row.situation_id)

@@ -1,0 +1,82 @@
+"""Whom a message is about, and when it is surely a listed case. A guess here raises an alarm or withholds a name."""
+
+import re
+
+from boucle.during.cases.engine import matching
+from boucle.during.cases.engine.statuses import EMERGENCIES, GRAVE
+from boucle.foundation.core import text
+
+MESSAGE, REQUEST = "message", "request"  # the origins of the rows that stand for one
+SMS_ANSWERS = {
+    **dict.fromkeys(("parti", "partie", "partis", "parties", "left"), "left"),
+    **dict.fromkeys(("aide", "help"), "help"),
+    **dict.fromkeys(("ok", "recu"), "warned"),
+    "transport": "transport",
+}
+# These patterns read folded words, separated by single spaces.
+OWN_PLIGHT = re.compile(
+    r"\b(?:(?:je suis|nous sommes|on est|i am|i m|we are|we re) (?:\w+ )?"
+    r"(?:bloqu|coinc|pieg|enferm|bless|tomb|encercl|sur le toit|trapped|stuck|hurt|injured)"
+    r"|(?:je ne peux|nous ne pouvons|on ne peut) (?:pas|plus) (?:sortir|partir|bouger|marcher|respirer)"
+    r"|venez (?:me|nous) chercher|(?<!de )chez (?:moi|nous)\b)"
+)
+SOMEBODY_ELSE = re.compile(
+    r"\b(?:voisin\w*|neighbou?r\w*|quelqu un|somebody|someone|en face|a cote|next door|temoin|passants?|signale"
+    r"|automobiliste|conduct\w+|(?:un|une|des|deux|trois|le|la|ce|cette|a|an) (?:\w+ )?"
+    r"(?:monsieur|dame|hommes?|femmes?|personnes?|enfants?|couple|gens|man|woman|lady|person|child)"
+    r"|(?:vieux|vieil|vieille|old) (?:monsieur|homme|dame|femme|man|woman|lady)|personnes? agees?"
+    r"|(?:ma|mon|mes|sa|son|ses|my|his|her) (?:grand |grands )?"
+    r"(?:mere|pere|parents|tante|oncle|soeur|frere|amie?|mother|father|friend))\b"
+)
+TITLED_NAME = re.compile(r"\b(?:M\.|Mr|Mme|Mrs|Mlle|Monsieur|Madame) ([A-ZÀ-Ý][\w’'-]+)")
+TRANSPORT = re.compile(
+    r"\b(?:transport|(?:sans|pas de|aucune?) (?:voiture|vehicule|moyen)|(?:venir|venez) (?:\w+ )?chercher|no car)\b"
+)
+
+
+def tells_own_plight(message: str) -> bool:
+    return bool(OWN_PLIGHT.search(_fold(message)))
+
+
+def is_about_somebody_else(message: str, sender: str) -> bool:
+    """A neighbour who reports an old man is not him. `sender` is the name that came with the message."""
+    if tells_own_plight(message):
+        return False
+    if SOMEBODY_ELSE.search(_fold(message)):
+        return True
+    named = [matching.Name(each) for each in TITLED_NAME.findall(message)]
+    return bool(named) and not any(each.is_within(matching.Name(sender)) for each in named)
+
+
+def asks_for_transport(message: str) -> bool:
+    return bool(TRANSPORT.search(_fold(message)))
+
+
+def read_sms_answer(message: str) -> str:
+    """Return the status that a one-word SMS gives. A question ("Parti ?") gives none, unless it calls for help."""
+    answer = SMS_ANSWERS.get(_fold(message), "")
+    if "?" in message and answer not in EMERGENCIES:
+        return ""
+    return answer
+
+
+def has_same_name(name: str, other: str) -> bool:
+    """Return whether one name has every word of the other. With the same phone number, that is sure."""
+    first, second = matching.Name(name), matching.Name(other)
+    return first.is_within(second) or second.is_within(first)
+
+
+def has_same_address(address: str, other: str) -> bool:
+    """Return whether both name one house. Either may add its commune."""
+    shorter, longer = sorted((text.tokenize(address), text.tokenize(other)), key=len)
+    has_number = any(word[0].isdecimal() for word in shorter)
+    return has_number and len(shorter) > 1 and longer[: len(shorter)] == shorter
+
+
+def may_join_unchecked(status: str, listed_status: str) -> bool:
+    """A stranger can type good news with somebody's phone number: it must not take them off the calls and visits."""
+    return status in EMERGENCIES or listed_status in GRAVE
+
+
+def _fold(message: str) -> str:
+    return " ".join(text.tokenize(message))

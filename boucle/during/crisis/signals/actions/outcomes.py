@@ -1,0 +1,127 @@
+"""End an emergency once: news of a case ends its signals, their tasks and its urgent requests."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any
+
+from django.db import transaction
+from django.db.models import Q
+
+from boucle.during.cases import engine
+from boucle.during.cases import queries as cases_queries
+from boucle.during.cases.actions import mentions, reports
+from boucle.during.cases.actions.reports import Report
+from boucle.during.cases.enums import CaseStatus, StatusSource
+from boucle.during.cases.models import Case
+from boucle.during.crisis import actions
+from boucle.during.crisis.enums import MessageCategory, Origin
+from boucle.during.crisis.models import Message, Signal
+from boucle.during.crisis.signals import queries, queue
+from boucle.during.crisis.signals.actions import triage
+from boucle.during.crisis.signals.locks import lock_signal
+from boucle.during.crisis.team.actions import tasks
+from boucle.during.mutual_aid import actions as mutual_aid_actions
+from boucle.during.mutual_aid.enums import Stage
+from boucle.during.mutual_aid.matching.actions import workflow
+from boucle.during.mutual_aid.queries.needs import URGENT_SNOOZE, select_open_needs
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.models import Task
+
+SETTLED = (*engine.SAFE, *engine.CASUALTIES)
+TAKEN_CARE_OF = (CaseStatus.ARRIVED, *engine.CASUALTIES)
+ASKS_FOR_HELP = queue.URGENT | Q(reading=MessageCategory.REQUEST) | Q(messages__origin=Origin.LOG)
+
+
+@transaction.atomic
+def end_with_news(
+    *,
+    signal: Signal,
+    user: User,
+    role: str,
+    outcome: str,
+    news: Mapping[Case, Report],
+    false_alarms: Sequence[Case],
+) -> Signal:
+    """End a signal, and record how its people are. Those of whom there is no news stay open, in the member's hands."""
+    answers = [str(CaseStatus(report.status).label) for report in news.values()]
+    if false_alarms:
+        answers.append(site_gettext("False alarm."))
+    ended = triage.end_signal(signal=signal, user=user, role=role, outcome=outcome or " ".join(answers))
+    rows = queries.select_rows(ended)
+    mentions.lift_alarm(
+        rows=rows.filter(Q(pk__in=[each.pk for each in false_alarms]) | Q(merged_into__in=false_alarms))
+    )
+    for case, report in news.items():
+        reports.record(case=case, report=report)
+    cases = queries.select_cases(ended)
+    if cases and all(case.status in SETTLED for case in cases):
+        _end_tasks(ended, user)
+    cases.filter(status__in=engine.EMERGENCIES).update(taken_by=user, taken_until=clock.now() + URGENT_SNOOZE)
+    return ended
+
+
+@transaction.atomic
+def disown(*, signal: Signal, user: User, case_id: int | None) -> None:
+    """Record that a signal is not about this case, but about somebody who is not identified yet."""
+    rows = queries.select_rows(lock_signal(signal, user)).filter(mentions.IS_MENTION)
+    for pk in list(rows.filter(Q(pk=case_id) | Q(merged_into=case_id or 0)).values_list("pk", flat=True)):
+        mentions.disown(row=Case.objects.get(pk=pk))
+
+
+@transaction.atomic
+def record_task_news(*, task: Task, news: Mapping[Case, Report]) -> None:
+    """Record how the people of a finished task are. A team is shown only the messages that staff have read."""
+    for case, report in news.items():
+        has_unread = Message.objects.filter(cases_queries.match_group(case, "case__"), is_unread=True, is_urgent=True)
+        saved = reports.record(case=case, report=replace(report, seen_at=None) if has_unread.exists() else report)
+        if saved.status == report.status:
+            _settle(saved, report.user, ASKS_FOR_HELP | Q(tasks=task))
+
+
+def follow_report(*, case: Case, former_status: str, report: Report, **kwargs: Any) -> None:
+    """Settle what is open about a case, once a member or a shelter's desk has accounted for it."""
+    is_check_in = report.source == StatusSource.SHELTER
+    if case.status not in SETTLED or case.status != report.status or not (report.user or is_check_in):
+        return
+    # Being well does not answer a request for medicine, and neither does news that was already known.
+    is_newly_cared_for = case.status in TAKEN_CARE_OF and case.status != former_status
+    if former_status in engine.GRAVE or is_newly_cared_for or is_check_in:
+        _settle(case, report.user, ASKS_FOR_HELP)
+
+
+def _settle(case: Case, user: User | None, concerned: Q) -> None:
+    about = Message.objects.filter(cases_queries.match_group(case, "case__")).values("signal")
+    ids = Signal.objects.filter(queue.OPEN, concerned, pk__in=about).values("pk")
+    for signal in Signal.objects.filter(pk__in=ids).select_related("room").order_by("room_id", "pk"):
+        room = actions.lock_room(signal.room)
+        signal.refresh_from_db()
+        signal.room = room
+        if signal.is_open and signal.unread_since is None and not _awaits_others(signal):
+            triage.save_end(signal, user=user, outcome=case.get_status_display())
+            _end_tasks(signal, user)
+    if user is not None:
+        _close_requests(case, user)
+
+
+def _awaits_others(signal: Signal) -> bool:
+    """An alarming message without a case may be about anybody, unless it is the note of the team that was sent."""
+    unlisted = signal.messages.filter(case=None, is_urgent=True).exclude(external_id__startswith="task:")
+    return unlisted.exists() or queries.select_cases(signal).exclude(status__in=SETTLED).exists()
+
+
+def _end_tasks(signal: Signal, user: User | None) -> None:
+    for task in signal.tasks.open().exclude(signals__in=Signal.objects.filter(queue.OPEN)):
+        tasks_actions.end_as_settled(task=task, by=user, evidence=site_gettext("The person is accounted for."))
+        text = site_gettext("No longer needed, the person is accounted for: %(title)s") % {"title": task.title}
+        tasks.notify_assignees(task=Task.objects.get(pk=task.pk), text=text, update="settled")
+
+
+def _close_requests(case: Case, user: User) -> None:
+    """Only an emergency that staff have read ends: somebody who is safe may still need what they asked for."""
+    urgent = select_open_needs().filter(cases_queries.match_group(case, "case__"), urgent_since__isnull=False)
+    for need in urgent.filter(attention_at=None):
+        mutual_aid_actions.lower_urgency(need=need, user=user)
+        workflow.close_need(need, Stage.MET, user=user)
