@@ -49,4 +49,4 @@ declare(
         situation="situation",
     ),
 )
-declare_impersonal("cases", StatusUpdate="team counts")
+declare_impersonal("cases", Case="distinct_ids lent", StatusUpdate="team counts")

@@ -49,6 +49,8 @@ class Case(models.Model):
     since = models.DateTimeField(null=True, blank=True)  # the last order or round: earlier good news does not count
     similar_to = models.ForeignKey("self", models.SET_NULL, related_name="+", **RARE)  # to confirm
     merged_into = models.ForeignKey("self", models.SET_NULL, related_name="merged", **RARE)
+    distinct_ids = models.JSONField(null=True, blank=True)  # the lookalikes that staff said are other people
+    lent = models.CharField(max_length=200, blank=True)  # what its link added to `merged_into`, to take it back
     split_from = models.ForeignKey("self", models.SET_NULL, related_name="+", **RARE)
     # Set on the dated copy that a closed crisis keeps of a case which another crisis still follows.
     continued_as = models.ForeignKey("self", models.SET_NULL, related_name="+", **RARE)

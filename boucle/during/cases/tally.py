@@ -99,17 +99,16 @@ def _take_lower_reading(tally: Tally, cases: QuerySet[Case]) -> None:
     """Until somebody answers, count possible duplicates as the same people wherever that gives the lower figure."""
     doubtful = cases.exclude(similar_to=None)
     rows = cases.filter(Q(similar_to__isnull=False) | Q(pk__in=doubtful.values("similar_to")))
-    entries = [
-        doubts.Entry(each.pk, each.similar_to_id, each.kind == CaseKind.SITE, _count_safe(each), each.evacuated)
-        for each in rows
-    ]
-    tally.in_doubt = doubts.count_overlap(entries, lambda entry: entry.safe)
-    tally.evacuated -= min(tally.evacuated, doubts.count_overlap(entries, lambda entry: entry.evacuated))
+    entries = list(map(_describe_doubt, rows))
+    tally.in_doubt = doubts.count_doubtfully_safe(entries)
+    tally.evacuated -= min(tally.evacuated, doubts.count_evacuated_twice(entries))
 
 
-def _count_safe(case: Any) -> int:
+def _describe_doubt(case: Any) -> doubts.Entry:
     shares = engine.split_site(case.headcount, case.current, case.counts)
-    return sum(shares[status] for status in engine.SAFE)
+    safe = sum(shares[status] for status in engine.SAFE)
+    is_site, is_grave = case.kind == CaseKind.SITE, case.current in engine.GRAVITY
+    return doubts.Entry(case.pk, case.similar_to_id, is_site, is_grave, safe, case.evacuated)
 
 
 def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:

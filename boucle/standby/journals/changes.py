@@ -117,6 +117,7 @@ def _upgrade_row(label: str, row: Row) -> Row:
     if label == "watch.Party":
         situations = apps.get_model("situations.Situation").objects.filter(pk=row["situation_id"])
         upgraded["territory_id"] = situations.values_list("territory", flat=True).first()
+        upgraded |= {"lent": "", "distinct_ids": None, "split_from_id": None, "continued_as_id": None}
     return upgraded
 
 

@@ -156,9 +156,8 @@ POLICIES = {
     "cases.Case": Policy(
         dict.fromkeys([*COMPUTED, "similar_to_id", "taken_by_id", "taken_until"], keep_site)
         | {"since": _greatest, "size": _greatest, "instruction": _prefer_leaving, "zone_id": _greatest}
-        | _site_wins(
-            "situation_id territory_id key street number is_unlocated merged_into_id name name_key phones address"
-        ),
+        | _site_wins("situation_id territory_id key merged_into_id distinct_ids lent")
+        | _site_wins("street number is_unlocated name name_key phones address"),
         is_duplicate_same=True,
     ),
     "cases.Listing": Policy({"is_ordered": _greatest}, is_duplicate_same=True),

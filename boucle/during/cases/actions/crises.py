@@ -12,7 +12,7 @@ from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.foundation.core.actions import bulk_insert, bulk_update
 from boucle.foundation.situations.models import Situation
 
-NOT_COPIED = ("id", "contact", "similar_to", "merged_into", "split_from", "taken_by", "taken_until")
+NOT_COPIED = ("id", "contact", "similar_to", "distinct_ids", "merged_into", "split_from", "taken_by", "taken_until")
 
 
 def reconcile_crises() -> int:

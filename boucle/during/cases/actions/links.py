@@ -1,8 +1,7 @@
 """Ask whether two cases are the same people, link them, and undo a link."""
 
-from collections import defaultdict
-from collections.abc import Sequence
-from functools import cache
+from collections.abc import Iterator, Sequence
+from itertools import permutations
 
 from django.db import transaction
 from django.db.models import Q
@@ -10,18 +9,20 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases import events, queries
 from boucle.during.cases.actions import sharing, status
-from boucle.during.cases.engine import matching
+from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.enums import CaseKind
 from boucle.during.cases.models import Case, Listing
-from boucle.foundation.core import text
 from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 
-LISTS = ("register", "subscriber", "site")  # origins that say who lives here, and give no news
-REGISTERS = (*LISTS, "stay")
+FEW_CASES = 20
+# The words of `Case.lent`.
+ORDER, ALREADY_ORDERED, ADDRESS, FRAGILE, PHONE = "order", "ordered", "address", "fragile", "phone"
 KIND_PRECEDENCE = (CaseKind.SITE, CaseKind.PERSON, CaseKind.HOUSEHOLD)  # for the row that stands for a group
 ORDER_FIELDS = ("zone_id", "instruction", "is_unlocated", "street", "number", "lat", "lon")
+BORROWED = ("zone", *ORDER_FIELDS, "phones", "address", "is_fragile")
+MAX_LENT_PHONES = 20
 
 
 def propose_links(situation: Situation, cases: Sequence[Case]) -> None:
@@ -29,33 +30,28 @@ def propose_links(situation: Situation, cases: Sequence[Case]) -> None:
 
     Only a person may confirm it.
     """
-    if not any(case.name or case.phones for case in cases):
+    described = [case for case in cases if case.kind != CaseKind.ADDRESS and (case.name or case.phones or case.address)]
+    if not described:
         return
-    index, read_name = defaultdict(list), cache(matching.Name)
-    named = queries.select_current(situation).filter(queries.IS_NAMED).exclude(name="", phones="")
-    for row in named.values_list("pk", "key", "name", "phones", "merged_into", named=True):
-        for token in {*read_name(row.name).spellings, *row.phones.splitlines()}:
-            index[token].append(row)
-    new_ids = {case.pk for case in cases}
-    sites = list(queries.select_current(situation).filter(kind=CaseKind.SITE))
-    for case in cases:
-        name, numbers = read_name(case.name), set(case.phones.splitlines())
-        scores = {
-            row.merged_into or row.pk: score
-            for token in name.spellings | numbers
-            for row in index[token]
-            if (row.pk < case.pk or row.pk not in new_ids)
-            and row.merged_into != case.pk
-            and _may_be_same(case.key, row.key)
-            if (
-                score := _score(name, read_name(row.name), shares_phone=not numbers.isdisjoint(row.phones.splitlines()))
-            )
-        }
-        case.similar_to_id = max(scores, key=lambda pk: (scores[pk], -pk), default=None)
-        if case.origin == "stay" and not scores:
-            case.similar_to_id = next((site.pk for site in sites if _comes_from(case, site)), None)
-    bulk_update([case for case in cases if case.similar_to_id], ["similar_to"])
-    _show_to_those_who_search([case for case in cases if case.similar_to_id and case.origin not in LISTS])
+    entries = [
+        lookalikes.Entry(case.pk, case.root_id, case.origin, case.name, case.phones, case.address) for case in described
+    ]
+    index, new = lookalikes.Index(_iter_listed(situation, entries)), {case.pk for case in cases}
+    for case, entry in zip(described, entries, strict=True):
+        case.similar_to_id = index.find(entry, distinct=case.distinct_ids or (), new=new)
+    doubtful = [case for case in described if case.similar_to_id]
+    bulk_update(doubtful, ["similar_to"])
+    _show_to_those_who_search([case for case in doubtful if case.origin not in lookalikes.LISTS])
+
+
+def _iter_listed(situation: Situation, wanted: list[lookalikes.Entry]) -> Iterator[lookalikes.Entry]:
+    named = queries.select_current(situation).filter(queries.IS_NAMED, continued_as=None).order_by()
+    columns = ("pk", "merged_into", "key", "kind", "name", "name_key", "phones", "address")
+    for pk, root_id, key, kind, name, name_key, phones, address in named.values_list(*columns):
+        is_site = kind == CaseKind.SITE
+        is_compared = is_site or len(wanted) > FEW_CASES
+        if is_compared or any(lookalikes.may_resemble(each, name_key, phones, address) for each in wanted):
+            yield lookalikes.Entry(pk, root_id or pk, key.partition(":")[0], name, phones, address, is_site)
 
 
 def _show_to_those_who_search(cases: list[Case]) -> None:
@@ -66,26 +62,6 @@ def _show_to_those_who_search(cases: list[Case]) -> None:
             sharing.share(situation=situation, case_ids=[case.root_id])
 
 
-def _comes_from(stay: Case, site: Case) -> bool:
-    """A camper gives the campsite, or its address, as their own."""
-    words = set(text.tokenize(f"{stay.name} {stay.address}"))
-    keys = (
-        {word for word in text.tokenize(each) if word[3:] or word.isdecimal()} for each in (site.name, site.address)
-    )
-    return any(key and key <= words for key in keys)
-
-
-def _may_be_same(key: str, other: str) -> bool:
-    """Each register already has one entry for each person; only messages and forms can come twice."""
-    origin = key.partition(":")[0]
-    return origin not in REGISTERS or origin != other.partition(":")[0]
-
-
-def _score(name: matching.Name, other: matching.Name, *, shares_phone: bool) -> int:
-    is_within, contains = name.is_within(other), other.is_within(name)
-    return 2 * shares_phone + (is_within or contains) + 2 * (is_within and contains)
-
-
 @transaction.atomic
 def link(*, case: Case, other: Case) -> Case:
     """Count two cases as one from now on, on the lists of both, and return it. Both histories are kept."""
@@ -94,14 +70,15 @@ def link(*, case: Case, other: Case) -> Case:
     roots = Case.objects.filter(pk__in={row.root_id for row in rows})
     if len(rows) < 2 or roots.filter(queries.IS_ADDRESS).exists():
         raise NotAllowedError(_("These two entries cannot be linked."))
-    kept, *rest = sorted(roots, key=_rank_as_root)
+    kept, *rest = sorted(roots, key=rank_as_root)
     for merged in rest:
         absorb(kept, merged)
     Case.objects.filter(Q(similar_to=kept) | Q(similar_to__merged_into=kept), pk=kept.pk).update(similar_to=None)
+    _ask_next_question(kept.pk)
     return status.refresh([kept.pk])[0]
 
 
-def _rank_as_root(case: Case) -> tuple[bool, int, bool, int]:
+def rank_as_root(case: Case) -> tuple[bool, int, bool, int]:
     return case.split_from_id is not None, KIND_PRECEDENCE.index(case.kind), case.contact_id is None, case.pk
 
 
@@ -114,19 +91,71 @@ def absorb(kept: Case, merged: Case) -> None:
     Listing.objects.filter(case=kept, situation__in=ordered).update(is_ordered=True)
     Case.objects.filter(queries.match_group(merged)).update(merged_into=kept, similar_to=None)
     Case.objects.filter(similar_to=merged).update(similar_to=kept)
+    merged.lent = " ".join(_borrow(kept, merged))
+    kept.distinct_ids = sorted({*(kept.distinct_ids or ()), *(merged.distinct_ids or ())} - {kept.pk}) or None
+    bulk_update([merged], ["lent"])
+    bulk_update([kept], [*BORROWED, "distinct_ids"])
+
+
+def _borrow(kept: Case, merged: Case) -> Iterator[str]:
+    """Complete the row that stands for a case with what the other knows, and name each thing taken."""
     if merged.instruction and not kept.is_evacuating:
-        for name in ORDER_FIELDS:
-            setattr(kept, name, getattr(merged, name))
-    kept.phones = "\n".join(dict.fromkeys([*kept.phones.splitlines(), *merged.phones.splitlines()]))
-    kept.address = kept.address or merged.address
-    kept.is_fragile = kept.is_fragile or merged.is_fragile
-    bulk_update([kept], ["zone", *ORDER_FIELDS, "phones", "address", "is_fragile"])
+        copy_order(merged, kept)
+        yield ORDER
+    elif kept.instruction:
+        yield ALREADY_ORDERED
+    if merged.address and not kept.address:
+        kept.address = merged.address
+        yield ADDRESS
+    if merged.is_fragile and not kept.is_fragile:
+        kept.is_fragile = True
+        yield FRAGILE
+    for at, number in enumerate(merged.phones.splitlines()[:MAX_LENT_PHONES]):
+        if number not in kept.phones.splitlines():
+            kept.phones = f"{kept.phones}\n{number}".strip()
+            yield f"{PHONE}{at}"
+
+
+def copy_order(source: Case, target: Case) -> None:
+    for name in ORDER_FIELDS:
+        setattr(target, name, getattr(source, name))
+
+
+def _give_back(kept: Case, merged: Case) -> None:
+    """A row that is unlinked stays under the order that came while it was linked: only a member takes it off."""
+    lent = merged.lent.split()
+    if kept.instruction and ALREADY_ORDERED not in lent:
+        copy_order(kept, merged)
+    if ORDER in lent:
+        copy_order(Case(), kept)
+    kept.address = "" if ADDRESS in lent else kept.address
+    kept.is_fragile = kept.is_fragile and FRAGILE not in lent
+    numbers = {number for at, number in enumerate(merged.phones.splitlines()) if f"{PHONE}{at}" in lent}
+    kept.phones = "\n".join(number for number in kept.phones.splitlines() if number not in numbers)
+    merged.merged_into, merged.lent = None, ""
+    bulk_update([kept, merged], [*BORROWED, "merged_into", "lent"])
 
 
 @transaction.atomic
 def separate(*, case: Case, other: Case) -> None:
     """Count two cases separately: reject a proposed link, or undo a confirmed one."""
-    pair = [case.pk, other.pk]
-    Case.objects.filter(pk__in=pair, similar_to__in=pair).update(similar_to=None)
-    Case.objects.filter(pk__in=pair, merged_into__in=pair).update(merged_into=None)
-    status.refresh(pair)
+    events.list_changing.send(Case, situation=case.situation)
+    pair = list(Case.objects.filter(pk__in=[case.pk, other.pk]))
+    for row, second in permutations(pair, 2):
+        if row.merged_into_id == second.pk:
+            _give_back(second, row)
+        row.distinct_ids = [*(row.distinct_ids or ()), second.pk]
+        row.similar_to_id = None if row.similar_to_id == second.pk else row.similar_to_id
+    bulk_update(pair, ["distinct_ids", "similar_to"])
+    for row in pair:
+        _ask_next_question(row.pk)
+    status.refresh(row.pk for row in pair)
+
+
+def _ask_next_question(case_id: int) -> None:
+    """A case asks about one lookalike at a time, and a namesake must not hide the true duplicate."""
+    case = Case.objects.get(pk=case_id)
+    if not (case.similar_to_id or case.merged_into_id):
+        asking = Case.objects.filter(similar_to=case).values_list("pk", flat=True)
+        case.distinct_ids = [*(case.distinct_ids or ()), *asking]  # not saved: they have asked already
+        propose_links(case.situation, [case])

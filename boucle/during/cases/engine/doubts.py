@@ -9,12 +9,24 @@ class Entry(NamedTuple):
     id: int
     similar_to: int | None
     is_site: bool
+    is_grave: bool
     safe: int
     evacuated: int
 
 
-def count_overlap(entries: Sequence[Entry], count: Callable[[Entry], int]) -> int:
-    return sum(sum(map(count, group)) - count_once(group, count) for group in group_lookalikes(entries))
+def count_doubtfully_safe(entries: Sequence[Entry]) -> int:
+    """Nobody is surely safe while a lookalike is in difficulty. A site's other people are not concerned by that."""
+    total = 0
+    for group in group_lookalikes(entries):
+        is_disputed = any(entry.is_grave for entry in group) and not any(entry.is_site for entry in group)
+        sure = 0 if is_disputed else count_once(group, lambda entry: entry.safe)
+        total += sum(entry.safe for entry in group) - sure
+    return total
+
+
+def count_evacuated_twice(entries: Sequence[Entry]) -> int:
+    once = sum(count_once(group, lambda entry: entry.evacuated) for group in group_lookalikes(entries))
+    return sum(entry.evacuated for entry in entries) - once
 
 
 def count_once(group: Sequence[Entry], count: Callable[[Entry], int]) -> int:

@@ -38,6 +38,8 @@ class Migration(migrations.Migration):
                 ('instruction', models.CharField(blank=True, choices=[('leave', 'Must evacuate'), ('return', 'May go home')], max_length=6)),
                 ('is_unlocated', models.BooleanField(default=False)),
                 ('since', models.DateTimeField(blank=True, null=True)),
+                ('distinct_ids', models.JSONField(blank=True, null=True)),
+                ('lent', models.CharField(blank=True, max_length=200)),
                 ('taken_until', models.DateTimeField(blank=True, null=True)),
                 ('status', models.CharField(choices=[('help', 'Needs help'), ('missing', 'Missing'), ('transport', 'Needs transport'), ('refuses', 'Refuses to leave'), ('to_warn', 'To warn'), ('warned', 'Warned'), ('deceased', 'Deceased'), ('hospital', 'Injured or in hospital'), ('left', 'Left'), ('arrived', 'Arrived'), ('well', 'Safe and well')], default='to_warn', max_length=9)),
                 ('status_at', models.DateTimeField(blank=True, null=True)),

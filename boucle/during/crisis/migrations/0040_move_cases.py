@@ -33,7 +33,7 @@ def move_cases(apps, schema_editor):
 
     parties = select("watch.Party").order_by("pk")
     territory = "(SELECT territory_id FROM situations_situation WHERE id = former.situation_id)"
-    copy_table(connection, parties.model, apps.get_model("cases.Case"), {"territory_id": territory})
+    copy_table(connection, parties.model, apps.get_model("cases.Case"), {"territory_id": territory, "lent": "''"})
     updates = select("watch.StatusUpdate").order_by("pk")
     copy_table(connection, updates.model, apps.get_model("cases.StatusUpdate"), {"case_id": "former.party_id"})
     refer("watch.Household", parties.filter(stay=OuterRef("pk")))

@@ -29,10 +29,10 @@ def describe_safe(tally: Tally) -> str:
     """Say how many people are safe, and how far that can be trusted."""
     count = tally.self_declared
     declared = ngettext("%(count)d self-declared", "%(count)d self-declared", count) % {"count": count}
-    doubt = _("%(count)d more may be counted twice") % {"count": tally.in_doubt} if tally.in_doubt else ""
+    doubt = _("%(count)d more in doubt") % {"count": tally.in_doubt} if tally.in_doubt else ""
     safe = _("Safe: %(count)d") % {"count": tally.safe}
     parts = [safe, doubt, declared if count else "", format_age(tally.oldest_at)]
-    return " · ".join(filter(None, parts)) if tally.safe else ""
+    return " · ".join(filter(None, parts)) if tally.safe or tally.in_doubt else ""
 
 
 def list_open_figures(room: Room, tally: Tally) -> list[KeyFigure]:

@@ -117,7 +117,7 @@ def test_a_round_asks_for_news_of_evacuees_without_undoing_the_evacuation(crew, 
     assert (case.status, case.place, tally(crew).evacuated) == ("to_warn", "chez sa fille", 1)
 
 
-def test_a_second_crisis_starts_from_what_the_first_knows_and_a_site_is_not_its_households(crew, storm, mayor):
+def test_a_second_crisis_starts_from_what_the_first_knows(crew, storm, mayor):
     evacuate(crew)
     say(mayor, find(crew, "Aimé"), "refuses")
     counts = {"expected": 60, "left": 57, "arrived": 0, "missing": 3}
@@ -127,7 +127,7 @@ def test_a_second_crisis_starts_from_what_the_first_knows_and_a_site_is_not_its_
     stay, site = arrive_from(crew, "Camping des Pins", 2), find(crew, "Camping")
     mayor.post(url(stay, "party_link"), {"other": site.pk})
     mayor.post(url(site), counts | {"missing": 1, "seen_at": site.status_at.isoformat()})
-    assert (find(storm, "Morvan").status, tally(storm).count("missing")) == ("arrived", 1)
+    assert (find(storm, "Camping").counts["missing"], tally(storm).count("missing")) == (1, 1)
 
 
 def test_a_door_team_does_not_count_out_a_care_homes_last_residents(crew, mayor):

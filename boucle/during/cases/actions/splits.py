@@ -1,0 +1,74 @@
+"""Follow some of a case's people apart, as when one of them goes to hospital."""
+
+from dataclasses import replace
+from uuid import UUID
+
+from django.db import transaction
+from django.utils.translation import gettext as _
+
+from boucle.during.cases import events, queries
+from boucle.during.cases.actions import links, listing, reports, sharing, status
+from boucle.during.cases.enums import CaseKind, StatusSource
+from boucle.during.cases.models import Case, StatusUpdate
+from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+
+@transaction.atomic
+def split(*, case: Case, member: Case | None, name: str, size: int, report: reports.Report, form_key: UUID) -> Case:
+    """Take `member`, one of the case's rows, or else `size` people called `name`, out of it. Return those who remain.
+
+    Together, the two cases count as many people as before. Linking them again undoes the split.
+    """
+    events.list_changing.send(Case, situation=case.situation)
+    root = Case.objects.get(pk=case.root_id)
+    rows = list(Case.objects.filter(queries.match_group(root)))
+    if Case.objects.filter(situation=root.situation_id, key=f"split:{form_key}").exists():
+        return root
+    remaining = root.headcount - (member.size if member else size)
+    registered = sum(row.size for row in rows if row.origin == "register" and row != member)
+    if remaining < max(1, registered) or (member and (member not in rows or len(rows) < 2)):
+        raise NotAllowedError(_("Too few people would remain in this household."))
+    shrunk = [row.pk for row in rows if row != member and row.origin != "register" and row.size > remaining]
+    Case.objects.filter(pk__in=shrunk).update(size=remaining)
+    leaver, rest = _detach(root, member, rows) if member else (_add_part(root, name, size, form_key), root)
+    Case.objects.filter(pk=leaver.pk).update(split_from=rest, distinct_ids=[*(leaver.distinct_ids or ()), rest.pk])
+    Case.objects.filter(pk=rest.pk).update(distinct_ids=[*(rest.distinct_ids or ()), leaver.pk])
+    [leaver, rest] = (_keep_standing(root, each) for each in (leaver, rest))
+    reports.record(case=leaver, report=replace(report, seen_at=leaver.status_at))
+    note = site_gettext("Some of its people are now followed apart: no. %(number)d.") % {"number": leaver.pk}
+    return reports.record(case=rest, report=reports.Report(source=StatusSource.STAFF, user=report.user, details=note))
+
+
+def _add_part(root: Case, name: str, size: int, form_key: UUID) -> Case:
+    identity = listing.describe(root.situation, name, [], root.address, "")
+    part = Case(key=f"split:{form_key}", kind=CaseKind.HOUSEHOLD, size=size, headcount=size, **identity)
+    part.territory_id, part.situation_id, part.since = root.territory_id, root.situation_id, root.since
+    links.copy_order(root, part)
+    part.save()
+    for listed in root.listings.select_related("situation"):
+        sharing.share(situation=listed.situation, case_ids=[part.pk])
+        sharing.mark_ordered(situation=listed.situation, case_ids=[part.pk] * listed.is_ordered)
+    return part
+
+
+def _detach(root: Case, member: Case, rows: list[Case]) -> tuple[Case, Case]:
+    """If the member's row stood for the whole case, another takes its place."""
+    others = [row for row in rows if row != member]
+    rest = min(others, key=links.rank_as_root) if member == root else root
+    for row in rows:
+        links.copy_order(root, row)
+        row.merged_into = None if row in (member, rest) else rest
+        row.since = row.since or root.since
+        row.save(update_fields=["merged_into", "since", *links.ORDER_FIELDS])
+    return member, rest
+
+
+def _keep_standing(before: Case, part: Case) -> Case:
+    """The news was of the whole household, whichever of its rows received it."""
+    [now] = status.refresh([part.pk])
+    if before.status_at is None or (now.status, now.status_at) == (before.status, before.status_at):
+        return now
+    source = StatusSource.STAFF if before.source in ("", StatusSource.SHELTER) else before.source
+    known = {"status": before.status, "place": before.place, "at": before.status_at, "seen_at": now.status_at}
+    return status.add_updates([StatusUpdate(case=now, source=source, **known)])[0]

@@ -1,0 +1,105 @@
+"""Which listed entry a new one may be. The answer is only ever a question for staff."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass
+from functools import cached_property
+
+from boucle.during.cases.engine import matching
+from boucle.foundation.core import text
+
+LISTS = ("register", "subscriber", "site")  # origins that say who lives here, and give no news
+REGISTERS = (*LISTS, "stay")
+LINK_WORDS = frozenset({"de", "du", "des", "la", "le", "les", "l", "d", "au", "a"})
+
+
+@dataclass(frozen=True)
+class Entry:
+    id: int
+    root_id: int
+    origin: str
+    name: str
+    phones: str
+    address: str
+    is_site: bool = False
+
+    @cached_property
+    def spelt(self) -> matching.Name:
+        return matching.Name(self.name)
+
+    @cached_property
+    def numbers(self) -> frozenset[str]:
+        return frozenset(self.phones.splitlines())
+
+    @cached_property
+    def house(self) -> str:
+        """The words of its number and street, in any order. Empty without a number, as a street is not a house."""
+        words = {word for word in text.tokenize(self.address) if word not in LINK_WORDS}
+        return " ".join(sorted(words)) if any(word[0].isdecimal() for word in words) else ""
+
+    @property
+    def tokens(self) -> set[str]:
+        return {*self.spelt.spellings, *self.numbers, self.house} - {""}
+
+
+class Index:
+    def __init__(self, entries: Iterable[Entry]) -> None:
+        self.by_token: dict[str, list[Entry]] = defaultdict(list)
+        self.sites: list[Entry] = []
+        for entry in entries:
+            self.sites += [entry] * entry.is_site
+            for token in entry.tokens:
+                self.by_token[token].append(entry)
+
+    def iter_candidates(self, entry: Entry) -> Iterator[Entry]:
+        for token in entry.tokens:
+            yield from (other for other in self.by_token[token] if may_be_same(entry, other))
+
+    def find(self, entry: Entry, *, distinct: Collection[int], new: Collection[int]) -> int | None:
+        """Return the id of the likeliest case. Of two `new` entries, only the later asks about the other."""
+        scores: dict[int, int] = defaultdict(int)
+        for other in self.iter_candidates(entry):
+            if other.root_id not in distinct and (other.id < entry.id or other.id not in new):
+                scores[other.root_id] = max(scores[other.root_id], score(entry, other))
+        best = max(filter(scores.get, scores), key=lambda pk: (scores[pk], -pk), default=None)
+        sites = (site.root_id for site in self.sites if site.root_id not in distinct and comes_from(entry, site))
+        return best or next(sites, None)
+
+
+def may_be_same(entry: Entry, other: Entry) -> bool:
+    """Each register already has one entry for each person; only messages and forms can come twice."""
+    is_other_line = entry.origin in REGISTERS and entry.origin == other.origin
+    return entry.root_id != other.root_id and not is_other_line
+
+
+def score(entry: Entry, other: Entry) -> int:
+    """An address alone counts only for somebody without a name: a block of flats has many households."""
+    is_within, contains = entry.spelt.is_within(other.spelt), other.spelt.is_within(entry.spelt)
+    shares_phone = not entry.numbers.isdisjoint(other.numbers)
+    points = 2 * shares_phone + (is_within or contains) + 2 * (is_within and contains)
+    shares_house = bool(entry.house) and entry.house == other.house
+    is_nameless = not (entry.name and other.name)
+    return points + 3 * (shares_house and bool(points)) + (shares_house and is_nameless)
+
+
+def comes_from(entry: Entry, site: Entry) -> bool:
+    """A camper gives the campsite, or its address, as their own."""
+    if entry.origin in LISTS or entry.root_id == site.root_id:
+        return False
+    words = set(text.tokenize(f"{entry.name} {entry.address}"))
+    keys = (
+        {word for word in text.tokenize(each) if word[3:] or word.isdecimal()} for each in (site.name, site.address)
+    )
+    return any(key and key <= words for key in keys)
+
+
+def may_resemble(entry: Entry, name_key: str, phones: str, address: str) -> bool:
+    """A quick test that no lookalike fails, which spares reading the names of a whole town."""
+    if any(number in phones for number in entry.numbers):
+        return True
+    if entry.house and all(word in address for word in entry.house.split() if word.isdecimal()):
+        return True
+    joined = "".join(entry.spelt.words)
+    if not name_key.isascii():
+        return True
+    return any(word in joined for word in name_key.split()) or any(word in name_key for word in entry.spelt.words)
