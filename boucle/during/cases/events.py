@@ -10,3 +10,4 @@ list_changed = Signal()  # situation_ids
 asked_again = Signal()  # cases: after an order or a round
 returning_home = Signal()  # case, user: sent before the news is saved
 reported = Signal()  # case, former_status, report, is_alarming
+linked = Signal()  # case: another row has just joined it

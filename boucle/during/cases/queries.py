@@ -167,5 +167,6 @@ def select_roots(rows: QuerySet[Case]) -> QuerySet[Case]:
 def list_with_phone(situation: Situation, numbers: list[str]) -> list[Case]:
     """Return the people who have one of these numbers, in this crisis or an overlapping one. Sites are left out."""
     people = select_current(situation).filter(kind__in=(CaseKind.PERSON, CaseKind.HOUSEHOLD), merged_into=None)
+    people = people.exclude(key__startswith="message:sms:", similar_to__isnull=False)  # it waits to be one of them
     found = {case.pk: case for number in numbers for case in people.filter(phones__contains=number)}
     return [case for case in found.values() if not set(numbers).isdisjoint(case.phones.splitlines())]

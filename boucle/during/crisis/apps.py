@@ -47,6 +47,7 @@ class CrisisConfig(AppConfig):
         _register_overview_updates()
         _register_people()
         _connect_cases()
+        _connect_mentions()
         _register_transfers()
         _register_redaction()
         _register_background_tasks()
@@ -67,7 +68,6 @@ def _connect_subjects() -> None:
     addresses_loaded.connect(subscriptions.locate_subscribers)
     events.denial_reopened.connect(verification_actions.suspend_denial)
     events.emergencies_received.connect(verification_actions.reopen_denials_of_messages)
-    events.sms_received.connect(people_sources.record_sms)
     events.shelter_placed.connect(orders.place_shelter)
     events.shelter_changed.connect(outdated.review_after_shelter_change)
     events.shelter_closed.connect(stays.close_shelter)
@@ -134,6 +134,29 @@ def _connect_cases() -> None:
     events.returning_home.connect(stays.check_out)
     events.reported.connect(calls.follow_report)
     events.reported.connect(room.log_grave_change)
+
+
+def _connect_mentions() -> None:
+    from boucle.during.cases import events as cases_events
+    from boucle.during.crisis import events
+    from boucle.during.crisis.people.actions import mentions
+    from boucle.during.crisis.people.views import teams
+    from boucle.during.crisis.signals.actions import outcomes
+    from boucle.during.mutual_aid.events import need_described, need_erasing
+    from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+    from boucle.foundation.tasks.events import finish_posted
+
+    events.call_recorded.connect(mentions.list_call)
+    events.sms_received.connect(mentions.list_sms)
+    events.signal_moved.connect(mentions.follow_address)
+    events.messages_erased.connect(mentions.forget_erased)
+    need_described.connect(mentions.list_request)
+    need_erasing.connect(mentions.forget_request)
+    cases_events.linked.connect(mentions.apply_sms_answer)
+    cases_events.reported.connect(outcomes.follow_report)
+    finish_posted.connect(teams.save_task_news)
+    register_periodic(PeriodicTask("people in messages", 3, mentions.catch_up, rest_factor=20))
+    register_periodic(PeriodicTask("people in erased messages", MINUTE_SECONDS, mentions.forget_erased))
 
 
 def _register_transfers() -> None:

@@ -75,6 +75,7 @@ def link(*, case: Case, other: Case) -> Case:
         absorb(kept, merged)
     Case.objects.filter(Q(similar_to=kept) | Q(similar_to__merged_into=kept), pk=kept.pk).update(similar_to=None)
     _ask_next_question(kept.pk)
+    events.linked.send(Case, case=kept)
     return status.refresh([kept.pk])[0]
 
 

@@ -28,6 +28,7 @@ SOMEBODY_ELSE = re.compile(
     r"|(?:ma|mon|mes|sa|son|ses|my|his|her) (?:grand |grands )?"
     r"(?:mere|pere|parents|tante|oncle|soeur|frere|amie?|mother|father|friend))\b"
 )
+PUBLIC_WORKS = re.compile(r"\b(?:arbres?|branches?|poteau|cable|chaussee|egouts?|lampadaire|tree|pothole)\b")
 TITLED_NAME = re.compile(r"\b(?:M\.|Mr|Mme|Mrs|Mlle|Monsieur|Madame) ([A-ZÀ-Ý][\w’'-]+)")
 TRANSPORT = re.compile(
     r"\b(?:transport|(?:sans|pas de|aucune?) (?:voiture|vehicule|moyen)|(?:venir|venez) (?:\w+ )?chercher|no car)\b"
@@ -46,6 +47,11 @@ def is_about_somebody_else(message: str, sender: str) -> bool:
         return True
     named = [matching.Name(each) for each in TITLED_NAME.findall(message)]
     return bool(named) and not any(each.is_within(matching.Name(sender)) for each in named)
+
+
+def may_be_about_a_person(message: str) -> bool:
+    """Asking for a fallen tree to be cleared puts nobody on the list."""
+    return not PUBLIC_WORKS.search(_fold(message))
 
 
 def asks_for_transport(message: str) -> bool:
@@ -69,8 +75,12 @@ def has_same_name(name: str, other: str) -> bool:
 def has_same_address(address: str, other: str) -> bool:
     """Return whether both name one house. Either may add its commune."""
     shorter, longer = sorted((text.tokenize(address), text.tokenize(other)), key=len)
-    has_number = any(word[0].isdecimal() for word in shorter)
-    return has_number and len(shorter) > 1 and longer[: len(shorter)] == shorter
+    return names_a_house(" ".join(shorter)) and longer[: len(shorter)] == shorter
+
+
+def names_a_house(address: str) -> bool:
+    words = text.tokenize(address)
+    return len(words) > 1 and any(word[0].isdecimal() for word in words)
 
 
 def may_join_unchecked(status: str, listed_status: str) -> bool:

@@ -5,30 +5,32 @@ from datetime import timedelta
 from typing import Any
 
 from django.db.models import Case as Switch
-from django.db.models import Count, Exists, Max, OuterRef, Q, When
+from django.db.models import Count, Exists, Max, OuterRef, Q, Subquery, When
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.during.cases import engine, queries
+from boucle.during.cases.engine.mentions import MESSAGE
 from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case, Listing
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.models import Zone
-from boucle.during.mutual_aid.models import Callee
+from boucle.during.crisis.models import Message, Signal, Zone
+from boucle.during.crisis.signals import queue
+from boucle.during.mutual_aid.models import Callee, Need
 from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, URGENT_CALLEE
+from boucle.during.mutual_aid.queries.needs import UNRESOLVED_NEED
 from boucle.foundation.core import clock, phones
 from boucle.foundation.core.open_items import ItemSource, OpenItem, Person, if_past
 
 MAX_IDLE = timedelta(minutes=30)  # of an evacuation in which nobody is marked
 REFUSAL_DELAY = timedelta(hours=2)  # before somebody must go back
-# An alarming SMS and a request for help are already emergencies of their own.
-HAS_OWN_ITEM = Q(source__in=(StatusSource.SMS, StatusSource.REQUEST), status=CaseStatus.HELP)
 IS_WAITING = Q(merged_into=None) & (
     Q(instruction=Instruction.LEAVE, status__in=(CaseStatus.TO_WARN, CaseStatus.WARNED))
     | (Q(instruction=Instruction.RETURN, status=CaseStatus.TO_WARN) & queries.IS_NAMED & ~Q(source=StatusSource.ROUND))
 )
-IS_URGENT = Q(status__in=engine.EMERGENCIES) & ~HAS_OWN_ITEM
+IS_URGENT = Q(status__in=engine.EMERGENCIES)
 NEXT_STEPS: dict[str, Any] = {
     CaseStatus.HELP: gettext_lazy("send help"),
     CaseStatus.MISSING: gettext_lazy("search for this person"),
@@ -38,7 +40,7 @@ NEXT_STEPS: dict[str, Any] = {
 
 
 def list_item_sources() -> list[ItemSource]:
-    return [_build_case_source(), _build_evacuation_source()]
+    return [_build_case_source(), _build_question_source(), _build_evacuation_source()]
 
 
 def without_cases_in_difficulty(source: ItemSource) -> ItemSource:
@@ -59,6 +61,12 @@ def _build_case_source() -> ItemSource:
     cases = Case.objects.filter(
         ~Exists(urgent_calls), ~queries.IS_RELEASED, status__in=engine.GRAVE, merged_into=None, continued_as=None
     )
+    # An urgent signal or request is the one item of the emergency, until it ends.
+    alarms = Message.objects.filter(signal__in=Signal.objects.filter(queue.OPEN, queue.URGENT))
+    requests = Need.objects.filter(UNRESOLVED_NEED, urgent_since__isnull=False)
+    for items in (alarms, requests):
+        roots = items.filter(case__isnull=False).order_by().values_list(Coalesce("case__merged_into", "case"))
+        cases = cases.exclude(pk__in=roots)
     gravest = Switch(*(When(status=status, then=at) for at, status in enumerate(engine.GRAVE)))
     return ItemSource(
         kind="party",
@@ -71,14 +79,13 @@ def _build_case_source() -> ItemSource:
         situation_field="situation",
         urgent=IS_URGENT,
         shared=Q(Exists(Listing.objects.filter(case=OuterRef("pk")))),
-        unattended=~HAS_OWN_ITEM,
+        unattended=Q(status__in=engine.GRAVE),
     )
 
 
 def _build_case_item(case: Case) -> OpenItem:
     assert case.status_at is not None
-    has_own_item = case.status == CaseStatus.HELP and case.source in (StatusSource.SMS, StatusSource.REQUEST)
-    is_urgent = case.status in engine.EMERGENCIES and not has_own_item
+    is_urgent = case.status in engine.EMERGENCIES
     due_at = case.taken_until or (case.status_at if is_urgent else case.status_at + REFUSAL_DELAY)
     need = case.get_status_display()
     public_part = case.address if case.kind == CaseKind.ADDRESS else case.street
@@ -99,7 +106,31 @@ def _build_case_item(case: Case) -> OpenItem:
         due_at=due_at if case.taken_until or not is_urgent else None,
         is_urgent=is_urgent,
         owner=str(case.taken_by or ""),
-        unattended_since=None if has_own_item else if_past(due_at),
+        unattended_since=if_past(due_at),
+    )
+
+
+def _build_question_source() -> ItemSource:
+    """An alarming SMS is left out, because its urgent signal asks the same question."""
+    rows = Case.objects.filter(similar_to__isnull=False, key__startswith=f"{MESSAGE}:sms:", size=0, merged_into=None)
+    asked = Message.objects.filter(case=OuterRef("pk"))
+    return ItemSource(
+        kind="shared_phone",
+        label=_("SMS from a shared phone"),
+        rows=rows.filter(Exists(asked), situation__closed_at=None, status_at=None)
+        .select_related("situation")
+        .annotate(asked_at=Subquery(asked.values("received_at")[:1]), signal_id=Subquery(asked.values("signal")[:1])),
+        build=lambda row: OpenItem(
+            key=f"shared_phone:{row.pk}",
+            title=_("Whom is this SMS about?"),
+            status=_("several people have this number"),
+            url=f"{reverse('crisis:signal', args=[row.situation_id, row.signal_id])}#people",
+            territory_id=row.situation.territory_id,
+            situation_id=row.situation_id,
+            since=row.asked_at,
+        ),
+        territory_field="situation__territory",
+        situation_field="situation",
     )
 
 

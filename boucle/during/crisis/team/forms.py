@@ -49,6 +49,15 @@ class TaskForm(KeyedForm):
         )
 
 
+class SendTeamForm(forms.Form):
+    title = LineField(
+        label=gettext_lazy("Action to take"),
+        help_text=gettext_lazy("This title stays in the log: leave out names and door codes."),
+        max_length=160,
+    )
+    to = LineField(label=gettext_lazy("Team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "teams"}))
+
+
 class FieldStaffCommandForm(ButtonForm):
     close = FlagField()
     remove = IdField()

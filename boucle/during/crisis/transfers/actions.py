@@ -13,8 +13,9 @@ from boucle.during.crisis.enums import TransferOutcome
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Declaration, Room, Signal, Transfer
 from boucle.during.crisis.models.transfers import Item
-from boucle.during.crisis.people.actions import new_cases
+from boucle.during.crisis.people.actions import mentions, new_cases
 from boucle.during.crisis.signals.actions import membership
+from boucle.during.crisis.signals.queries import select_rows
 from boucle.during.crisis.transfers import queries
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.needs import actions as needs_actions
@@ -166,12 +167,14 @@ def _refresh(room: Room) -> None:
 def _move(item: Item, room: Room, user: User) -> Item:
     if isinstance(item, Signal):
         membership.move_signal(signal=item, room=room)
+        mentions.follow_transfer(rows=select_rows(item), situation=room.situation)
     elif isinstance(item, Case):
         new_cases.move_case(case=item, situation=room.situation)
     else:
         needs_actions.move_need(need=item, situation=room.situation, user=user)
         if declaration := Declaration.objects.filter(need=item).first():
             return new_cases.list_declaration(declaration=declaration, situation=room.situation, user=user)
+        mentions.follow_transfer(rows=Case.objects.filter(needs=item), situation=room.situation)
     return item
 
 

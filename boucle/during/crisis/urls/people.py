@@ -2,7 +2,7 @@
 
 from django.urls import URLPattern, path
 
-from boucle.during.crisis.people.views import case, doors, people, public
+from boucle.during.crisis.people.views import case, doors, people, public, teams
 
 patterns: list[URLPattern] = [
     path("room/<int:number>/people/", people.people_list, name="people"),
@@ -15,6 +15,7 @@ patterns: list[URLPattern] = [
         path(f"room/<int:number>/people/<int:pk>/{verb}/", case.act_on_case, {"verb": verb}, name=f"party_{verb}")
         for verb in ("claim", "outside", "link", "unlink", "request")
     ),
+    path("room/<int:number>/people/<int:pk>/team/", teams.send_team, name="party_team"),
     path("room/<int:number>/doors/", doors.street_list, name="door_streets"),
     path("room/<int:number>/doors/<int:pk>/", doors.team_sheet, name="team_sheet"),
     path("doors/<int:pk>/<str:key>/", doors.door_list, name="doors"),

@@ -43,13 +43,27 @@ def add_case(
     """
     origin = "self" if report.source == StatusSource.SELF else "staff"
     key = f"{origin}:{uuid5(form_key, f'{draft} {report.status} {report.place} {report.note}')}"
+    case, is_new = add_row(situation=situation, draft=draft, key=key, place=place)
+    return reports.record(case=case, report=report) if is_new else case
+
+
+def add_row(*, situation: Situation, draft: CaseDraft, key: str, place: Territory | None = None) -> tuple[Case, bool]:
+    """List a row under the orders in force, unless its key is known. Return it, and whether it is new."""
     new = _build_case(situation, draft, key)
     new.territory = place or find_commune(situation, draft.address)
     [case] = listing.add_cases(situation=situation, drafts=[new])
-    if case is not new:
-        return case
-    _tell_other_crises(case, is_self_declared=origin == "self")
-    return reports.record(case=case, report=report)
+    if case is new:
+        _tell_other_crises(case, is_self_declared=case.origin == "self")
+    return case, case is new
+
+
+def change_address(*, row: Case, address: str) -> None:
+    """Correct a row's address, and so its door. Only a member takes somebody out of a zone."""
+    row.address, row.street, row.number = address[:200], "", 0
+    if zone := addresses.find_evacuated_zone(row.situation, address):
+        _place_in_zone(row, zone)
+    row.save(update_fields=["address", "zone", "instruction", "street", "number"])
+    status.refresh([row.pk])
 
 
 def find_commune(situation: Situation, address: str) -> Territory:
@@ -131,7 +145,7 @@ def _build_case(situation: Situation, draft: CaseDraft, key: str) -> Case:
 
 
 def link_request(*, case: Case, need: Need, user: User) -> Case:
-    """Confirm that a request for help comes from this case."""
+    """Confirm that a request for help from before the crisis comes from this case."""
     Need.objects.filter(pk=need.pk).update(case=case)
     new = CaseStatus.HELP if need.urgent_since else ""
     return reports.record(case=case, report=Report(source=StatusSource.REQUEST, status=new, user=user))

@@ -15,12 +15,13 @@ from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.cases import queries
-from boucle.during.cases.actions import reports
 from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.models import Case
 from boucle.during.crisis.models import DoorTeam
 from boucle.during.crisis.people import addresses, display, maps
-from boucle.during.crisis.people.actions import access, orders
-from boucle.during.crisis.people.forms import StatusForm, TeamForm
+from boucle.during.crisis.people.actions import access, marks, orders
+from boucle.during.crisis.people.doors import Door, list_doors
+from boucle.during.crisis.people.forms import SeenField, StatusForm, TeamForm
 from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.views import get_room_context, render_room, room_view
 from boucle.foundation.core import page_cache
@@ -66,12 +67,12 @@ def team_sheet(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
     if request.method == "POST":
         orders.dismiss_team(team=team)
         return redirect("crisis:door_streets", number)
-    doors = list(queries.select_doors(situation, team.streets).filter(queries.IS_OPEN))
-    access.log_access(situation=situation, cases=doors, user=ctx.user)
+    doors = [door for door in list_doors(list(queries.select_doors(situation, team.streets))) if door.is_open]
+    access.log_access(situation=situation, cases=[door.row.case for door in doors], user=ctx.user)
     context = {
         "team": team,
         "link": request.build_absolute_uri(reverse("crisis:doors", args=[team.pk, team.link_key])),
-        "rows": list(map(display.Row, doors)),
+        "doors": doors,
         "shelters": list_available(ctx.room),
     }
     return render_room(request, ctx, "crisis/people/sheet.html", context)
@@ -96,7 +97,7 @@ def door_list(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
         "streets": sorted(streets, key=lambda each: each["street"]),
         "street": street,
         "offline_urls": " ".join(each["url"] for each in streets),
-        "rows": list(map(display.Row, doors)),
+        "doors": list_doors(doors),
     }
     return _render(request, "crisis/people/doors.html", team, context)
 
@@ -110,17 +111,24 @@ def door_detail(request: HttpRequest, pk: int, key: str, door: int) -> HttpRespo
     if team is None:
         return _render_closed(request)
     case = get_object_or_404(queries.select_all(team.situation).exclude(street=""), pk=door)
+    found = _build_door(team, case)
     form = StatusForm(form_actions.get_post_data(request))
     back = reverse("crisis:doors", args=[pk, key])
     back += f"?{urlencode({'street': case.street})}#door-{case.pk}"
     if form.is_valid():
-        reports.record(case=case, report=form.build_report(source=StatusSource.DOOR, team=team.name))
+        seen = {each.pk: SeenField().clean(request.POST.get(f"seen_at_{each.pk}")) for each in found.residents}
+        marks.mark_door(door=found, report=form.build_report(source=StatusSource.DOOR, team=team.name), seen=seen)
         return redirect(back)
     if case.street not in team.streets:
         return redirect(back)
     access.log_access(situation=team.situation, cases=[case], user=None, team=team.name)
-    context = {"form": form, "row": display.Row(case), "case": case, "back": back}
+    context = {"form": form, "door": found, "row": found.row, "case": case, "back": back}
     return _render(request, "crisis/people/door.html", team, context, form_actions.get_form_status(form))
+
+
+def _build_door(team: DoorTeam, case: Case) -> Door:
+    others = queries.select_doors(team.situation, [case.street]).filter(number=case.number)
+    return next((each for each in list_doors(list(others)) if each.row.case == case), Door(display.Row(case)))
 
 
 def _find_team(request: HttpRequest, pk: int, key: str) -> DoorTeam | None:

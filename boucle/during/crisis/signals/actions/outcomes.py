@@ -47,13 +47,12 @@ def end_with_news(
 ) -> Signal:
     """End a signal, and record how its people are. Those of whom there is no news stay open, in the member's hands."""
     answers = [str(CaseStatus(report.status).label) for report in news.values()]
+    answers += [each.get_status_display() for each in queries.select_cases(signal).filter(status__in=SETTLED)]
     if false_alarms:
         answers.append(site_gettext("False alarm."))
-    ended = triage.end_signal(signal=signal, user=user, role=role, outcome=outcome or " ".join(answers))
-    rows = queries.select_rows(ended)
-    mentions.lift_alarm(
-        rows=rows.filter(Q(pk__in=[each.pk for each in false_alarms]) | Q(merged_into__in=false_alarms))
-    )
+    ended = triage.end_signal(signal=signal, user=user, role=role, outcome=outcome or ", ".join(answers))
+    for case in false_alarms:
+        mentions.lift_alarm(rows=queries.select_rows(ended).filter(cases_queries.match_group(case)))
     for case, report in news.items():
         reports.record(case=case, report=report)
     cases = queries.select_cases(ended)

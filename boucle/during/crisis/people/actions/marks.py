@@ -1,0 +1,31 @@
+"""Record a team's mark on a door, and on the emergencies at its address."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import datetime
+
+from django.db import transaction
+
+from boucle.during.cases import engine
+from boucle.during.cases.actions import reports
+from boucle.during.cases.actions.reports import Report
+from boucle.during.crisis.people.doors import Door
+
+
+@transaction.atomic
+def mark_door(*, door: Door, report: Report, seen: Mapping[int, datetime | None]) -> None:
+    """`seen` has, by case id, the date of the status that the team's page showed for each other case of the door.
+
+    Good news from a page that did not show an emergency does not end it: staff see both.
+    """
+    unnamed = door.unnamed
+    for case in unnamed:
+        reports.record(case=case, report=replace(report, seen_at=seen.get(case.pk)))
+    if not unnamed:
+        reports.record(case=door.row.case, report=report)
+    elif report.status not in engine.GRAVE:  # or one emergency would be two
+        reports.record(case=door.row.case, report=replace(report, note="", details=""))
+    for case in (row.case for row in door.emergencies):
+        is_unseen = case in door.residents and case not in unnamed and seen.get(case.pk) != case.status_at
+        if is_unseen and report.status in engine.OUT:
+            reports.record(case=case, report=Report(source=report.source, status=report.status, team=report.team))

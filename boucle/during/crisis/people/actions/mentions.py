@@ -1,0 +1,359 @@
+"""List whoever a call, an SMS, a report or a request for help is about.
+
+Each gets a row of its own, which holds no words. The row is linked to a listed case when that is sure, and otherwise
+carries the question.
+"""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+from typing import Any
+
+from django.db import transaction
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+
+from boucle.during.cases import engine, queries
+from boucle.during.cases.actions import links, reports, sharing
+from boucle.during.cases.actions import mentions as cases_mentions
+from boucle.during.cases.actions.reports import Report
+from boucle.during.cases.engine import mentions
+from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
+from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.crisis import actions
+from boucle.during.crisis.enums import MessageCategory, Origin
+from boucle.during.crisis.models import Message, Signal
+from boucle.during.crisis.people.actions import new_cases
+from boucle.during.crisis.people.actions.new_cases import CaseDraft
+from boucle.during.crisis.signals import queries as signals_queries
+from boucle.during.crisis.signals import queue
+from boucle.during.crisis.signals.actions import attention, membership
+from boucle.during.mutual_aid import actions as mutual_aid_actions
+from boucle.during.mutual_aid.matching.identity import find_author_contact
+from boucle.during.mutual_aid.models import Need
+from boucle.during.mutual_aid.queries.needs import select_open_needs
+from boucle.foundation.core import clock, phones
+from boucle.foundation.lifecycle import enums as lifecycle_enums
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.personal_data.engine import MASK
+from boucle.foundation.situations.models import Situation
+
+BATCH_SIZE = 20  # of each kind, which bounds the CPU taken from the web processes
+LINK_WINDOW = timedelta(minutes=10)  # after which an evacuation form's question is left to staff
+NEW = "new"  # the call form's choice for somebody who is not listed yet
+UNNAMED = CaseDraft(kind=CaseKind.HOUSEHOLD, name="")
+
+
+def list_call(*, message: Message, choice: int | str | None, **kwargs: Any) -> None:
+    """Attach a call that a member has just typed. A choice that is not on the list counts as no choice."""
+    known = queries.select_known(message.room.situation)
+    picked = known.filter(pk=choice).first() if isinstance(choice, int) and 0 < choice < 2**63 else None
+    if picked is not None and picked.kind == CaseKind.ADDRESS:
+        _list_message(message, replace(UNNAMED, address=picked.address))
+    elif picked is not None:
+        _list_message(message, replace(UNNAMED, address=picked.address or _get_place(message)), picked)
+    elif choice == NEW:
+        _list_message(message, _describe(message, is_sender=_is_caller_concerned(message)), may_link=False)
+    elif _asks_for_help(message) and (message.contact or _get_place(message)):
+        _list_message(message, _describe(message, is_sender=_is_sender_concerned(message)))
+
+
+def list_sms(*, message: Message, number: str, **kwargs: Any) -> None:
+    """Attach an SMS to the one case that has its number. From a shared phone, staff are asked whom it is about."""
+    if message.case_id is not None:
+        return
+    users = queries.list_with_phone(message.room.situation, [number])
+    is_sender = not mentions.is_about_somebody_else(message.text, users[0].name if users else "")
+    draft = _describe(message, is_sender=is_sender)
+    answer = mentions.read_sms_answer(message.text)
+    is_alarm = message.is_urgent or answer in engine.EMERGENCIES
+    if is_sender and len(users) == 1:
+        _list_message(message, replace(draft, address=""), users[0])
+    elif is_sender and users and (answer or _asks_for_help(message)):
+        # Its sender is already counted, unless it is as somebody in danger.
+        row = _list_message(message, replace(draft, size=int(is_alarm)), may_link=False)
+        Case.objects.filter(pk=row.pk).update(similar_to=users[0])
+    elif is_alarm or (is_sender and _asks_for_help(message)):
+        _list_message(message, draft)
+
+
+def apply_sms_answer(*, case: Case, **kwargs: Any) -> None:
+    """Give a case the one-word answers of its SMS that waited to know whom they were about."""
+    waiting = Case.objects.filter(merged_into=case, key__startswith=f"{mentions.MESSAGE}:sms:", size=0, updates=None)
+    for message in Message.objects.filter(case__in=waiting).select_related("case").order_by("pk"):
+        assert message.case is not None
+        if answer := _read_good_news(message, case):
+            _record(message.case, StatusSource.SMS, answer, message.said_at)
+
+
+def list_request(*, need: Need, **kwargs: Any) -> None:
+    """List the person of a request made during a crisis, or follow its new address and its new alarm."""
+    for found in _select_requests().filter(pk=need.pk):
+        _list_request(found)
+
+
+def catch_up() -> int:
+    """List what residents' forms and a standby laptop have left waiting, and return how much."""
+    is_new_alarm = Q(urgent_since__isnull=False) & _lacks_alarm(Q(at__gte=OuterRef("urgent_since")))
+    requests = list(_select_requests().filter(Q(case=None) | is_new_alarm)[:BATCH_SIZE])
+    messages = list(_select_alarms().select_related("room").defer("photo")[:BATCH_SIZE])
+    for message in messages:
+        _catch_up_message(message)
+    for need in requests:
+        _catch_up_request(need)
+    return len(messages) + len(requests) + _link_declarations()
+
+
+def _select_alarms() -> QuerySet[Message]:
+    signals = Signal.objects.filter(queue.OPEN, queue.URGENT, room__situation__closed_at=None)
+    has_phone = Exists(Contact.objects.filter(contribution=OuterRef("contribution")).exclude(phone=""))
+    return (
+        Message.objects.filter(signal__in=signals, origin__in=(Origin.RESIDENT, Origin.PHONE, Origin.SMS))
+        .filter(Q(is_urgent=True) | Q(signal__messages_count=1), _lacks_alarm(Q()))
+        .filter(~Q(place="") | ~Q(signal__place="") | Q(contact__isnull=False) | Q(has_phone))
+        .exclude(text=MASK)
+        .order_by("pk")
+    )
+
+
+def _select_requests() -> QuerySet[Need]:
+    during = select_open_needs().filter(contribution__situation__isnull=False, contribution__situation__closed_at=None)
+    has_author = Exists(Contact.objects.authors().filter(contribution=OuterRef("pk")))
+    return during.filter(has_author, Q(needs_review=False) | Q(urgent_since__isnull=False), declaration=None)
+
+
+def _lacks_alarm(condition: Q) -> Q:
+    alarms = StatusUpdate.objects.filter(condition, case=OuterRef("case"), status__in=engine.EMERGENCIES)
+    return ~Q(Exists(alarms))
+
+
+@transaction.atomic
+def _catch_up_message(found: Message) -> None:
+    actions.lock_room(found.room)
+    message = _select_alarms().filter(pk=found.pk).select_related("room__situation__territory").defer("photo").first()
+    if message is None:
+        return
+    message.is_urgent = True  # its signal is, and may have been made so by a member
+    if message.case is not None:
+        _record(message.case, _get_source(message), CaseStatus.HELP, clock.now())
+    else:
+        _list_message(message, _describe(message, is_sender=_is_sender_concerned(message)))
+
+
+@transaction.atomic
+def _catch_up_request(need: Need) -> None:
+    assert need.contribution.situation is not None
+    actions.lock_room(actions.get_or_create_room(need.contribution.situation))
+    list_request(need=need)
+
+
+def _asks_for_help(message: Message) -> bool:
+    is_request = message.signal.reading == MessageCategory.REQUEST and mentions.may_be_about_a_person(message.text)
+    return message.is_urgent or is_request or mentions.asks_for_transport(message.text)
+
+
+def _find_sender(message: Message) -> Contact:
+    if message.contribution is not None:
+        return find_author_contact(message.contribution) or Contact()
+    return message.contact or Contact()
+
+
+def _get_place(message: Message) -> str:
+    return message.place or message.signal.place
+
+
+def _is_caller_concerned(message: Message) -> bool:
+    if message.origin == Origin.FIELD:
+        return False
+    return not mentions.is_about_somebody_else(message.text, _find_sender(message).name)
+
+
+def _is_sender_concerned(message: Message) -> bool:
+    """A report is a witness's unless it says otherwise. So is a call from somebody who is listed at another door."""
+    if mentions.tells_own_plight(message.text):
+        return message.origin != Origin.FIELD
+    if message.origin == Origin.RESIDENT or not _is_caller_concerned(message):
+        return False
+    situation = message.room.situation
+    numbers = phones.list_numbers(_find_sender(message).phone, situation.territory.country)
+    homes = [each.address for each in queries.list_with_phone(situation, numbers) if each.address]
+    if not homes or not mentions.names_a_house(message.place):
+        return True
+    return any(mentions.has_same_address(home, message.place) for home in homes)
+
+
+def _describe(message: Message, *, is_sender: bool) -> CaseDraft:
+    sender = _find_sender(message)
+    name = "" if message.origin == Origin.SMS else sender.name  # that of an SMS is only a label
+    draft = replace(UNNAMED, address=_get_place(message))
+    return replace(draft, name=name, phone=sender.phone) if is_sender else draft
+
+
+def _get_source(message: Message) -> StatusSource:
+    return StatusSource.SMS if message.origin == Origin.SMS else StatusSource.SIGNAL
+
+
+def _list_message(message: Message, draft: CaseDraft, picked: Case | None = None, *, may_link: bool = True) -> Case:
+    place = message.contribution.territory if message.contribution else None
+    key = f"{mentions.MESSAGE}:{message.origin}:{message.external_id or message.pk}"
+    row, _is_new = new_cases.add_row(situation=message.room.situation, draft=draft, key=key, place=place)
+    case = row
+    if picked is None and may_link:
+        picked = _find_sure(row) or _find_in_signal(row, message)
+    if picked is not None and picked.kind == CaseKind.SITE:
+        Case.objects.filter(pk=row.pk).update(similar_to=picked)  # one camper in danger is not the whole campsite
+    elif picked is not None:
+        case = links.link(case=picked, other=row)
+    message.case = row
+    Message.objects.filter(pk=message.pk).update(case=row)
+    if alarm := _read_alarm(message, case):
+        _record(row, _get_source(message), alarm, message.said_at)
+        if not message.is_urgent:
+            attention.raise_to_emergency(message)
+    elif picked is not None and (answer := _read_good_news(message, case)):
+        _record(row, StatusSource.SMS, answer, message.said_at)
+    return row
+
+
+def _read_answer(message: Message) -> str:
+    return mentions.read_sms_answer(message.text) if message.origin == Origin.SMS else ""
+
+
+def _read_alarm(message: Message, case: Case) -> str:
+    if _read_answer(message) in engine.EMERGENCIES:
+        return _read_answer(message)
+    if message.is_urgent:
+        return CaseStatus.HELP
+    if case.is_evacuating and mentions.asks_for_transport(message.text):
+        return CaseStatus.TRANSPORT
+    return ""
+
+
+def _read_good_news(message: Message, case: Case) -> str:
+    answer = _read_answer(message)
+    return "" if answer == CaseStatus.WARNED and case.status != CaseStatus.TO_WARN else answer
+
+
+def _record(row: Case, source: StatusSource, new: str, at: datetime) -> None:
+    """Dated from the message, so that waiting for the worker does not put it after later news."""
+    with clock.backdate(at):
+        reports.record(case=row, report=Report(source=source, status=new))
+
+
+def _find_sure(row: Case) -> Case | None:
+    """Return the only other case that has the row's phone number, if its name or its address matches too."""
+    users = [each for each in queries.list_with_phone(row.situation, row.phones.splitlines()) if each != row]
+    if len(users) != 1 or users[0].pk in (row.distinct_ids or ()):
+        return None
+    if row.name and users[0].name:  # two people may share a phone and a house
+        return users[0] if mentions.has_same_name(row.name, users[0].name) else None
+    return users[0] if mentions.has_same_address(row.address, users[0].address) else None
+
+
+def _find_in_signal(row: Case, message: Message) -> Case | None:
+    """Ten witnesses of one event, at one place, do not make ten people."""
+    if row.name or row.phones:
+        return None
+    for case in signals_queries.select_cases(message.signal).filter(name="", phones="", situation=row.situation_id):
+        is_same_place = case.address == row.address or mentions.has_same_address(case.address, row.address)
+        if is_same_place and case != row and case.kind != CaseKind.ADDRESS:
+            return case
+    return None
+
+
+def _list_request(need: Need) -> None:
+    row, draft = need.case, _describe_request(need)
+    if row is None:
+        row = _add_request_row(need, draft)
+    elif row.origin == mentions.REQUEST and row.address != draft.address:
+        new_cases.change_address(row=row, address=draft.address)
+    new = CaseStatus.HELP
+    is_unjudged = need.urgency_lowered_at is None and not need.is_urgent
+    is_evacuating = Case.objects.get(pk=row.root_id).is_evacuating
+    if is_unjudged and is_evacuating and mentions.asks_for_transport(need.contribution.text):
+        mutual_aid_actions.flag_need_as_urgent(need=need, text=need.contribution.text)
+        new = CaseStatus.TRANSPORT
+    if need.urgent_since and not row.updates.filter(status__in=engine.EMERGENCIES, at__gte=need.urgent_since).exists():
+        _record(row, StatusSource.REQUEST, new, need.urgent_since)
+
+
+def _describe_request(need: Need) -> CaseDraft:
+    request = need.contribution
+    author = find_author_contact(request) or Contact()
+    draft = replace(UNNAMED, address=author.street)
+    is_typed_for_them = request.origin == lifecycle_enums.Origin.STAFF
+    if need.is_urgent and not is_typed_for_them and mentions.is_about_somebody_else(request.text, author.name):
+        return draft
+    return replace(draft, name=author.name.strip("—"), phone=author.phone)
+
+
+def _add_request_row(need: Need, draft: CaseDraft) -> Case:
+    request = need.contribution
+    assert request.situation is not None
+    key = f"{mentions.REQUEST}:{request.uid}"
+    row, _is_new = new_cases.add_row(situation=request.situation, draft=draft, key=key, place=request.territory)
+    Need.objects.filter(pk=need.pk).update(case=row)
+    if sure := _find_sure(row):
+        links.link(case=sure, other=row)
+    return Case.objects.get(pk=row.pk)
+
+
+def _link_declarations() -> int:
+    recent = Case.objects.filter(similar_to__phones__contains=F("phones"), key__startswith="self:", merged_into=None)
+    recent = recent.filter(status_at__gt=clock.now() - LINK_WINDOW).exclude(phones="")
+    count = 0
+    for row in recent.filter(Q(status__in=engine.EMERGENCIES) | Q(similar_to__status__in=engine.GRAVE))[:BATCH_SIZE]:
+        sure = _find_sure(row)
+        if sure is not None and mentions.may_join_unchecked(row.status, sure.status):
+            links.link(case=sure, other=row)
+            count += 1
+    return count
+
+
+def follow_address(*, moved: Signal, former: str, **kwargs: Any) -> None:
+    rows = signals_queries.select_rows(moved).filter(key__startswith=f"{mentions.MESSAGE}:")
+    for row in rows if moved.messages_count == 1 else rows.filter(address__in=(former, "")):
+        new_cases.change_address(row=row, address=moved.place)
+
+
+def follow_transfer(*, rows: QuerySet[Case], situation: Situation) -> None:
+    """Move the rows of a transferred signal or request. A case that has other rows stays, on both rooms' lists."""
+    moving = list(rows.filter(cases_mentions.IS_MENTION))
+    for root in list(queries.select_roots(rows)):
+        group = list(Case.objects.filter(queries.match_group(root)))
+        if not set(group) <= set(moving):
+            sharing.share(situation=situation, case_ids=[root.pk])
+            continue
+        for row in group:
+            row.merged_into = None
+            new_cases.move_case(case=row, situation=situation)
+        for row in group[1:]:
+            links.link(case=group[0], other=row)
+
+
+def forget_erased(*, case_ids: Sequence[int | None] | None = None, **kwargs: Any) -> int:
+    """Remove the rows whose message or request was erased or withdrawn, and return how many.
+
+    Somebody who is still in an emergency stays until that ends, so the worker calls this again for every row.
+    """
+    words = Message.objects.filter(case=OuterRef("pk")).exclude(text=MASK).exclude(origin=Origin.LOG)
+    is_standing = ~Q(contribution__state=lifecycle_enums.State.WITHDRAWN) & Q(contribution__contacts__isnull=False)
+    requests = Need.objects.filter(is_standing, case=OuterRef("pk"))
+    rows = Case.objects.filter(cases_mentions.IS_MENTION, ~Exists(words), ~Exists(requests), split_from=None)
+    if case_ids is not None:
+        rows = rows.filter(pk__in=list(filter(None, case_ids)))
+    return _forget(rows)
+
+
+def forget_request(*, need: Need, **kwargs: Any) -> None:
+    _forget(Case.objects.filter(pk=need.case_id or 0, key__startswith=f"{mentions.REQUEST}:"))
+
+
+def _forget(rows: QuerySet[Case]) -> int:
+    rows = rows.exclude(key__contains=":purged:").exclude(key__contains=":kept:")
+    found = list(rows.exclude(status__in=engine.EMERGENCIES))
+    if found:
+        with transaction.atomic():
+            sent_for = list(Message.objects.filter(case__in=found, origin=Origin.LOG).defer("photo"))
+            cases_mentions.forget(rows=found)
+            membership.blank_messages(sent_for)
+    return len(found)

@@ -1,0 +1,55 @@
+"""Send a team to a case. Its signal carries the task, so that the emergency stays one open item."""
+
+from django.db import transaction
+
+from boucle.during.cases import engine, queries
+from boucle.during.cases.models import Case
+from boucle.during.crisis import actions, rules
+from boucle.during.crisis.enums import MessageCategory, Origin, Urgency
+from boucle.during.crisis.models import Message, Room, Signal
+from boucle.during.crisis.signals import queue
+from boucle.during.crisis.signals.actions import attention, triage
+from boucle.during.mutual_aid.queries.needs import select_open_needs
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_gettext
+
+
+@transaction.atomic
+def send_team(*, case: Case, room: Room, user: User, title: str, to: str) -> Signal:
+    """Give a task to the team or role `to`, and return its signal. Messages that were not read stay unread."""
+    rules.check_operate(room, user)
+    room = actions.lock_room(room)
+    about = Message.objects.filter(queries.match_group(case, "case__")).values("signal")
+    signals = room.signals.filter(queue.OPEN, pk__in=about).order_by("pk")
+    asking = signals.filter(queue.URGENT).first() or signals.filter(reading=MessageCategory.REQUEST).first()
+    signal = asking or _create_signal(case, room, user)
+    if not signal.place:
+        Signal.objects.filter(pk=signal.pk).update(place=case.address)
+    signal.last_seen_message = 0
+    triage.assign_task(signal=signal, user=user, title=title, to=to)
+    return signal
+
+
+def _create_signal(case: Case, room: Room, user: User) -> Signal:
+    """It names nobody, because the log quotes it. An urgent request remains the emergency's own item."""
+    requests = select_open_needs().filter(queries.match_group(case, "case__"), urgent_since__isnull=False)
+    is_urgent = case.status in engine.EMERGENCIES and not requests.exists()
+    text = site_gettext("Entry no. %(number)s") % {"number": case.pk} + f" · {case.get_status_display()}"
+    now, place = clock.now(), {"place": case.address, "lat": case.lat, "lon": case.lon}
+    signal = Signal.objects.create(
+        room=room,
+        title=text,
+        reading=MessageCategory.REQUEST,
+        urgency=Urgency.HIGH if is_urgent else Urgency.LOW,
+        is_sorted=True,
+        first_at=now,
+        last_at=now,
+        messages_count=1,
+        source_count=1,
+        attention_at=now + attention.ANSWER_WITHIN,
+        **place,
+    )
+    dates = {"said_at": now, "received_at": now}
+    signal.messages.create(room=room, origin=Origin.LOG, text=text, case=case, entered_by=user, **dates, **place)
+    return signal

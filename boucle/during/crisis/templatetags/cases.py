@@ -1,0 +1,87 @@
+"""Show whom a signal, a request or a task is about, and ask how they are."""
+
+from dataclasses import dataclass
+from typing import Any
+
+from django import template
+from django.utils.translation import gettext as _
+
+from boucle.during.cases import queries
+from boucle.during.cases.engine.mentions import MESSAGE, REQUEST
+from boucle.during.cases.forms import OutcomeForm
+from boucle.during.cases.models import Case
+from boucle.during.crisis.models import Signal
+from boucle.during.crisis.people.actions import access
+from boucle.during.crisis.people.display import Row
+from boucle.during.crisis.signals import queries as signals_queries
+from boucle.during.mutual_aid.models import Need
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
+from boucle.foundation.accounts.models import User
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.tasks.models import Task
+
+register = template.Library()
+MAX_PEOPLE = 20
+
+
+@dataclass(frozen=True)
+class Person:
+    row: Row
+    room_id: int
+    candidates: list[Row]  # who they may be
+    may_disown: bool
+    offers_team: bool
+
+
+@register.simple_tag(takes_context=True)
+def list_people(context: template.Context, item: Signal | Need) -> list[Person]:
+    """Return the item's cases, for a member who may read the list of people. The reading is logged."""
+    user = context["request"].user
+    rows = list(signals_queries.select_rows(item) if isinstance(item, Signal) else Case.objects.filter(needs=item))
+    if not rows:
+        return []
+    situation = item.room.situation if isinstance(item, Signal) else rows[0].situation
+    if not accounts_rules.can(user, Right.OPERATE, territory_id=situation.territory_id, theme_id=None):
+        return []
+    roots = Case.objects.filter(pk__in=[row.root_id for row in rows])
+    offers_team = isinstance(item, Need) and accounts_rules.can_coordinate(user, situation.territory_id)
+    own = {row.root_id for row in rows if row.origin in (MESSAGE, REQUEST)}
+    people = [
+        Person(
+            row=Row(case),
+            room_id=situation.pk,
+            candidates=list(map(Row, _list_candidates(case, situation))),
+            may_disown=case.pk in own and bool(case.name or case.phones),
+            offers_team=offers_team,
+        )
+        for case in queries.with_current(roots, situation)[:MAX_PEOPLE]
+    ]
+    shown = [row.case for person in people for row in (person.row, *person.candidates)]
+    access.log_access(situation=situation, cases=shown, user=user)
+    return people
+
+
+def _list_candidates(case: Case, situation: Situation) -> list[Case]:
+    if case.similar_to_id is None:
+        return []
+    ids = [case.similar_to_id, *(each.pk for each in queries.list_with_phone(situation, case.phones.splitlines()))]
+    others = queries.select_known(situation).filter(pk__in=ids).exclude(pk__in=[case.pk, *(case.distinct_ids or ())])
+    return list(others[:MAX_PEOPLE])
+
+
+@register.inclusion_tag("crisis/people/outcomes.html")
+def outcome_fields(people: list[Person], may_dismiss: bool = False) -> dict[str, Any]:
+    rows = [person.row for person in people]
+    return {"questions": [(row.title, OutcomeForm(case=row.case, may_dismiss=may_dismiss)) for row in rows]}
+
+
+@register.inclusion_tag("crisis/people/outcomes.html")
+def task_outcomes(task: Task, user: User | None = None) -> dict[str, Any]:
+    """Ask whoever finishes a task how its people are. They are told whom they are sent to, which is logged."""
+    if task.situation is None or not (cases := list(signals_queries.select_task_cases(task)[:MAX_PEOPLE])):
+        return {"questions": []}
+    access.log_access(situation=task.situation, cases=cases, user=user, team="" if user else task.role)
+    titles = [case.name or case.address or _("Entry no. %(number)s") % {"number": case.pk} for case in cases]
+    forms = [OutcomeForm(case=case, prefix=f"task{task.pk}") for case in cases]
+    return {"questions": list(zip(titles, forms, strict=True))}
