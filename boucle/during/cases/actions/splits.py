@@ -23,8 +23,6 @@ def split(*, case: Case, member: Case | None, name: str, size: int, report: repo
     events.list_changing.send(Case, situation=case.situation)
     root = Case.objects.get(pk=case.root_id)
     rows = list(Case.objects.filter(queries.match_group(root)))
-    if Case.objects.filter(situation=root.situation_id, key=f"split:{form_key}").exists():
-        return root
     remaining = root.headcount - (member.size if member else size)
     registered = sum(row.size for row in rows if row.origin == "register" and row != member)
     if remaining < max(1, registered) or (member and (member not in rows or len(rows) < 2)):

@@ -115,7 +115,7 @@ class Map:
 
 def list_places(room: Room, needs: list[board_queries.Shortage], *, max_signals: int | None = None) -> list[Place]:
     """Return the located items, gravest first."""
-    zones = [_locate_zone(zone) for zone in _select_zones(room)]
+    zones = [locate_zone(zone) for zone in _select_zones(room)]
     places = [
         *filter(None, zones),
         *_list_signal_places(room, max_signals),
@@ -137,7 +137,7 @@ def _select_zones(room: Room) -> QuerySet[Zone]:
     return Zone.objects.filter(is_shown, ended_at=None).select_related("service")
 
 
-def _locate_zone(zone: Zone) -> Place | None:
+def locate_zone(zone: Zone) -> Place | None:
     service = zone.service
     if zone.geometry:
         lat, lon = maps_shapes.find_centre(maps_shapes.load_shape(zone.geometry))
@@ -154,7 +154,7 @@ def list_unlocated(room: Room) -> list[UnlocatedItem]:
     items = [
         UnlocatedItem(zone.get_kind_display(), zone.title, reverse("crisis:zone", args=[room.pk, zone.pk]))
         for zone in _select_zones(room)
-        if _locate_zone(zone) is None
+        if locate_zone(zone) is None
     ]
     for shelter in room.shelters.filter(closed_at=None, lat=None):
         items.append(UnlocatedItem(_("shelter"), shelter.name, reverse("crisis:shelters", args=[room.pk])))
@@ -278,7 +278,7 @@ def _round_outwards(box: tiles.Box) -> tiles.Box:
 def build_zone_map(zone: Zone) -> Map | None:
     """Build a close-up map of one zone. It shows no other item, so it can be public."""
     territory = zone.room.situation.territory
-    place = _locate_zone(zone) if zone.geometry else None
+    place = locate_zone(zone) if zone.geometry else None
     if place is None or (box := _choose_box(territory, [place])) is None:
         return None
     return replace(_draw_map(territory, box, [place], []), marks=[])

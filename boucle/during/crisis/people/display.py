@@ -5,6 +5,7 @@ from typing import Any
 
 from django.utils.timesince import timesince
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
@@ -13,6 +14,12 @@ from boucle.foundation.core import clock
 
 UNANSWERED = "unanswered"  # a button's value that is not a status
 ICONS = {"person": "user-round", "household": "users", "site": "building-2", "address": "door-closed"}
+ORIGINS = {
+    "register": gettext_lazy("in the register"),
+    "subscriber": gettext_lazy("alert subscriber"),
+    "stay": gettext_lazy("shelter’s register"),
+    "self": gettext_lazy("their own form"),
+}
 EVACUATION_BUTTONS = ("warned", "left", "arrived", "transport", "refuses", "help", UNANSWERED)
 RETURN_BUTTONS = ("warned", "well", "transport", "help", UNANSWERED)
 ROUND_BUTTONS = ("well", "arrived", "help", UNANSWERED)
@@ -28,6 +35,14 @@ class Row:
         case = self.case
         number = _("Entry no. %(number)s") % {"number": case.pk}
         return str(case.name or case.address or case.phones.partition("\n")[0] or number)
+
+    @property
+    def heading(self) -> str:
+        return ", ".join(dict.fromkeys(filter(None, [self.title, self.case.address])))
+
+    @property
+    def origin(self) -> str:
+        return str(ORIGINS.get(self.case.origin, ""))
 
     @property
     def status(self) -> str:
@@ -60,7 +75,9 @@ class Row:
     def tone(self) -> str:
         if self.case.current in engine.EMERGENCIES:
             return "danger"
-        return "warning" if self.is_open else "success" if self.case.current in engine.SAFE else "info"
+        if self.is_open:
+            return "warning"
+        return "success" if self.case.current in engine.SAFE else "info"
 
     @property
     def icon(self) -> str:

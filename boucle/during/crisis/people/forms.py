@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from boucle.during.cases import engine
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
+from boucle.during.cases.models import Case
 from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.people.actions.new_cases import CaseDraft
 from boucle.during.crisis.people.display import UNANSWERED
@@ -258,3 +259,31 @@ class DeclarationForm(HelpRequestForm):
         return Report(
             source=StatusSource.SELF, status=status, place=place, note=note[:MAX_NOTE_LENGTH], details=details
         )
+
+
+class SplitForm(KeyedForm):
+    member = forms.TypedChoiceField(
+        label=gettext_lazy("Who is no longer with the others?"),
+        coerce=int,
+        empty_value=None,
+        required=False,
+        widget=forms.RadioSelect,
+    )
+    name = LineField(label=pgettext_lazy("party", "Name"), max_length=160, required=False)
+    size = forms.IntegerField(label=gettext_lazy("Number of people"), min_value=1, max_value=MAX_PEOPLE, initial=1)
+    status = forms.ChoiceField(label=gettext_lazy("Status"), choices=CaseStatus.choices, initial=CaseStatus.HOSPITAL)
+    place = LineField(label=gettext_lazy("Where they are, or are going"), max_length=200, required=False)
+
+    def __init__(self, *args: Any, members: Sequence[Case], **options: Any) -> None:
+        super().__init__(*args, **options)
+        field = self.fields["member"]
+        assert isinstance(field, forms.ChoiceField)
+        field.choices = [*((each.pk, each.name) for each in members), ("", _("Somebody else"))]
+        if not members:
+            field.widget = forms.HiddenInput()
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if not (data.get("member") or data.get("name")):
+            self.add_error("name", _("Say who it is."))
+        return data

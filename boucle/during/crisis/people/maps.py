@@ -1,11 +1,13 @@
-"""The map of an evacuated zone's doors."""
+"""The map of an evacuated zone's doors, and that of a case's home."""
 
 from dataclasses import dataclass, replace
 
 from boucle.commons.maps.queries import background
 from boucle.during.cases import engine, queries
+from boucle.during.cases.models import Case
 from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import Zone
+from boucle.foundation.territories.addresses import geocoder
 
 GRID = 3  # in map units; one dot stands for the doors of a cell, and shows the gravest
 TONES = ("success", "warning", "danger")  # in drawing order
@@ -35,3 +37,15 @@ def build_door_map(zone: Zone) -> DoorMap | None:
         for level, tone in enumerate(TONES)
     ]
     return DoorMap(zone.title, drawing if zone.is_drawn else replace(drawing, zones=[]), dots)
+
+
+def build_home_map(case: Case) -> places.Map | None:
+    """Show where a case lives, in the zone that holds it. An address that the base cannot place has no map."""
+    point = (case.lat, case.lon) if case.lat is not None and case.lon is not None else None
+    point = point or (geocoder.find_point(case.address, inside=case.territory) if case.address else None)
+    if point is None:
+        return None
+    shape = "danger" if case.status in engine.EMERGENCIES else "signal"
+    home = places.Place(shape, places.SYMBOLS[shape].label, case.address, case.address, *point)
+    zone = places.locate_zone(case.zone) if case.zone and case.is_evacuating and case.zone.is_drawn else None
+    return places.build_map(case.territory, [home, *filter(None, [zone])], [])

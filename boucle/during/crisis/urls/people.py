@@ -2,7 +2,7 @@
 
 from django.urls import URLPattern, path
 
-from boucle.during.crisis.people.views import case, doors, people, public
+from boucle.during.crisis.people.views import case, doors, people, public, regrouping
 
 patterns: list[URLPattern] = [
     path("room/<int:number>/people/", people.people_list, name="people"),
@@ -11,6 +11,8 @@ patterns: list[URLPattern] = [
     path("room/<int:number>/people/round/", people.start_round, name="round"),
     path("room/<int:number>/people/accesses/", people.access_log, name="people_accesses"),
     path("room/<int:number>/people/<int:pk>/", case.case_detail, name="party"),
+    path("room/<int:number>/people/<int:pk>/same/", regrouping.find_same, name="party_same"),
+    path("room/<int:number>/people/<int:pk>/split/", regrouping.split_case, name="party_split"),
     *(
         path(f"room/<int:number>/people/<int:pk>/{verb}/", case.act_on_case, {"verb": verb}, name=f"party_{verb}")
         for verb in ("claim", "outside", "link", "unlink", "request")

@@ -126,7 +126,7 @@ def test_a_shelter_proposes_a_link_and_a_person_confirms_it(crew, mayor):
     evacuate(crew)
     stay, listed = check_in(crew, "FERAUD Aime", size=2), find(crew, "Aimé")
     assert (listed.status, tally(crew).total) == ("to_warn", 306)
-    assert read_main(mayor.get(url(listed))).get("region", "Les mêmes personnes")
+    assert read_main(mayor.get(url(listed))).get("region", "À faire").get("listitem", "FERAUD")
     mayor.post(url(listed, "party_link"), {"other": stay.pk})
     assert (find(crew, "Aimé").status, find(crew, "Aimé").place, tally(crew).total) == ("arrived", "Gymnase", 305)
     answer = read_main(mayor.post(reverse("crisis:people", args=[crew.room.pk]), {"query": "feraud"}))

@@ -132,6 +132,7 @@ def _build_named_cases(room: Room, impact: Impact) -> list[residents.Found]:
         *((_build_shelter(room, shelter), True) for shelter in _list_shelters(impact)),
         *residents.iter_people(impact, impact.select_people()),
         *residents.iter_subscribers(impact, impact.select_subscribers()),
+        *residents.iter_known(impact),
     ]
 
 

@@ -4,8 +4,9 @@ from collections.abc import Iterable, Iterator
 
 from boucle.before.town.enums import NEVER_OPEN_STAKES, StakeType
 from boucle.before.town.models import Stake
-from boucle.during.cases import engine
+from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import listing
+from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.enums import CaseKind
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import AlertChannel
@@ -67,6 +68,17 @@ def build_subscriber(situation: Situation, subscriber: AlertSubscriber) -> Case:
         **point,
         **identity,
     )
+
+
+def iter_known(impact: Impact) -> Iterator[Found]:
+    """Those who called, wrote or checked in before the order. The registers say where their own people live."""
+    rows = queries.select_known(impact.zone.room.situation).filter(queries.IS_NAMED, continued_as=None)
+    for origin in lookalikes.LISTS:
+        rows = rows.exclude(key__startswith=f"{origin}:")
+    for row in rows.exclude(address="").prefetch_related("territory"):
+        verdict = impact.contains_address(row.address, row.territory)
+        if verdict or (verdict is None and row.origin != "stay"):
+            yield Case(key=row.key, territory=row.territory, address=row.address, is_unlocated=not verdict), False
 
 
 def _has_phone_too(subscriber: AlertSubscriber) -> bool:

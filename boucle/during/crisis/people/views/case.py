@@ -1,4 +1,4 @@
-"""One case's page: what to say, its status and history, and its links to other entries."""
+"""One case's page: everything to do, and everything known."""
 
 from collections.abc import Callable
 from typing import Any
@@ -16,7 +16,7 @@ from boucle.during.cases.actions import links, reports
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts.display import build_alert_texts
-from boucle.during.crisis.people import channels, display
+from boucle.during.crisis.people import channels, display, maps, timeline, work
 from boucle.during.crisis.people.actions import access, calls, new_cases, orders
 from boucle.during.crisis.people.forms import CountsForm, StatusForm
 from boucle.during.crisis.people.views.people import redirect_to_next_call
@@ -28,15 +28,13 @@ from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 
-MAX_HISTORY = 50
-
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def case_detail(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
     """Show a person, household, site or address, and record news of it. Reading its name is logged."""
     ctx = get_room_context(request, number)
-    case, data = _get_case(ctx, pk), form_actions.get_post_data(request)
+    case, data = get_case(ctx, pk), form_actions.get_post_data(request)
     has_counts = data is not None and "expected" in data and case.kind == CaseKind.SITE
     source = StatusSource.CALL if case.phones and case.status not in engine.GRAVE else StatusSource.STAFF
     form = StatusForm(None if has_counts else data, initial={"source": source, "place": case.place})
@@ -53,13 +51,13 @@ def case_detail(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
     return render_room(request, ctx, "crisis/people/case.html", context, status=status)
 
 
-def _get_case(ctx: RoomContext, pk: int) -> Case:
+def get_case(ctx: RoomContext, pk: int) -> Case:
     """Return the case that this row is part of. A closed crisis still leads to those that it has passed on."""
     situation = ctx.room.situation
     row = queries.select_known(situation).filter(pk=pk).first() or situation.held_cases.filter(continued_as=pk).first()
     if row is None:
         raise Http404
-    cases = queries.with_current(Case.objects.select_related("zone", "taken_by"), situation)
+    cases = queries.with_current(Case.objects.select_related("zone", "taken_by", "territory"), situation)
     case = cases.get(pk=row.continued_as_id or row.pk)
     return cases.get(pk=case.merged_into_id) if case.merged_into_id else case
 
@@ -90,10 +88,12 @@ def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
             phones.format_for_display(each, ctx.room.situation.territory.country) for each in case.phones.splitlines()
         ],
         "remarks": list(dict.fromkeys(each.remarks for each in (case, *merged) if each.remarks)),
-        "merged": list(map(display.Row, merged)),
+        "members": list(map(display.Row, [case, *merged])),
         "similar": list(map(display.Row, similar)),
         "requests": channels.list_similar_requests(case),
-        "history": queries.select_history(case)[:MAX_HISTORY],
+        "events": timeline.list_events(case),
+        "work": work.load_work(case),
+        "map": maps.build_home_map(case),
         "callee": max(callees, key=lambda each: (each.is_urgent, each.needs_help), default=None),
         "other_calls": channels.exclude_own_calls(select_other_open_calls(callees[0]), case) if callees else [],
         "alerts": [build_alert_texts(call.alert)[0] for call in alert_calls.order_by("-alert")[:1]],
@@ -109,7 +109,7 @@ def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
 def act_on_case(request: HttpRequest, number: int, pk: int, verb: str) -> HttpResponseBase:
     """Take charge of a case, put it outside its zone, or confirm or reject its link to another entry or a request."""
     ctx = get_room_context(request, number)
-    case, other_id = _get_case(ctx, pk), get_post_int(request, "other")
+    case, other_id = get_case(ctx, pk), get_post_int(request, "other")
 
     def get_other() -> Case:
         if (other := queries.select_known(ctx.room.situation).filter(pk=other_id).first()) is None:

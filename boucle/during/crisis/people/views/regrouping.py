@@ -1,0 +1,65 @@
+"""Say that a case is the same household as another, or follow some of its people apart."""
+
+from typing import Any
+
+from django.http import HttpRequest, HttpResponseBase
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods
+
+from boucle.during.cases import queries
+from boucle.during.cases.actions.reports import Report
+from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.models import Case
+from boucle.during.crisis.people.actions import access, splits
+from boucle.during.crisis.people.display import Row
+from boucle.during.crisis.people.forms import SplitForm
+from boucle.during.crisis.people.views.case import get_case
+from boucle.during.crisis.shelters.forms import SearchForm
+from boucle.during.crisis.views import get_room_context, render_room, room_view
+from boucle.foundation.lifecycle.views import form_actions
+
+FORM_METHODS = ["GET", "HEAD", "POST"]
+MAX_RESULTS = 20
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def find_same(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+    """Search for the case that this one duplicates. At first, show those at its address."""
+    ctx = get_room_context(request, number)
+    case, search = get_case(ctx, pk), SearchForm(form_actions.get_post_data(request))
+    query = search.cleaned_data["query"] if search.is_valid() else case.address or case.name
+    found = list(queries.search(ctx.room.situation, query).filter(queries.IS_NAMED).exclude(pk=case.pk)[:MAX_RESULTS])
+    access.log_access(situation=ctx.room.situation, cases=[case, *found], user=ctx.user)
+    context = {"case": case, "own": Row(case), "search": search, "rows": list(map(Row, found))}
+    return render_room(request, ctx, "crisis/people/same.html", context)
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def split_case(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+    """Follow some of a household's people apart, as when one goes to hospital."""
+    ctx = get_room_context(request, number)
+    case = get_case(ctx, pk)
+    members = {each.pk: each for each in Case.objects.filter(queries.match_group(case)).exclude(contact=None)}
+    access.log_access(situation=ctx.room.situation, cases=[case, *members.values()], user=ctx.user)
+    url = reverse("crisis:party", args=[number, case.pk])
+
+    def save(data: dict[str, Any]) -> Case:
+        report = Report(source=StatusSource.STAFF, user=ctx.user, status=data["status"], place=data["place"])
+        who = {"member": members.get(data["member"]), "name": data["name"], "size": data["size"]}
+        return splits.split_household(case=case, report=report, form_key=data["form_key"], **who)
+
+    return form_actions.form_page(
+        request,
+        SplitForm,
+        title=_("Separate the people"),
+        lede=Row(case).heading,
+        save=save,
+        success=_("They are now followed apart."),
+        next_url=lambda rest: reverse("crisis:party", args=[number, rest.pk]),
+        form_options={"members": list(members.values())},
+        submit_label=_("Separate"),
+        cancel_url=url,
+    )

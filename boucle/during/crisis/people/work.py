@@ -1,0 +1,37 @@
+"""Everything that is still to do about a case, in every channel."""
+
+from dataclasses import dataclass
+
+from boucle.during.cases import engine, queries
+from boucle.during.cases.models import Case
+from boucle.during.crisis.models import Household, Signal
+from boucle.during.crisis.people.open_items import NEXT_STEPS
+from boucle.during.crisis.shelters.queries import HAS_UNMET_NEEDS
+from boucle.during.crisis.signals import queue
+from boucle.during.mutual_aid.models import Need
+from boucle.during.mutual_aid.queries.needs import select_open_needs
+from boucle.foundation.tasks.models import Task
+
+
+@dataclass(frozen=True)
+class Work:
+    next_step: str  # of a case in difficulty
+    tasks: list[Task]
+    signals: list[Signal]
+    needs: list[Need]
+    stays: list[Household]  # with unmet needs
+
+    def __bool__(self) -> bool:
+        return any(vars(self).values())
+
+
+def load_work(case: Case) -> Work:
+    is_about = queries.match_group(case, "case__")
+    signals = Signal.objects.filter(queries.match_group(case, "messages__case__"))
+    return Work(
+        next_step=str(NEXT_STEPS[case.status]) if case.status in engine.GRAVE else "",
+        tasks=list(Task.objects.open().filter(signals__in=signals).distinct()),
+        signals=list(signals.filter(queue.OPEN).distinct()),
+        needs=list(select_open_needs().filter(is_about).select_related("contribution")),
+        stays=list(Household.objects.filter(is_about, HAS_UNMET_NEEDS).select_related("shelter")),
+    )

@@ -1,0 +1,157 @@
+"""One case for each household: across crises, through wrong links, and when its people part."""
+
+from dataclasses import replace
+from uuid import uuid4
+
+import pytest
+from django.urls import reverse
+
+from boucle.during.cases import queries
+from boucle.during.cases.actions import crises
+from boucle.during.cases.models import Case, Listing
+from boucle.during.crisis import actions
+from boucle.during.crisis.closure.actions import situation as closing
+from boucle.during.crisis.models import Shelter
+from boucle.during.crisis.open_items.queries import list_open_items
+from boucle.during.crisis.people.actions import orders
+from boucle.during.crisis.zones import actions as zones_actions
+from tests.during.crisis.people.test_evacuation import say
+from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
+from tests.factories import situations
+from tests.roles import read_main
+
+pytestmark = pytest.mark.engine
+
+
+@pytest.fixture
+def storm(crew):
+    situation = situations.situation(crew.room.situation.territory, by=crew.mayor, name="Tempête")
+    return replace(crew, room=actions.get_or_create_room(situation))
+
+
+def add(mayor, crew, name, status="to_warn", size=1, **fields):
+    page = reverse("crisis:add_party", args=[crew.room.pk])
+    mayor.post(page, {"form_key": uuid4(), "name": name, "kind": "household", "size": size, "status": status, **fields})
+    return Case.objects.latest("pk")
+
+
+def close(crew):
+    crew.room.situation = closing.close_situation(situation=crew.room.situation, user=crew.mayor)
+
+
+def test_a_crisis_that_only_phones_evacuees_has_not_evacuated_them(crew, storm, mayor):
+    evacuate(crew)
+    say(mayor, find(crew, "Aimé"), "left")
+    orders.start_round(room=storm.room, user=crew.mayor)
+    assert find(storm, "Aimé") == find(crew, "Aimé") and find(storm, "Aimé").status == "left"
+    assert (tally(crew).evacuated, tally(storm).evacuated, tally(storm).total) == (1, 0, 4)
+    assert list(queries.search(storm.room.situation, "camping")) == [find(crew, "Camping")]
+
+
+def test_a_case_outlives_its_first_crisis_whose_figures_stay_as_they_were(crew, storm, mayor):
+    evacuate(crew)
+    orders.start_round(room=storm.room, user=crew.mayor)
+    case = find(crew, "Aimé")
+    say(mayor, case, "missing")
+    before = tally(crew)
+    close(crew)
+    assert find(storm, "Aimé").situation == storm.room.situation and "Aimé" in mayor.get(url(case)).text
+    say(mayor, find(storm, "Aimé"), "deceased")
+    assert tally(crew).people == before.people
+    items = [item.key for group in list_open_items(kind="party") for item in group.items]
+    assert len(items) == len({find(storm, "Félix").pk, find(crew, "Ehpad").pk})
+    crew.room.situation = closing.reopen_situation(situation=crew.room.situation, user=crew.mayor)
+    assert (find(crew, "Aimé"), tally(crew).total, tally(crew).count("deceased")) == (case, before.total, 1)
+
+
+def test_the_return_of_a_closed_crisis_is_no_longer_asked_in_the_next(crew, storm, mayor):
+    zone = evacuate(crew)
+    say(mayor, find(crew, "Aimé"), "left")
+    orders.start_round(room=storm.room, user=crew.mayor)
+    zones_actions.end_zone(zone=zone, user=crew.mayor)
+    close(crew)
+    assert (find(storm, "Aimé").instruction, tally(storm).evacuated, tally(crew).evacuated) == ("", 0, 1)
+
+
+def test_rows_that_two_crises_made_from_one_record_become_one_case(crew, storm, mayor):
+    evacuate(crew)
+    own = find(crew, "Aimé")
+    fields = {name: getattr(own, name) for name in ("territory", "key", "kind", "name", "contact")}
+    twin = Case.objects.create(situation=storm.room.situation, **fields)
+    say(mayor, twin, "hospital")
+    assert [crises.reconcile_crises() for _run in range(2)] == [1, 0]
+    assert find(crew, "Aimé") == find(storm, "Aimé") and find(crew, "Aimé").status == "hospital"
+    assert (tally(crew).total, tally(storm).total, Listing.objects.count()) == (304, 1, 4)
+
+
+def test_an_order_also_concerns_those_who_called_before_it(crew, mayor):
+    for name, address in (("Morvan", "2 route de Grimaud"), ("Hamon", "2 rue des Tilleuls")):
+        add(mayor, crew, name, "well", address=address)
+    evacuate(crew)
+    assert [(find(crew, name).status, find(crew, name).street) for name in ("Morvan", "Hamon")] == [
+        ("to_warn", "Route de Grimaud"),
+        ("well", ""),
+    ]
+
+
+def test_undoing_a_link_gives_back_the_phone_and_the_order(crew, mayor):
+    evacuate(crew)
+    outside = add(mayor, crew, "Roux", "well", phone="06 39 98 11 11", address="2 rue des Tilleuls")
+    inside = add(mayor, crew, "Roux", "transport", phone="06 39 98 22 22", address="2 route de Grimaud")
+    columns = ("phones", "address", "instruction", "street", "status", "headcount")
+    before = list(Case.objects.filter(name="Roux").values_list(*columns))
+    mayor.post(url(outside, "party_link"), {"other": inside.pk})
+    assert (find(crew, "Roux").status, find(crew, "Roux").instruction) == ("transport", "leave")
+    mayor.post(url(outside, "party_unlink"), {"other": inside.pk})
+    assert list(Case.objects.filter(name="Roux").values_list(*columns)) == before
+
+
+def test_a_namesake_does_not_hide_the_true_duplicate(crew, mayor):
+    namesake, first = add(mayor, crew, "Léa Morvan"), add(mayor, crew, "Famille Le Goff", phone="06 39 98 11 11")
+    again = add(mayor, crew, "Léa Morvan", phone="06 39 98 11 11")
+    assert again.similar_to == namesake
+    mayor.post(url(again, "party_unlink"), {"other": namesake.pk})
+    assert Case.objects.get(pk=again.pk).similar_to == first
+
+
+def test_the_safe_count_takes_the_lower_reading_until_somebody_answers(crew, mayor):
+    evacuate(crew)
+    mayor.post(url(find(crew, "Camping")), {"expected": 140, "left": 136, "arrived": 0, "missing": 0})
+    stay = check_in(crew, "Camping des Pins", 96)
+    assert (tally(crew).safe, tally(crew).in_doubt, tally(crew).evacuated) == (136, 96, 136)
+    assert "96 de plus à confirmer" in mayor.get(reverse("crisis:people", args=[crew.room.pk])).text
+    mayor.post(url(stay, "party_unlink"), {"other": find(crew, "Camping").pk})
+    assert (tally(crew).safe, tally(crew).in_doubt) == (232, 0)
+
+
+def test_nobody_is_surely_safe_while_a_lookalike_is_in_danger(crew, mayor):
+    add(mayor, crew, "Morvan", "left", 3)
+    add(mayor, crew, "Morvan", "help")
+    assert (tally(crew).safe, tally(crew).in_doubt) == (0, 3)
+
+
+def split(mayor, case, **fields):
+    return mayor.post(url(case, "party_split"), {"form_key": uuid4(), "size": 1, "status": "hospital", **fields})
+
+
+def test_a_family_splits_and_is_put_together_again(crew, mayor):
+    evacuate(crew)
+    family, key = add(mayor, crew, "Morvan", "transport", 3, address="2 route de Grimaud"), uuid4()
+    assert split(mayor, family, name="Tous", size=3).status_code == 422
+    for _attempt in range(2):
+        split(mayor, family, name="Yann", place="CHU", form_key=key)
+    assert (tally(crew).total, tally(crew).count("hospital"), find(crew, "Morvan").status) == (307, 1, "transport")
+    page = read_main(mayor.get(url(find(crew, "Yann"), "party_same")))
+    assert page.get("listitem", "Morvan").get("button", "Réunir")
+    mayor.post(url(find(crew, "Yann"), "party_link"), {"other": family.pk})
+    assert (find(crew, "Morvan").headcount, tally(crew).total) == (3, 307)
+
+
+def test_a_registered_person_leaves_their_sheltered_household_for_hospital(crew, mayor):
+    evacuate(crew)
+    stay, listed = check_in(crew, "Feraud", 3), find(crew, "Aimé")
+    mayor.post(url(listed, "party_link"), {"other": stay.pk})
+    split(mayor, listed, member=listed.pk)
+    found = {each.name: (each.status, each.headcount) for each in Case.objects.filter(pk__in=[stay.pk, listed.pk])}
+    assert found == {"Aimé Feraud": ("hospital", 1), "Feraud": ("arrived", 2)}
+    assert Shelter.objects.get().occupancy == 2
