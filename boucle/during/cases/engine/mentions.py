@@ -31,7 +31,9 @@ SOMEBODY_ELSE = re.compile(
 PUBLIC_WORKS = re.compile(r"\b(?:arbres?|branches?|poteau|cable|chaussee|egouts?|lampadaire|tree|pothole)\b")
 TITLED_NAME = re.compile(r"\b(?:M\.|Mr|Mme|Mrs|Mlle|Monsieur|Madame) ([A-ZÀ-Ý][\w’'-]+)")
 TRANSPORT = re.compile(
-    r"\b(?:transport|(?:sans|pas de|aucune?) (?:voiture|vehicule|moyen)|(?:venir|venez) (?:\w+ )?chercher|no car)\b"
+    r"\b(?:(?:besoin|demande|faut|attend|needs?) (?:\w+ ){0,3}transport(?:ee?s?)?|no car"
+    r"|(?:sans|pas de|aucune?) (?:voiture|vehicule|moyen de (?:transport|locomotion))"
+    r"|(?:venir|venez|vienne) (?:me|nous|le|la|les) chercher)\b"
 )
 
 

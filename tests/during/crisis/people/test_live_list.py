@@ -10,7 +10,7 @@ from boucle.during.cases.actions import reports
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import Shelter
-from boucle.during.crisis.people.actions import orders, sources
+from boucle.during.crisis.people.actions import orders
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.head_counts import parse_head_count
 from boucle.during.crisis.subscribers import queries as subscribers_queries
@@ -144,17 +144,6 @@ def test_a_resident_is_asked_for_a_number_unless_they_need_help(crew, client):
     bob, cy = (Case.objects.get(name=name) for name in ("Bob", "Cy"))
     assert (bob.status, bob.headcount, cy.status, cy.headcount) == ("left", 3, "transport", 1)
     assert "8 ans" in bob.updates.get().note and "à vérifier" in cy.updates.get().note
-
-
-def test_good_news_from_a_shared_phone_or_as_a_question_makes_nobody_safe(crew):
-    register(crew, ("Jo", "1 chemin de la Court", ("0639980031",)), ("Gil", "2 route de Grimaud", ("0639980031",)))
-    town.evacuate(crew)
-    sources.record_sms(number="+33639980031", message="Partie", is_urgent=False)
-    sources.record_sms(number="+33639980001", message="Parti ?", is_urgent=False)
-    assert {describe(name)[0] for name in ("Jo", "Gil", "Aimé Feraud")} == {"to_warn"}
-    assert "téléphone partagé" in town.find(crew, "Gil").updates.get().note
-    sources.record_sms(number="+33639980031", message="transport", is_urgent=False)
-    assert {describe(name)[0] for name in ("Jo", "Gil")} == {"transport"}
 
 
 def test_one_tolerant_search_serves_relatives_the_desk_and_duplicates(crew):

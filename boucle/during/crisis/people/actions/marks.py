@@ -9,6 +9,7 @@ from django.db import transaction
 from boucle.during.cases import engine
 from boucle.during.cases.actions import reports
 from boucle.during.cases.actions.reports import Report
+from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.doors import Door
 
 
@@ -18,7 +19,7 @@ def mark_door(*, door: Door, report: Report, seen: Mapping[int, datetime | None]
 
     Good news from a page that did not show an emergency does not end it: staff see both.
     """
-    unnamed = door.unnamed
+    unnamed = [each for each in door.unnamed if Row(each).is_open]
     for case in unnamed:
         reports.record(case=case, report=replace(report, seen_at=seen.get(case.pk)))
     if not unnamed:

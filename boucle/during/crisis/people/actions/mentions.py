@@ -32,6 +32,7 @@ from boucle.during.mutual_aid.matching.identity import find_author_contact
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.core import clock, phones
+from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import enums as lifecycle_enums
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.personal_data.engine import MASK
@@ -74,6 +75,9 @@ def list_sms(*, message: Message, number: str, **kwargs: Any) -> None:
         Case.objects.filter(pk=row.pk).update(similar_to=users[0])
     elif is_alarm or (is_sender and _asks_for_help(message)):
         _list_message(message, draft)
+    if message.signal.place:  # the address often comes in a second SMS
+        for row in signals_queries.select_rows(message.signal).filter(address="", merged_into=None):
+            new_cases.change_address(row=row, address=message.signal.place)
 
 
 def apply_sms_answer(*, case: Case, **kwargs: Any) -> None:
@@ -205,7 +209,7 @@ def _list_message(message: Message, draft: CaseDraft, picked: Case | None = None
         case = links.link(case=picked, other=row)
     message.case = row
     Message.objects.filter(pk=message.pk).update(case=row)
-    if alarm := _read_alarm(message, case):
+    if alarm := _read_alarm(message):
         _record(row, _get_source(message), alarm, message.said_at)
         if not message.is_urgent:
             attention.raise_to_emergency(message)
@@ -218,14 +222,12 @@ def _read_answer(message: Message) -> str:
     return mentions.read_sms_answer(message.text) if message.origin == Origin.SMS else ""
 
 
-def _read_alarm(message: Message, case: Case) -> str:
+def _read_alarm(message: Message) -> str:
     if _read_answer(message) in engine.EMERGENCIES:
         return _read_answer(message)
-    if message.is_urgent:
-        return CaseStatus.HELP
-    if case.is_evacuating and mentions.asks_for_transport(message.text):
+    if mentions.asks_for_transport(message.text) and not detector.may_be_in_danger(message.text):
         return CaseStatus.TRANSPORT
-    return ""
+    return CaseStatus.HELP if message.is_urgent else ""
 
 
 def _read_good_news(message: Message, case: Case) -> str:

@@ -1,0 +1,284 @@
+"""Whoever is named in a call, an SMS, a report or a request is on the list, and their emergency ends once."""
+
+import re
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from boucle.during.cases import queries
+from boucle.during.cases.actions import reports
+from boucle.during.cases.engine import mentions as rules
+from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.models import Case
+from boucle.during.crisis import actions
+from boucle.during.crisis.models import DoorTeam, Message, Signal, Transfer
+from boucle.during.crisis.open_items.queries import count_emergencies, list_open_items, list_unattended
+from boucle.during.crisis.people.actions import mentions
+from boucle.during.crisis.signals.actions import calls
+from boucle.during.crisis.signals.reporting.actions import finish_withdrawals
+from boucle.during.crisis.team.actions import field_staff
+from boucle.during.crisis.transfers import actions as transfers_actions
+from boucle.during.mutual_aid.matching.actions import erasure
+from boucle.during.mutual_aid.models import Need
+from boucle.foundation.core import ids
+from boucle.foundation.lifecycle.rules import Principal
+from boucle.foundation.tasks import queries as tasks_queries
+from boucle.foundation.tasks.models import Task
+from tests.during.crisis.people.test_evacuation import give_streets, say
+from tests.during.crisis.people.test_live_list import register
+from tests.during.crisis.people.town import evacuate, find, tally, url
+from tests.during.crisis.test_observations import find_link, send
+from tests.during.mutual_aid.test_emergencies import ask
+from tests.factories import accounts, initiatives, situations
+from tests.factories.lesson_pages import client_for
+from tests.factories.mutual_aid import staff_path
+from tests.foundation.sms.helpers import reply
+from tests.roles import read_main
+
+SHUT_IN = "Un vieux monsieur est enfermé chez lui, il ne répond plus"
+DOOR, STREET = "2 rue des Tilleuls", "rue des Tilleuls"
+ORTIZ = {
+    "text": "M. Ortiz a besoin de transport",
+    "name": "Paul Ortiz",
+    "phone": "0639980050",
+    "place": "7 rue Haute",
+}
+
+
+def call(client, crew, **typed):
+    assert client.post(reverse("crisis:call", args=[crew.room.pk]), {"origin": "phone", **typed}).status_code == 302
+    return Message.objects.latest("pk")
+
+
+def call_about(crew, case_id, text="Ne peut plus respirer", **typed):
+    data = {"text": text, "origin": "phone", "name": "", "phone": "", "place": "", "is_urgent": True, **typed}
+    return calls.record_call(room=crew.room, user=crew.phone, form_data=data | {"case": case_id})
+
+
+def page(signal, route="signal"):
+    return reverse(f"crisis:{route}", args=[signal.room_id, signal.pk])
+
+
+def read_hidden(html):
+    return dict(re.findall(r'type="hidden" name="([\w-]+)" value="([^"]*)"', html))
+
+
+def answer(client, path, target, status, place="", **data):
+    """Fill in how each person of the page is."""
+    html = client.get(path).text
+    data = {name: value for name, value in read_hidden(html).items() if "seen_at" in name} | data
+    for prefix in re.findall(r'name="(\w+)-status"', html):
+        data |= {f"{prefix}-status": status, f"{prefix}-place": place}
+    return client.post(target, data, follow=True)
+
+
+def end(client, signal, status, place="", **data):
+    return answer(client, page(signal), page(signal, "act_on_signal"), status, place, do="end", **data)
+
+
+def count_urgent(crew):
+    return count_emergencies(list_open_items(situation=crew.room.situation)).total
+
+
+def test_a_caller_who_needs_transport_is_listed_as_one_emergency_that_is_not_unread(crew, mayor):
+    message = call(mayor, crew, **ORTIZ)
+    found = mayor.get(reverse("crisis:people", args=[crew.room.pk]), {"q": "Ortiz"})
+    assert "Paul Ortiz" in found.text and find(crew, "Ortiz").status == "transport"
+    assert not message.is_unread and count_urgent(crew) == 1
+    assert [(item.key, item.author_id) for _source, item in list_unattended(urgent_only=True)] == [
+        (f"signal:{message.signal_id}", crew.mayor.pk)
+    ]
+    assert "Paul Ortiz" in mayor.get(page(message.signal)).text
+    observer = client_for(accounts.observer(crew.room.situation.territory))
+    assert "Paul Ortiz" not in observer.get(page(message.signal)).text
+
+
+def test_a_fallen_tree_lists_nobody_and_a_neighbour_is_not_the_man_he_reports(crew, mayor):
+    caller = {"name": "Luc Martin", "phone": "0639980051", "place": DOOR}
+    call(mayor, crew, text="Un arbre est tombé en travers de la rue", **caller)
+    assert not Case.objects.exists()
+    call(mayor, crew, text=SHUT_IN, is_urgent="on", **caller)
+    assert list(Case.objects.values_list("name", "phones", "address", "status")) == [("", "", DOOR, "help")]
+
+
+@pytest.mark.parametrize(
+    ("text", "is_other"),
+    [
+        ("Ma voisine est tombée", True),
+        ("Mme Durand est coincée", True),
+        ("Il y a quelqu’un sur le toit en face de chez moi", True),
+        ("M. Martin ne peut pas sortir", False),
+        ("Je suis bloqué avec ma mère", False),
+        ("L’eau monte dans la maison", False),
+    ],
+)
+def test_the_caller_is_not_always_the_person_concerned(text, is_other):
+    assert rules.is_about_somebody_else(text, "Luc Martin") is is_other
+
+
+def test_a_picked_case_gets_the_call_and_a_wrong_link_is_undone_in_one_step(crew, mayor):
+    evacuate(crew)
+    aime = find(crew, "Aimé")
+    message = call_about(crew, aime.pk, name="Luc Martin", phone="0639980051")
+    assert (find(crew, "Aimé").status, find(crew, "Aimé").phones) == ("help", aime.phones)
+    mayor.post(page(message.signal, "act_on_signal"), {"do": "disown", "other": aime.pk})
+    assert find(crew, "Aimé").status == "to_warn" and Case.objects.get(messages=message).status == "help"
+    assert call_about(crew, 10**30, "Un enfant se noie", place="au lac").case.merged_into is None
+
+
+def test_closing_a_signal_asks_for_the_status_and_settles_the_rest(crew, mayor):
+    evacuate(crew)
+    aime = find(crew, "Aimé")
+    first, second = call_about(crew, aime.pk), call_about(crew, aime.pk, "Demande une ambulance au plus vite")
+    mayor.post(url(aime, "party_team"), {"title": "Aller voir", "to": "Secours"})
+    end(mayor, second.signal, "hospital", "CHU")
+    assert (find(crew, "Aimé").status, find(crew, "Aimé").place) == ("hospital", "CHU")
+    assert tally(crew).count("hospital") == 1 and aime not in queries.select_to_call(crew.room.situation)
+    assert first.signal != second.signal and not Signal.objects.filter(ended_at=None).exists()
+    assert Task.objects.get(title="Aller voir").status == "done"
+
+
+def test_no_news_keeps_somebody_open_and_a_false_alarm_does_not(crew, mayor):
+    end(mayor, call(mayor, crew, **ORTIZ).signal, "unknown", outcome="Personne sur place")
+    assert find(crew, "Ortiz").status == "transport" and count_urgent(crew) == 1
+    end(mayor, call(mayor, crew, text=SHUT_IN, place=DOOR, is_urgent="on").signal, "nobody")
+    lowered = call(mayor, crew, text="Une dame appelle au secours", place="au lac", is_urgent="on").signal
+    mayor.post(page(lowered, "sort_signal"), {"urgency": "0"})
+    assert mentions.catch_up() == 0 and Case.objects.get().name == "Paul Ortiz"
+
+
+def test_a_colleagues_new_call_stops_a_closing_from_an_older_page(crew, mayor):
+    first = call(mayor, crew, **ORTIZ)
+    assert call(client_for(crew.phone), crew, **ORTIZ).signal == first.signal
+    end(mayor, first.signal, "left", last_message=first.pk)
+    assert Signal.objects.get().is_open and tally(crew).people == {"transport": 1}
+
+
+def test_a_check_in_ends_the_signal_and_the_task_of_somebody_who_was_fetched(crew, mayor):
+    call(mayor, crew, **ORTIZ)
+    case = find(crew, "Ortiz")
+    mayor.post(url(case, "party_team"), {"title": "Aller le chercher", "to": "Navette"})
+    arrival = reports.Report(source=StatusSource.SHELTER, status="arrived", seen_at=case.status_at)
+    reports.record(case=case, report=arrival)
+    assert not Signal.objects.get().is_open and not Task.objects.open().exists() and count_urgent(crew) == 0
+
+
+def test_a_status_ends_no_signal_that_is_unread_or_about_somebody_else(crew, mayor):
+    send(crew, text=SHUT_IN, address=DOOR, in_danger="yes")
+    mentions.catch_up()
+    say(mayor, Case.objects.get(), "hospital")
+    assert Signal.objects.get().is_open
+    first, second = call(mayor, crew, **ORTIZ), call_about(crew, "new", name="Ana Roy")
+    mayor.post(page(first.signal, "act_on_signal"), {"do": "join", "other": second.signal_id})
+    say(mayor, find(crew, "Ortiz"), "left")
+    assert Signal.objects.get(pk=first.signal_id).is_open
+    say(mayor, find(crew, "Roy"), "hospital")
+    assert not Signal.objects.get(pk=first.signal_id).is_open
+
+
+@pytest.mark.parametrize("has_seen", [True, False])
+def test_a_team_sent_to_a_case_ends_only_the_emergency_that_it_has_seen(crew, mayor, has_seen):
+    evacuate(crew)
+    felix, before = find(crew, "Félix"), count_urgent(crew)
+    member = field_staff.join(room=crew.room, name="Zoé", phone="0639980060", role="Navette", form_key=ids.uuid7())
+    assert "Envoyer une équipe" in mayor.get(url(felix, "party_team")).text
+    mayor.post(url(felix, "party_team"), {"title": "Aller le chercher", "to": "Navette"})
+    task, path = Task.objects.get(is_rescue=True), tasks_queries.build_contact_path(member.contact)
+    assert count_urgent(crew) == before and task.detail == felix.address
+    seen = {} if has_seen else {f"task{task.pk}case{felix.pk}-seen_at": ""}
+    answer(Client(), path, path, "arrived", "Gymnase", do="finish", task=task.pk, **seen)
+    expected = ("arrived", "", False) if has_seen else ("transport", "arrived", True)
+    assert (find(crew, "Félix").status, find(crew, "Félix").rival, Signal.objects.get().is_open) == expected
+
+
+@pytest.mark.parametrize("is_before_order", [True, False])
+def test_an_emergency_shows_on_its_door_and_an_older_page_cannot_clear_it(crew, mayor, is_before_order):
+    if not is_before_order:
+        evacuate(crew, STREET)
+    send(crew, text=SHUT_IN, address=DOOR, in_danger="yes", phone="0639980051")
+    assert not Case.objects.filter(status="help").exists() and mentions.catch_up() == 1
+    if is_before_order:
+        evacuate(crew, STREET)
+    mayor.post(reverse("crisis:door_streets", args=[crew.room.pk]), {"name": "A", "streets": ["Rue des Tilleuls"]})
+    team, man = DoorTeam.objects.get(), Case.objects.get(status="help")
+    door = reverse("crisis:door", args=[team.pk, team.link_key, Case.objects.get(kind="address").pk])
+    doors = reverse("crisis:doors", args=[team.pk, team.link_key])
+    for path in (doors, door, reverse("crisis:team_sheet", args=[crew.room.pk, team.pk])):
+        assert mayor.get(path).text.count(SHUT_IN) == 1
+    Client().post(door, {"status": "left", "seen_at": ""})
+    man.refresh_from_db()
+    assert (man.status, man.rival, man.phones) == ("help", "left", "") and SHUT_IN in Client().get(doors).text
+    Client().post(door, read_hidden(Client().get(door).text) | {"status": "left"})
+    assert Case.objects.get(pk=man.pk).status == "left" and Signal.objects.get().is_open
+
+
+def test_marking_an_address_contradicts_a_named_emergency_that_the_page_did_not_show(crew, mayor):
+    evacuate(crew)
+    door = f"{give_streets(mayor, crew)}{Case.objects.get(kind='address', number=1).pk}/"
+    call_about(crew, find(crew, "Aimé").pk)
+    Client().post(door, {"status": "left"})
+    assert (find(crew, "Aimé").status, find(crew, "Aimé").rival) == ("help", "left")
+
+
+def test_a_request_lists_its_author_gets_a_team_and_takes_the_name_along_when_erased(crew, mayor):
+    place = crew.room.situation.territory
+    ask(place, text="Au secours, l’eau monte", name="Ana Roy", phone="0639980052", address="7 rue Haute")
+    assert mentions.catch_up() == 1 and mentions.catch_up() == 0
+    need, case = Need.objects.get(), find(crew, "Ana Roy")
+    assert case.status == "help" and url(case, "party_team") in mayor.get(staff_path(need)).text
+    mayor.post(url(case, "party_team"), {"title": "Aller voir", "to": "Secours"})
+    assert count_urgent(crew) == 1 and Task.objects.get(title="Aller voir").is_rescue
+    command = reverse("mutual_aid:need_command", args=[need.contribution.reference])
+    answer(mayor, staff_path(need), command, "hospital", "CHU", do="refer", service="SAMU")
+    assert tally(crew).count("hospital") == 1 and count_urgent(crew) == 0 and not Task.objects.open().exists()
+    erasure.request_erasure(contribution=need.contribution, by=Principal(author_of=need.contribution.uid))
+    assert list(Case.objects.values_list("name", "phones", "address", "status")) == [("", "", "", "hospital")]
+    assert Signal.objects.get().place == ""
+
+
+def test_an_erased_report_leaves_the_list_once_its_emergency_is_over(crew, mayor):
+    link = find_link(send(crew, text="Je suis bloqué chez moi", address=DOOR, in_danger="yes", phone="0639980051"))
+    mentions.catch_up()
+    Client().post(f"{link}withdraw/")
+    assert finish_withdrawals() == 0 and Case.objects.get().phones == "+33639980051"
+    end(mayor, Signal.objects.get(), "left")
+    assert finish_withdrawals() == 1
+    assert list(Case.objects.values_list("phones", "address")) == [("", "")]
+
+
+def test_a_transferred_signal_takes_its_person_to_the_other_room(crew, mayor):
+    signal = call(mayor, crew, **ORTIZ).signal
+    other = actions.get_or_create_room(situations.situation(crew.room.situation.territory, by=crew.mayor, name="Orage"))
+    transfers_actions.pass_on(item=signal, to=other.situation, user=crew.mayor)
+    transfers_actions.accept(transfer=Transfer.objects.get(), user=crew.mayor)
+    assert not tally(crew).total and queries.select_cases(other.situation).get().name == "Paul Ortiz"
+
+
+def test_an_evacuation_form_joins_its_case_only_with_bad_news(crew):
+    evacuate(crew)
+    path = reverse("crisis:declare", args=[crew.room.situation.territory.slug])
+    typed = {"name": "Feraud", "phone": "0639980001", "address": "1 chemin de la Court", "stamp": initiatives.stamp()}
+    Client().post(path, typed | {"status": "left"})
+    assert mentions.catch_up() == 0 and find(crew, "Aimé").status == "to_warn"
+    Case.objects.filter(key__startswith="self:").delete()
+    Client().post(path, typed | {"status": "transport"})
+    assert mentions.catch_up() == 1 and find(crew, "Aimé").status == "transport"
+
+
+def test_an_sms_from_a_shared_phone_asks_whom_it_is_about(crew, mayor, gateway):
+    register(crew, ("Jo", "1 chemin de la Court", ("0639980031",)), ("Gil", "2 route de Grimaud", ("0639980031",)))
+    evacuate(crew)
+    total = tally(crew).total
+    reply("Partie", "+33639980031")
+    reply("Parti ?", "+33639980001")
+    assert {find(crew, name).status for name in ("Jo", "Gil", "Aimé")} == {"to_warn"} and tally(crew).total == total
+    [question] = list_open_items(situation=crew.room.situation, kind="shared_phone")[0].items
+    asked = read_main(mayor.get(question.url)).get("region", "liste")
+    assert [len(asked.all("listitem", name)) for name in ("Jo", "Gil")] == [1, 1]
+    mayor.post(url(Case.objects.get(size=0, kind="household"), "party_link"), {"other": find(crew, "Gil").pk})
+    assert [find(crew, name).status for name in ("Jo", "Gil")] == ["to_warn", "left"]
+    assert not list_open_items(situation=crew.room.situation, kind="shared_phone")
+    before = count_urgent(crew)
+    reply("transport", "+33639980031")
+    assert count_urgent(crew) == before + 1
