@@ -12,6 +12,7 @@ from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.enums import AlertChannel, ZoneKind
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Room
+from boucle.during.crisis.people.actions import mentions
 from boucle.during.crisis.reports import engine as reports_engine
 from boucle.during.crisis.reports.actions import drafts, signatures
 from boucle.during.crisis.shelters.actions import opening, register
@@ -55,6 +56,7 @@ def seed_crisis() -> None:
     for number, call in enumerate(content["calls"]):
         with clock.freeze(minutes_ago(call["ago"])):
             _seed_call(room, mayor if "task" in call else dispatcher, call, phone=f"+3363998021{number}")
+    mentions.catch_up()
     for email, title in content["own_tasks"]:
         draft = TaskDraft(title, owner=User.objects.get(email=email), due_at=clock.now() + TASK_DELAY)
         tasks.add_task(room=room, user=mayor, draft=draft)

@@ -10,6 +10,7 @@ from typing import Any
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from boucle.during.cases.actions import mentions
 from boucle.during.crisis import actions
 from boucle.during.crisis.enums import CLAIM_DURATION, FirstHand, Origin, VerificationLevel
 from boucle.during.crisis.log.actions import entries
@@ -20,6 +21,7 @@ from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals import rules as signals_rules
 from boucle.during.crisis.signals.actions import attention, source_counts
 from boucle.during.crisis.signals.engine import independence
+from boucle.during.crisis.signals.queries import select_rows
 from boucle.during.crisis.verification import notifications, rules
 from boucle.during.crisis.verification.notices import actions as notices_actions
 from boucle.during.crisis.verification.notices import contradictions
@@ -129,6 +131,7 @@ def _decide_signal(
     _check_evidence(locked, level, evidence, origin_by_message)
     if level == VerificationLevel.DENIED:
         attention.check_all_seen(locked)
+        mentions.lift_alarm(rows=select_rows(locked))
     notices_actions.invalidate_public_pages(locked)
     attention.mark_read(locked)
     locked.holder = locked.held_until = None

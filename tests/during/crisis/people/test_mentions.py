@@ -226,9 +226,11 @@ def test_a_request_lists_its_author_gets_a_team_and_takes_the_name_along_when_er
     ask(place, text="Au secours, l’eau monte", name="Ana Roy", phone="0639980052", address="7 rue Haute")
     assert mentions.catch_up() == 1 and mentions.catch_up() == 0
     need, case = Need.objects.get(), find(crew, "Ana Roy")
-    assert case.status == "help" and url(case, "party_team") in mayor.get(staff_path(need)).text
-    mayor.post(url(case, "party_team"), {"title": "Aller voir", "to": "Secours"})
-    assert count_urgent(crew) == 1 and Task.objects.get(title="Aller voir").is_rescue
+    button = read_main(mayor.get(staff_path(need))).get("link", "Envoyer une équipe")
+    mayor.post(button["href"], {"title": "Aller voir", "to": "Secours"})
+    task = Task.objects.get(title="Aller voir")
+    assert case.status == "help" and count_urgent(crew) == 1 and task.is_rescue
+    assert "Au secours" in mayor.get(reverse("tasks:task", args=[task.uid])).text
     command = reverse("mutual_aid:need_command", args=[need.contribution.reference])
     answer(mayor, staff_path(need), command, "hospital", "CHU", do="refer", service="SAMU")
     assert tally(crew).count("hospital") == 1 and count_urgent(crew) == 0 and not Task.objects.open().exists()

@@ -9,6 +9,8 @@ from boucle.during.crisis.enums import MessageCategory, Origin, Urgency
 from boucle.during.crisis.models import Message, Room, Signal
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions import attention, triage
+from boucle.during.mutual_aid.actions import claim_need
+from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -16,10 +18,15 @@ from boucle.foundation.core.languages import site_gettext
 
 
 @transaction.atomic
-def send_team(*, case: Case, room: Room, user: User, title: str, to: str) -> Signal:
-    """Give a task to the team or role `to`, and return its signal. Messages that were not read stay unread."""
+def send_team(*, case: Case, room: Room, user: User, title: str, to: str, read_request: Need | None = None) -> Signal:
+    """Give a task to the team or role `to`, and return its signal. Messages that were not read stay unread.
+
+    `read_request` is the request for help from whose page the team is sent. The team then gets its text.
+    """
     rules.check_operate(room, user)
     room = actions.lock_room(room)
+    if read_request is not None:
+        claim_need(need=read_request, user=read_request.owner or user)
     about = Message.objects.filter(queries.match_group(case, "case__")).values("signal")
     signals = room.signals.filter(queue.OPEN, pk__in=about).order_by("pk")
     asking = signals.filter(queue.URGENT).first() or signals.filter(reading=MessageCategory.REQUEST).first()
