@@ -16,7 +16,8 @@ from benchmarks import figures, ground, room, web, zones
 
 ADDRESSES, TEAMS, REGISTERED, SUBSCRIBERS = 20_000, 30, 400, 4000
 DRAWING = "45.74,4.85 45.74,4.93 45.80,4.93 45.80,4.85"
-MAX_ORDER_MS, MAX_LIST_MS = 2000, 100
+MAX_ORDER_MS, MAX_LIST_MS, MAX_SEARCH_MS = 2000, 100, 200
+QUERIES = ("bench", "N'Diaye", "1 rue Chibaganchi")  # many matches, none, and an address
 MARK_INTERVAL = 2.0  # seconds: each team marks a door a minute
 EVENT = re.compile(rb"id: (\d+)\n")
 
@@ -62,6 +63,8 @@ def main() -> None:
     doors = _form_teams(crisis)
     median = statistics.median(_time(partial(client.get, f"{base}people/")) for _run in range(9))
     figures.report("list of people", median, "ms", at_most=MAX_LIST_MS)
+    searches = [partial(client.post, f"{base}people/", {"query": each}) for each in QUERIES * 3]
+    figures.report("search of that list", statistics.median(map(_time, searches)), "ms", at_most=MAX_SEARCH_MS)
     headers = {"Cookie": f"sessionid={client.session.session_key}", "Accept-Encoding": "gzip"}
     with web.run_site() as port:
         room.warm_up(port, web.build_request(f"{base}?part=1", **headers))

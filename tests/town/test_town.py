@@ -20,7 +20,7 @@ ALL_SEEDS = 100
 
 def play(town: world.Town, steps: int = STEPS) -> None:
     start = clock.now()
-    try:
+    with town.telling_its_story():
         for step in range(steps):
             with clock.freeze(start + step * STEP):
                 if town.rng.random() < 0.5:
@@ -30,9 +30,6 @@ def play(town: world.Town, steps: int = STEPS) -> None:
                     residents.act(town)
                 checks.check_calls_reach_their_commune(town, town.calls[-1:])
         checks.check_calls_reach_their_commune(town, town.calls)
-    except AssertionError as error:
-        error.add_note("\n".join(f"{number}. {sentence}" for number, sentence in enumerate(town.story, 1)))
-        raise
 
 
 @pytest.mark.parametrize(

@@ -2,6 +2,7 @@
 
 import itertools
 import random
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 
 from boucle.foundation.situations.models import Situation
@@ -63,6 +64,14 @@ class Town:
 
     def note(self, sentence: str) -> None:
         self.story.append(sentence)
+
+    @contextmanager
+    def telling_its_story(self):
+        try:
+            yield
+        except AssertionError as error:
+            error.add_note("\n".join(f"{number}. {sentence}" for number, sentence in enumerate(self.story, 1)))
+            raise
 
     def make_word(self) -> str:
         return f"repère{next(self.numbers)}z"

@@ -99,7 +99,14 @@ def test_an_unanswered_emergency_and_people_not_reached_lead_the_misses(client, 
     signal = report_emergency(crew, "Ma voisine ne peut pas sortir")
     signal.tasks.add(tasks.task(situation.territory, situation=situation, title="Aller voir", due_at=None))
     for key, status, headcount in (("a", "to_warn", 2), ("b", "to_warn", 1), ("c", "well", 4), ("d", "missing", 1)):
-        Case.objects.create(situation=situation, key=key, kind="household", status=status, headcount=headcount)
+        Case.objects.create(
+            territory=situation.territory,
+            situation=situation,
+            key=key,
+            kind="household",
+            status=status,
+            headcount=headcount,
+        )
     assert list_missed(crew) == [
         ("Ma voisine ne peut pas sortir", "urgence non traitée"),
         ("1 personne disparue ou à secourir", "mise en sécurité non confirmée"),

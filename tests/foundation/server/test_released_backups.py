@@ -21,8 +21,10 @@ from pytest_django import Settings
 from boucle.before.plans.models import Measure
 from boucle.before.town.models import HELD_MODELS, Holder, Person
 from boucle.before.town.records import types
-from boucle.during.crisis.models import LogEntry, Message, PublicAlert, SituationReport, Strike
-from boucle.during.mutual_aid.models import Match, Need
+from boucle.during.cases.actions import status as cases_status
+from boucle.during.cases.models import Case
+from boucle.during.crisis.models import Household, LogEntry, Message, PublicAlert, SituationReport, Strike
+from boucle.during.mutual_aid.models import Callee, Match, Need
 from boucle.foundation.lifecycle.models import Contribution, Delivery
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.server.backups import archive, restore, staging, upgrade
@@ -132,6 +134,19 @@ def check_restored(restored: restore.RestoreResult, *, has_card_measures: bool =
     }
     assert all(found[table] >= rows[table] for table in ADDED)
     assert (restored.broken, diagnostics.list_missing_migrations()) == ([], [])
+    check_cases()
+
+
+def check_cases() -> None:
+    """Each stay and each welfare call of a crisis refers to its case, whose history still gives its status."""
+    assert not Household.objects.filter(case=None).exclude(name="").exists()
+    assert not Callee.objects.filter(case=None).exclude(campaign__situation=None).exists()
+    columns = ("pk", "status", "place", "headcount")
+    stored = list(Case.objects.values_list(*columns))
+    with transaction.atomic():
+        cases_status.refresh(row[0] for row in stored)
+        assert list(Case.objects.values_list(*columns)) == stored
+        transaction.set_rollback(True)
 
 
 def test_a_backup_of_the_first_release_is_restored_row_by_row(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -37,7 +37,7 @@ class Entry:
         words = {word for word in text.tokenize(self.address) if word not in LINK_WORDS}
         return " ".join(sorted(words)) if any(word[0].isdecimal() for word in words) else ""
 
-    @property
+    @cached_property
     def tokens(self) -> set[str]:
         return {*self.spelt.spellings, *self.numbers, self.house} - {""}
 

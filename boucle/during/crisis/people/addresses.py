@@ -19,6 +19,7 @@ from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_containing
 
 HOUSE_NUMBER = re.compile(r"^\s*(\d{1,5})|\s(\d{1,3})\w?\s*(?:,|$)")  # Belgians write it after the street
+FRENCH_NUMBER = re.compile(r"^\d+ ")
 
 
 class StreetIndex:
@@ -26,6 +27,7 @@ class StreetIndex:
 
     def __init__(self, names: Iterable[str]) -> None:
         self.by_word: dict[str, list[str]] = defaultdict(list)
+        self.found: dict[str, str] = {}
         for name in sorted(set(names)):
             self.by_word["".join(streets.list_key_words(name.partition(" (")[0])[-1:])].append(name)
 
@@ -36,16 +38,21 @@ class StreetIndex:
         )
 
     def place(self, case: Case) -> None:
+        match = HOUSE_NUMBER.search(case.address)
+        case.number = int(match[1] or match[2]) if match else 0
+        written = FRENCH_NUMBER.sub("1 ", case.address)  # so that neighbours share one look-up
+        if written not in self.found:
+            self.found[written] = self._find_street(written)
+        case.street = self.found[written] or privacy_addresses.strip_house_number(case.address)
+
+    def _find_street(self, address: str) -> str:
         """A doubtful address keeps its own street: a team must not look for it in one that only resembles it."""
-        words = text.tokenize(case.address)
+        words = text.tokenize(address)
         names = [name for word in words for name in self.by_word.get(word, ())]
         if not names:  # perhaps misspelt
             names = [name for key in self.by_word if streets.is_in_street(words, [key]) for name in self.by_word[key]]
-        named = (name for name in names if streets.names_street(case.address, name.partition(" (")[0]))
-        best = max(named, key=lambda name: len(set(text.tokenize(name)) & set(words)), default="")
-        case.street = best or privacy_addresses.strip_house_number(case.address)
-        match = HOUSE_NUMBER.search(case.address)
-        case.number = int(match[1] or match[2]) if match else 0
+        named = (name for name in names if streets.names_street(address, name.partition(" (")[0]))
+        return max(named, key=lambda name: len(set(text.tokenize(name)) & set(words)), default="")
 
 
 def select_evacuated_zones(situation: Situation) -> QuerySet[Zone]:

@@ -71,31 +71,44 @@ def place_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
 
 
 def order_cases(zone: Zone, found: list[residents.Found], again: list[int]) -> None:
-    situation = zone.room.situation
+    """List these people under the zone's order. `again` holds the ids of known doors that it also concerns."""
+    situation, now = zone.room.situation, clock.now()
     index = addresses.StreetIndex.load(situation)
     for draft, _cannot_leave in found:
         index.place(draft)
+        draft.zone_id, draft.instruction, draft.since = zone.pk, Instruction.LEAVE.value, now
     stored = listing.add_cases(situation=situation, drafts=[draft for draft, _cannot_leave in found])
-    roots = Case.objects.in_bulk({case.root_id for case in stored})
-    sharing.mark_ordered(situation=situation, case_ids=roots)
-    ordered, stranded = {}, set()
-    for case, (draft, cannot_leave) in zip(stored, found, strict=True):
-        root = roots[case.root_id]
-        if root.is_evacuating and root.pk not in ordered and not (root.is_unlocated and not draft.is_unlocated):
-            continue
-        root.zone, root.instruction, root.is_unlocated = zone, Instruction.LEAVE, draft.is_unlocated
-        root.street, root.number, ordered[root.pk] = draft.street, draft.number, root
-        stranded |= {root.pk} if cannot_leave and not draft.is_unlocated else set()
-    bulk_update(list(ordered.values()), ["zone", "instruction", "is_unlocated", "street", "number"])
-    for chunk in status.iter_chunks([*again, *ordered]):
+    known = [(case, draft) for case, (draft, _cannot_leave) in zip(stored, found, strict=True) if case is not draft]
+    asked = _order_known(zone, known)
+    for chunk in status.iter_chunks([*again, *asked]):
         cases = Case.objects.filter(pk__in=chunk)
         cases.update(zone=zone, instruction=Instruction.LEAVE)
         status.ask_again(cases=cases, source=StatusSource.ORDER)
+    stranded = {
+        case.root_id
+        for case, (draft, cannot_leave) in zip(stored, found, strict=True)
+        if cannot_leave and not draft.is_unlocated and (case is draft or case.root_id in asked)
+    }
     waiting = Case.objects.filter(pk__in=stranded, status=CaseStatus.TO_WARN)
     note = site_gettext("Presumed unable to leave alone.")
     presumed = {"status": CaseStatus.TRANSPORT, "source": StatusSource.ORDER, "at": clock.now()}
     status.add_updates([StatusUpdate(case=case, note=note, **presumed) for case in waiting])
     status.announce(situation.pk)
+
+
+def _order_known(zone: Zone, known: list[tuple[Case, Case]]) -> set[int]:
+    """Place each (stored row, its draft) in the zone, and return the ids of the cases for which the order is new."""
+    roots = Case.objects.in_bulk({case.root_id for case, _draft in known})
+    sharing.mark_ordered(situation=zone.room.situation, case_ids=roots)
+    ordered = {}
+    for case, draft in known:
+        root = roots[case.root_id]
+        if not root.is_evacuating or (root.is_unlocated and not draft.is_unlocated):
+            root.instruction, root.is_unlocated = Instruction.LEAVE, draft.is_unlocated
+            root.street, root.number = draft.street, draft.number
+            ordered[root.pk] = root
+    bulk_update(list(ordered.values()), ["is_unlocated", "street", "number"])
+    return set(ordered)
 
 
 def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
