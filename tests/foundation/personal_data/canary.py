@@ -10,13 +10,16 @@ from django.db import connection
 from boucle.before.plans.models import Activation, Recipient, Scenario
 from boucle.before.town.enums import Content
 from boucle.before.town.records.actions import editing
+from boucle.during.cases.actions.reports import Report
+from boucle.during.cases.enums import StatusSource
 from boucle.during.crisis.closure.actions import situation as closure
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Household, Signal
 from boucle.during.crisis.reports.actions import readers
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.signals import routing
-from boucle.during.crisis.signals.actions import calls, triage
+from boucle.during.crisis.signals.actions import calls, outcomes, triage
+from boucle.during.crisis.signals.queries import select_cases
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
 from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.during.crisis.team.actions import field_staff
@@ -70,6 +73,15 @@ def call(crew, text="Ma dialyse est prévue demain et la route est coupée", **c
     return calls.record_call(room=crew.room, user=crew.mayor, form_data=data | changes, is_logged=True)
 
 
+def end_signal(crew, signal, outcome):
+    """With news of its people, who would otherwise stay an emergency."""
+    news = {
+        case: Report(source=StatusSource.STAFF, status="left", seen_at=case.status_at, user=crew.mayor)
+        for case in select_cases(signal)
+    }
+    outcomes.end_with_news(signal=signal, user=crew.mayor, role="", outcome=outcome, news=news, false_alarms=[])
+
+
 def report(crew):
     here = crew.room.situation.territory
     text = "Mon perroquet est resté dans la cave inondée"
@@ -116,7 +128,7 @@ def live_through_a_crisis(crew):
     tasks_actions.finish_task(task=signal.tasks.get(), by=user, evidence="Mme Kwartz est partie")
     write_entry(crew, f"Rappeler KWARTZ Zoe au {PHONE.replace(' ', '.')} avant midi")
     for each in Signal.objects.filter(ended_at=None):
-        triage.end_signal(signal=each, user=user, outcome="Vu sur place")
+        end_signal(crew, each, "Vu sur place")
     content = {"title": "Courses", "text": f"Des graines pour le perroquet de {NAME}", "territory": here.code}
     need = needs_actions.submit_need(territory=here, content=content, contact=DETAILS, follow=str).contribution.need
     workflow.close_need(need, Stage.MET, outcome="Le perroquet a mangé", user=user)

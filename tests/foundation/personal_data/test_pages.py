@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 from django.urls import reverse
 
+from boucle.during.cases.models import Case
 from boucle.during.crisis.closure.actions import situation as closure
 from boucle.during.crisis.models import AlertSubscriber, LogEntry, Message
 from boucle.during.crisis.signals.actions import triage
@@ -25,6 +26,7 @@ from boucle.foundation.personal_data.models import Access
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 from tests import scenes
+from tests.during.crisis.people.test_evacuation import say
 from tests.factories import accounts, contributions, rooms, tasks
 from tests.factories.lesson_pages import client_for
 from tests.foundation.personal_data import canary
@@ -79,7 +81,7 @@ def test_an_open_emergency_delays_the_whole_erasure_and_says_so(crew):
     page = post(crew, do="erase", keys=list_ticked(found))
     assert "Une urgence est en cours" in read_main(page).get("region", "Effacements en attente").text
     assert erasure.finish_pending() == 0 and AlertSubscriber.objects.exists()
-    triage.end_signal(signal=message.signal, user=crew.mayor, outcome="Mme Kwartz est à l’abri")
+    canary.end_signal(crew, message.signal, "Mme Kwartz est à l’abri")
     assert erasure.finish_pending() and canary.find_traces() == {}
 
 
@@ -203,6 +205,8 @@ def test_a_team_keeps_the_address_only_until_its_task_ends(crew, is_urgent):
     erasure.finish_pending()
     assert "tasks_task" in canary.find_traces()
     tasks_actions.finish_task(task=Task.objects.get(), by=crew.mayor, evidence="Fait")
+    for case in Case.objects.all():
+        say(client_for(crew.mayor), case, "left")
     erasure.finish_pending()
     registry.PURGES["words of withdrawn reports"].run()
     assert canary.find_traces() == {}
@@ -213,7 +217,7 @@ def test_a_delayed_erasure_covers_what_was_written_meanwhile_but_not_a_relative(
     post(crew, do="erase", keys=list_ticked(post(crew)))
     for text in ("Zoé Kwartz est au CHU", "M. Kwartz est au grenier"):
         canary.write_entry(crew, text)
-    triage.end_signal(signal=signal, user=crew.mayor, outcome="Zoé Kwartz sauvée")
+    canary.end_signal(crew, signal, "Zoé Kwartz sauvée")
     erasure.finish_pending()
     assert [each.text for each in LogEntry.objects.filter(text__contains="Kwartz")] == ["M. Kwartz est au grenier"]
 

@@ -13,9 +13,8 @@ from django.db import transaction
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from boucle.during.cases import engine, queries
-from boucle.during.cases.actions import links, reports, sharing
+from boucle.during.cases.actions import links, sharing, status
 from boucle.during.cases.actions import mentions as cases_mentions
-from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.engine import mentions
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
@@ -237,8 +236,7 @@ def _read_good_news(message: Message, case: Case) -> str:
 
 def _record(row: Case, source: StatusSource, new: str, at: datetime) -> None:
     """Dated from the message, so that waiting for the worker does not put it after later news."""
-    with clock.backdate(at):
-        reports.record(case=row, report=Report(source=source, status=new))
+    status.add_updates([StatusUpdate(case=row, source=source, status=new, at=at)])
 
 
 def _find_sure(row: Case) -> Case | None:
