@@ -22,6 +22,7 @@ PEOPLE = Activity(
     periods={"names": rules.NAME_RETENTION, "open": rules.UNRESOLVED_RETENTION},
     has_health_data=True,
 )
+IS_FOLLOWED = Q(situation__closed_at=None) & ~Q(key__contains=":purged:")
 IN_DANGER = Hold(lambda: Q(status__in=engine.EMERGENCIES, continued_as=None))
 
 declare(
@@ -44,7 +45,7 @@ declare(
         address="address",
         related={"cases.StatusUpdate": "case"},
         erase=erasure.erase_cases,
-        holds=[IN_DANGER, Hold(lambda: Q(situation__closed_at=None), _("Needed until the crisis closes"))],
+        holds=[IN_DANGER, Hold(lambda: IS_FOLLOWED, _("Needed until the crisis closes"))],
         expired=erasure.match_expired_cases,
         situation="situation",
     ),
