@@ -10,3 +10,5 @@ list_changed = Signal()  # situation_ids
 asked_again = Signal()  # cases: after an order or a round
 returning_home = Signal()  # case, user: sent before the news is saved
 reported = Signal()  # case, former_status, report, is_alarming
+linking = Signal()  # kept, merged, is_part: sent while the two cases are still apart
+separated = Signal()  # case_ids: sent before their statuses are computed again

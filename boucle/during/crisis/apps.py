@@ -47,7 +47,8 @@ class CrisisConfig(AppConfig):
         _register_overview_updates()
         _register_people()
         _connect_cases()
-        _register_transfers()
+        _connect_stays()
+    _register_transfers()
         _register_redaction()
         _register_background_tasks()
         _register_source_tasks()
@@ -72,7 +73,6 @@ def _connect_subjects() -> None:
     events.shelter_changed.connect(outdated.review_after_shelter_change)
     events.shelter_closed.connect(stays.close_shelter)
     events.stays_changed.connect(stays.record_stays)
-    events.stays_merged.connect(stays.merge_stays)
     events.zone_ended.connect(outdated.review_after_zone_end)
     events.alert_approved.connect(dispatch.start_dispatch)
     events.alert_text_changed.connect(dispatch.rewrite_unsent)
@@ -134,6 +134,23 @@ def _connect_cases() -> None:
     events.returning_home.connect(stays.check_out)
     events.reported.connect(calls.follow_report)
     events.reported.connect(room.log_grave_change)
+
+
+def _connect_stays() -> None:
+    from django.db.models.signals import post_save
+
+    from boucle.during.cases import events as cases_events
+    from boucle.during.crisis import events
+    from boucle.during.crisis.models import Room
+    from boucle.during.crisis.people.actions import stays
+    from boucle.during.crisis.shelters.actions import identity
+    from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+
+    events.case_picked.connect(identity.apply_pick)
+    cases_events.linking.connect(identity.merge_stays)
+    cases_events.separated.connect(identity.restore_stays)
+    post_save.connect(stays.tell_new_room, sender=Room)
+    register_periodic(PeriodicTask("shelters of closed crises", MINUTE_SECONDS, stays.pass_on_occupants))
 
 
 def _register_transfers() -> None:

@@ -14,7 +14,7 @@ shelter_placed = Signal()  # shelter, user: it has opened or moved
 shelter_changed = Signal()  # shelter
 shelter_closed = Signal()  # shelter, user
 stays_changed = Signal()  # situation, stays, user
-stays_merged = Signal()  # kept, other
+case_picked = Signal()  # household, user, pick: once the new stay has its own case
 
 zone_ended = Signal()  # zone
 

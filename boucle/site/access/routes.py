@@ -91,6 +91,7 @@ DECLARED = {
         "crisis": (
             "confirm_subscription door doors erase_report follow join neighbour_inbox read_report read_report_file"
             " restore_report revise_report shelter_link subscription unsubscribe_reports withdraw_report"
+            " shelter_offers"
         ),
         "workshops": (
             "answer calendar choose dates dots draft lab_own leave place rapporteur screen "
@@ -137,6 +138,7 @@ DECLARED = {
         "crisis": (
             "add_party alert_calls call change_alert confirm_signal deny_signal door_streets field_staff"
             " import_entries import_messages pass_on round shelter_settings team_sheet write_alert write_report"
+            " offers"
         ),
     },
     Access.EXPORT: {

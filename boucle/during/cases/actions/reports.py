@@ -70,7 +70,8 @@ def _find_seen_at(case: Case, report: Report) -> datetime | None:
 
 def _keep_site_counts(case: Case, report: Report) -> Report:
     """A team that finds a site empty does not know where its people are."""
-    if not (report.team and report.status in engine.OUT and case.counts and case.counts["left"] < case.headcount):
+    is_found_empty = case.kind == CaseKind.SITE and report.team and report.status in engine.OUT
+    if not (is_found_empty and case.counts and case.counts["left"] < case.headcount):
         return report
     note = _("The team found the site empty: check its counts.")
     return replace(report, status="", note=f"{note} {report.note}".strip())

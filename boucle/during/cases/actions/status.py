@@ -53,7 +53,8 @@ def _refresh_chunk(ids: list[int]) -> list[Case]:
         groups[row.root_id].append(row)
     for update in StatusUpdate.objects.filter(case__in=rows):
         is_superseded = update.case_id in stays and stays[update.case_id] is None
-        if not (update.source == StatusSource.SHELTER and is_superseded):
+        # The arrival that ended an emergency still ends it once the household has moved to another shelter.
+        if not (update.source == StatusSource.SHELTER and is_superseded and update.seen_at is None):
             updates[rows[update.case_id].root_id].append(update)
     crises = {pk: {rows[pk].situation_id} for pk in root_ids}
     for pk, situation_id in Listing.objects.filter(case__in=root_ids).values_list("case", "situation"):

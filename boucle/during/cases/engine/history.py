@@ -99,7 +99,7 @@ def split_site(expected: int, status: str, counts: Mapping[str, int] | None) -> 
     left = min(counts["left"], expected - missing)
     arrived = min(counts["arrived"], left)
     shares = Counter({"missing": missing, "arrived": arrived, "left": left - arrived})
-    shares["warned" if status == "missing" else status] += expected - missing - left
+    shares["warned" if status == "missing" and missing else status] += expected - missing - left
     return +shares
 
 

@@ -1,6 +1,7 @@
 """The one tolerant comparison of names, for relatives' searches, the shelter's desk and possible duplicates."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from itertools import pairwise
@@ -70,6 +71,16 @@ class Query:
             return False
         joined = f"{''.join(own_words)} {''.join(address_words)}"
         return all(word in joined or _is_misspelt(word, own_words) for word in self.letters)
+
+
+def count_hits(queries: Sequence[Query], name: str, aliases: str, address: str, phones: str) -> int:
+    """Score a case against the fields of a form. `crisis/matching.js` does the same on a device that is offline.
+
+    A field that says more than the case's name, as "Marie Ducasse" does of "Mme Ducasse", counts for half.
+    """
+    own_words = set(list_words(name))
+    found = sum(query.finds(f"{name} {aliases}", address, phones) for query in queries)
+    return 2 * found + any(own_words and own_words <= set(query.words) for query in queries)
 
 
 def _is_misspelt(word: str, candidates: list[str]) -> bool:

@@ -42,6 +42,11 @@ class Facts:
     def sheltered(self) -> int:
         return sum(stay.size for stay in self.stays)
 
+    @property
+    def is_counted_by_head(self) -> bool:
+        """A site, or a household of which only some have reached a shelter."""
+        return self.is_site or 0 < self.sheltered < count_heads(self)
+
 
 @dataclass(frozen=True, kw_only=True)
 class Standing:
@@ -64,7 +69,7 @@ def compute_standing(facts: Facts, updates: Sequence[Update], now: datetime) -> 
     standing = _start_from(state, facts)
     standing = keep_last_place(standing, facts, updates)
     standing = treat_well_as_warned(standing, facts)
-    standing = add_sheltered_to_site(standing, facts, now)
+    standing = add_sheltered_by_head(standing, facts, now)
     if not state.is_lasting:
         standing = let_good_news_expire(standing, facts)
     standing = count_evacuated(standing, facts)
@@ -85,8 +90,8 @@ def _start_from(state: history.Resolution, facts: Facts) -> Standing:
 
 
 def list_own_updates(facts: Facts, updates: Sequence[Update]) -> list[Update]:
-    """One camper who reaches a shelter does not make the campsite safe."""
-    return [each for each in updates if not (facts.is_site and each.source == "shelter")]
+    """One camper who reaches a shelter does not make the campsite safe, nor two people a household of three."""
+    return [each for each in updates if not (facts.is_counted_by_head and each.source == "shelter")]
 
 
 def count_heads(facts: Facts) -> int:
@@ -114,10 +119,10 @@ def treat_well_as_warned(standing: Standing, facts: Facts) -> Standing:
     return standing
 
 
-def add_sheltered_to_site(standing: Standing, facts: Facts, now: datetime) -> Standing:
-    """A site's people who are in a shelter's register have left and arrived, whatever its own counts say."""
+def add_sheltered_by_head(standing: Standing, facts: Facts, now: datetime) -> Standing:
+    """Those who are in a shelter's register have left and arrived. The others keep the case's status."""
     present = sum(stay.size for stay in facts.stays if stay.is_present)
-    if not facts.is_site or facts.instruction == "return" or not present:
+    if not facts.is_counted_by_head or facts.instruction == "return" or not present:
         return standing
     has_left = standing.status in OUT
     known = standing.counts or {"left": standing.headcount if has_left else 0, "arrived": 0, "missing": 0}
@@ -143,7 +148,7 @@ def count_evacuated(standing: Standing, facts: Facts) -> Standing:
         return replace(standing, evacuated=facts.evacuated)
     shares = history.split_site(standing.headcount, standing.status, standing.counts)
     gone = sum(shares[status] for status in (*OUT, "hospital")) if facts.must_leave else 0
-    whole_household = standing.headcount if facts.stays and not facts.is_site else 0
+    whole_household = standing.headcount if facts.stays and not facts.is_counted_by_head else 0
     return replace(standing, evacuated=max(gone, facts.sheltered, whole_household))
 
 

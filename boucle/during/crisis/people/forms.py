@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy, pgettext_lazy
 from boucle.during.cases import engine
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
-from boucle.during.crisis.forms import KeyedForm
+from boucle.during.crisis.forms import KeyedForm, PickForm, SeenField
 from boucle.during.crisis.people.actions.new_cases import CaseDraft
 from boucle.during.crisis.people.display import UNANSWERED
 from boucle.during.crisis.shelters.head_counts import parse_head_count
@@ -29,18 +29,6 @@ MAX_STREET_LENGTH = 150  # leaves room for the commune
 MAX_HOUSEHOLD = 999
 MAX_NOTE_LENGTH = 2000
 STAFF_SOURCES = (StatusSource.CALL, StatusSource.DOOR, StatusSource.STAFF)
-
-
-class SeenField(forms.DateTimeField):
-    """The date of the status that the page showed. An unreadable one counts as not seen, which is the safe side."""
-
-    widget = forms.HiddenInput
-
-    def clean(self, value: Any) -> Any:
-        try:
-            return super().clean(value) if value else None
-        except forms.ValidationError:
-            return None
 
 
 class StatusForm(forms.Form):
@@ -101,7 +89,7 @@ class CountsForm(forms.Form):
         return data
 
 
-class CaseForm(KeyedForm):
+class CaseForm(KeyedForm, PickForm):
     name = LineField(label=pgettext_lazy("party", "Name"), max_length=160)
     kind = forms.TypedChoiceField(
         label=gettext_lazy("Who"),

@@ -6,6 +6,7 @@ from django import forms
 from django.utils.translation import gettext_lazy
 
 from boucle.during.crisis.enums import Origin
+from boucle.during.crisis.forms import CaseField
 from boucle.foundation.core import ids
 from boucle.foundation.core.fields import FlagField, IdField, LineField, TextField, UncheckedPhoneField
 from boucle.foundation.core.forms import ButtonForm
@@ -21,6 +22,7 @@ class CallForm(forms.Form):
     place = LineField(label=gettext_lazy("Where is it?"), max_length=200, required=False)
     phone = UncheckedPhoneField(label=gettext_lazy("Caller’s number"), required=False)
     name = LineField(label=gettext_lazy("Their name"), max_length=80, required=False)
+    case = CaseField(label=gettext_lazy("Whom is the call about?"))
     origin = forms.ChoiceField(
         label=gettext_lazy("Caller"),
         choices=[(Origin.PHONE, Origin.PHONE.label), (Origin.FIELD, Origin.FIELD.label)],

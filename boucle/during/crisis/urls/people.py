@@ -2,11 +2,13 @@
 
 from django.urls import URLPattern, path
 
-from boucle.during.crisis.people.views import case, doors, people, public
+from boucle.during.crisis.people.views import case, doors, people, picker, public
 
 patterns: list[URLPattern] = [
     path("room/<int:number>/people/", people.people_list, name="people"),
     path("room/<int:number>/people/add/", people.add_case, name="add_party"),
+    path("room/<int:number>/people/offers/", picker.offer_cases, name="offers"),
+    path("shelter/<int:pk>/<str:key>/offers/", picker.offer_cases_by_link, name="shelter_offers"),
     path("room/<int:number>/people/next-call/", people.next_call, name="next_call"),
     path("room/<int:number>/people/round/", people.start_round, name="round"),
     path("room/<int:number>/people/accesses/", people.access_log, name="people_accesses"),

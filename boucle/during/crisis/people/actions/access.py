@@ -14,11 +14,14 @@ from boucle.foundation.situations.models import Situation
 SAME_READING = timedelta(minutes=10)  # a page that refreshes itself is logged once in this time
 
 
-def log_access(*, situation: Situation, cases: Iterable[Case], user: User | None, team: str = "") -> None:
+def log_access(
+    *, situation: Situation, cases: Iterable[Case], user: User | None, team: str = "", period: timedelta = SAME_READING
+) -> None:
+    team = team[:60]
     named = [case for case in cases if case.name or case.phones]
     if not named:
         return
-    recent = situation.case_accesses.filter(user=user, team=team, at__gt=clock.now() - SAME_READING)
+    recent = situation.case_accesses.filter(user=user, team=team, at__gt=clock.now() - period)
     seen = {pk for ids in recent.values_list("case_ids", flat=True) for pk in ids}
     if new := [case for case in named if case.pk not in seen]:
         ids = [case.pk for case in new]

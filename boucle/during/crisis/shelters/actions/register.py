@@ -13,6 +13,7 @@ from django.db.models import Sum
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.during.cases.actions.picks import Pick
 from boucle.during.cases.engine.matching import build_name_key
 from boucle.during.cases.rules import NAME_RETENTION
 from boucle.during.crisis import actions, events
@@ -92,9 +93,15 @@ def recount(shelter: Shelter, text: str, user: User | None) -> None:
 
 @transaction.atomic
 def check_in(
-    *, shelter: Shelter, user: User | None, drafts: Sequence[HouseholdDraft], form_key: UUID, has_left: bool = False
+    *,
+    shelter: Shelter,
+    user: User | None,
+    drafts: Sequence[HouseholdDraft],
+    form_key: UUID,
+    has_left: bool = False,
+    pick: Pick | None = None,
 ) -> Shelter:
-    """Save the households, even if the shelter is full or closed, and mark those that may be registered twice."""
+    """Save the households, even if the shelter is full or closed. A `pick` is that of the only household."""
     locked, now, saved = lock_shelter(shelter), clock.acted_at(), []
     for number, draft in enumerate(drafts):
         # Include the content in the key. A form reused with the Back button then still saves the next household.
@@ -103,12 +110,14 @@ def check_in(
             continue
         household = Household(shelter=locked, arrived_at=now, left_at=now if has_left else None, form_key=key)
         _copy_draft_fields(household, draft)
-        household.similar_to = queries.find_similar_stay(household)
         household.save()
         _report_danger(household, draft)
         saved.append(household)
     if count := sum(household.size for household in saved):
         events.stays_changed.send(Household, situation=locked.room.situation, stays=saved, user=user)
+        if pick is not None:
+            events.case_picked.send(Household, household=saved[0], user=user, pick=pick)
+            locked.refresh_from_db(fields=["occupancy", "peak"])
         recount(locked, _describe_movement(count, is_arrival=True), user)
     return locked
 
@@ -163,7 +172,7 @@ def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID) -> None:
     ingest.ingest_messages(room=shelter.room, drafts=[message])
 
 
-def _lock_household(household: Household) -> Household:
+def lock_household(household: Household) -> Household:
     shelter = lock_shelter(household.shelter)
     locked = shelter.households.filter(pk=household.pk, is_superseded=False).exclude(name="").first()
     if locked is None:
@@ -173,7 +182,7 @@ def _lock_household(household: Household) -> Household:
 
 @transaction.atomic
 def update_household(*, household: Household, user: User | None, draft: HouseholdDraft) -> None:
-    locked = _lock_household(household)
+    locked = lock_household(household)
     if draft.is_urgent or draft.needs != locked.needs:
         _report_danger(locked, draft)
     _copy_draft_fields(locked, draft)
@@ -185,7 +194,7 @@ def update_household(*, household: Household, user: User | None, draft: Househol
 @transaction.atomic
 def set_presence(*, household: Household, user: User | None, is_present: bool) -> None:
     """Check a household out, or back in."""
-    locked = _lock_household(household)
+    locked = lock_household(household)
     if (locked.left_at is None) != is_present:
         locked.left_at = None if is_present else max(clock.acted_at(), locked.arrived_at)
         locked.save(update_fields=["left_at"])
@@ -195,7 +204,7 @@ def set_presence(*, household: Household, user: User | None, is_present: bool) -
 
 @transaction.atomic
 def mark_needs_met(*, household: Household, user: User | None) -> None:
-    locked = _lock_household(household)
+    locked = lock_household(household)
     if locked.needs_met_at is None:
         locked.needs_met_at = clock.now()
         locked.save(update_fields=["needs_met_at"])
@@ -215,40 +224,6 @@ def _end_signal(household: Household, user: User) -> None:
     signal = signals.first()
     if signal is not None and signal.messages.count() == 1 and not signal.tasks.open().exists():
         triage.end_signal(signal=signal, user=user, outcome=site_gettext("The needs of a household are met."))
-
-
-@transaction.atomic
-def resolve_duplicate(*, household: Household, user: User | None, is_same: bool) -> None:
-    """Record whether a household is the same as its suspected duplicate (`similar_to`). If it is, merge the two."""
-    stays = filter(None, [household, household.similar_to])
-    for each in sorted(stays, key=lambda each: each.shelter.room_id):
-        actions.lock_room(each.shelter.room)  # lock the rooms in a fixed order, to avoid deadlocks
-    locked = _lock_household(household)
-    earlier, locked.similar_to = locked.similar_to, None
-    if earlier is None:
-        return
-    if not is_same:
-        locked.save()
-        log(locked.shelter, site_gettext("Two similar entries are different households."), user)
-        return
-    text = site_gettext("A household registered twice now counts once.")
-    # A past stay was entered from paper after the current one.
-    if locked.left_at is not None and earlier.left_at is None:
-        locked, earlier = earlier, locked
-    _merge_households(locked, earlier)
-    for shelter_id in dict.fromkeys([earlier.shelter_id, locked.shelter_id]):
-        recount(lock_shelter(Shelter.objects.get(pk=shelter_id)), text, user)
-
-
-def _merge_households(kept: Household, other: Household) -> None:
-    kept.phone, kept.address = kept.phone or other.phone, kept.address or other.address
-    if other.needs and other.needs_met_at is None and other.needs not in kept.needs:
-        kept.needs, kept.needs_met_at = f"{kept.needs}\n{other.needs}".strip(), None
-    kept.save()
-    other.is_superseded, other.similar_to, other.left_at = True, None, other.left_at or clock.now()
-    other.save()
-    Household.objects.filter(similar_to=other).update(similar_to=kept)
-    events.stays_merged.send(Household, kept=kept, other=other)
 
 
 def log_access(*, households: Sequence[Household], user: User | None, is_search: bool = False) -> None:

@@ -1,0 +1,60 @@
+"""Answer the picker's script, and give each device the copy that it searches while offline."""
+
+from datetime import timedelta
+
+from django.http import Http404, HttpRequest, HttpResponse, JsonResponse
+from django.shortcuts import render
+from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
+from django.views.decorators.csrf import csrf_exempt
+from django.views.decorators.gzip import gzip_page
+from django.views.decorators.http import require_http_methods
+
+from boucle.during.crisis.people import picker
+from boucle.during.crisis.people.actions import access
+from boucle.during.crisis.shelters.queries import select_offered
+from boucle.during.crisis.shelters.views.register import find_linked_shelter
+from boucle.during.crisis.views import get_room_context, room_view
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import page_cache, text
+from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.situations.models import Situation
+
+MAX_FIELDS, MAX_TYPED = 4, 200
+SAME_COPY = timedelta(hours=12)  # a device renews its copy every few minutes, and each entry lists every case
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def offer_cases(request: HttpRequest, number: int) -> HttpResponse:
+    """Return the cases that match the posted `typed` values or, to a GET, all of them for offline use. It is logged."""
+    ctx = get_room_context(request, number)
+    return _answer(request, ctx.room.situation, ctx.user, team="")
+
+
+@csrf_exempt  # as for the check-in link itself
+@never_cache
+@gzip_page
+@require_http_methods(["GET", "HEAD", "POST"])
+def offer_cases_by_link(request: HttpRequest, pk: int, key: str) -> HttpResponse:
+    """Offer the people whom a shelter expects to the holders of its link, without phone or house number."""
+    shelter = find_linked_shelter(pk, key)
+    if shelter is None:
+        raise Http404
+    return page_cache.mark_private(_answer(request, shelter.room.situation, None, team=shelter.name))
+
+
+def _answer(request: HttpRequest, situation: Situation, user: User | None, *, team: str) -> HttpResponse:
+    is_by_link = user is None
+    offered = select_offered(situation, is_by_link=is_by_link)
+    if request.method == "POST":
+        typed = [text.clean_line(each[:MAX_TYPED]) for each in request.POST.getlist("typed")[:MAX_FIELDS]]
+        found = picker.search(offered, typed)
+        access.log_access(situation=situation, cases=found, user=user, team=team)
+        return JsonResponse({"offers": [picker.describe(case, is_by_link=is_by_link) for case in found]})
+    cases, aliases = list(offered), picker.list_aliases(offered)
+    reader = site_gettext("Offline copy: %(reader)s") % {"reader": user or team}
+    access.log_access(situation=situation, cases=cases, user=user, team=reader, period=SAME_COPY)
+    offers = [picker.describe(case, is_by_link=is_by_link, aliases=aliases[case.pk]) for case in cases]
+    title = _("Names to offer without a network")
+    return render(request, "crisis/people/offers.html", {"title": title, "situation": situation, "offers": offers})

@@ -1,0 +1,153 @@
+"""Say which case a line of the register belongs to, and keep one line for people who were checked in twice.
+
+Whether a pick or an answer comes from the desk or from the list of people, it is a link between cases. The registers
+follow through the events of `cases`.
+"""
+
+from collections.abc import Collection
+from datetime import datetime
+from typing import Any
+
+from django.db import transaction
+from django.db.models import Q
+from django.utils.translation import gettext as _
+
+from boucle.during.cases import engine
+from boucle.during.cases import queries as cases_queries
+from boucle.during.cases.actions import links, picks, reports
+from boucle.during.cases.engine import arrivals
+from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
+from boucle.during.cases.models import Case
+from boucle.during.crisis import events
+from boucle.during.crisis.models import Household, Shelter
+from boucle.during.crisis.shelters import queries
+from boucle.during.crisis.shelters.actions import register
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+
+def apply_pick(*, household: Household, user: User | None, pick: picks.Pick, **kwargs: Any) -> None:
+    """Link a new arrival to the case picked at the desk. One that the desk is not offered is ignored."""
+    row = Case.objects.get(stays=household)
+    picks.drop_answered_questions(row, pick)
+    if (picked := _find_offered(household, user, pick.case_id)) is None:
+        return
+    if picked.merged_into_id:  # an earlier line of the register, rather than the household or site that it is part of
+        _replace(household, list(picked.stays.filter(is_superseded=False)))
+    _settle(household, links.link(case=row, other=picked, is_part=True), user, pick.seen_at)
+
+
+@transaction.atomic
+def answer_question(*, household: Household, user: User | None, pick: picks.Pick, is_same: bool) -> None:
+    """Say whether a household is the lookalike that its case asks about. `pick` is the one that the page showed."""
+    locked = register.lock_household(household)
+    row = locked.case
+    other = _find_offered(locked, user, row.similar_to_id) if row else None
+    if row is None or other is None or pick.case_id not in (None, other.pk):
+        raise NotAllowedError(_("Somebody has already answered this question."))
+    if is_same:
+        _settle(locked, links.link(case=row, other=other), user, pick.seen_at)
+    else:
+        links.separate(case=row, other=other)
+        register.log(locked.shelter, site_gettext("Two similar entries are different households."), user)
+
+
+@transaction.atomic
+def undo_link(*, household: Household, user: User | None) -> None:
+    """The arrival leaves the case's history with its row, which gives the case back its former status."""
+    locked = register.lock_household(household)
+    if locked.case and locked.case.merged_into:
+        links.separate(case=locked.case, other=locked.case.merged_into)
+        register.log(locked.shelter, site_gettext("Two similar entries are different households."), user)
+
+
+def _find_offered(household: Household, user: User | None, case_id: int | None) -> Case | None:
+    if case_id is None:
+        return None
+    offered = queries.select_offered(household.shelter.room.situation, is_by_link=user is None)
+    linkable = cases_queries.select_current(Case.objects.get(stays=household).situation)
+    return offered.filter(pk=case_id, pk__in=linkable).exclude(stays=household).first()
+
+
+def _settle(household: Household, case: Case, user: User | None, seen_at: datetime | None) -> None:
+    """End the emergency that the desk was shown, if the whole household is there."""
+    present = sum(stay.size for stay in _list_stays(case) if stay.left_at is None)
+    is_whole = case.kind != CaseKind.SITE and present >= case.headcount
+    stay = Household.objects.select_related("case", "shelter").get(pk=household.pk)
+    was_shown = case.status in engine.ENDED_BY_ARRIVAL and seen_at == case.status_at
+    if is_whole and was_shown and stay.case and stay.left_at is None:
+        arrival = {"source": StatusSource.SHELTER, "status": CaseStatus.ARRIVED, "place": stay.shelter.name}
+        reports.record(case=stay.case, report=reports.Report(seen_at=seen_at, user=user, **arrival))
+    events.stays_changed.send(Household, situation=stay.shelter.room.situation, stays=[stay], user=user)
+
+
+def _list_stays(case: Case) -> list[Household]:
+    stays = Household.objects.filter(cases_queries.match_group(case, "case__"), is_superseded=False)
+    return list(stays.order_by("arrived_at", "pk"))
+
+
+def merge_stays(*, kept: Case, merged: Case, is_part: bool, **kwargs: Any) -> None:
+    """Keep one line for the people whom two cases, about to be linked, each have in a register."""
+    earlier, added = _list_stays(kept), _list_stays(merged)
+    for stay in added if earlier else ():
+        new, known = _describe(stay), list(map(_describe, earlier))
+        site_name = kept.name if kept.kind == CaseKind.SITE else ""
+        repeated = [] if is_part else arrivals.find_twin(new, known, site_name)
+        if not repeated and kept.kind != CaseKind.SITE:
+            repeated = arrivals.find_excess(new, known, _count_expected(kept, merged))
+        replaced = [each for each in earlier if _describe(each) in repeated]
+        earlier = [each for each in earlier if each not in replaced]
+        _replace(stay, replaced)
+
+
+def _describe(stay: Household) -> arrivals.Arrival:
+    return arrivals.Arrival(stay.pk, stay.name, stay.size)
+
+
+def _count_expected(kept: Case, merged: Case) -> int:
+    """Return the household's size, as known from elsewhere than a shelter."""
+    rows = Case.objects.filter(cases_queries.match_group(kept) | cases_queries.match_group(merged))
+    entries = [row for row in rows if row.origin != "stay"]
+    registered = sum(row.size for row in entries if row.kind == CaseKind.PERSON)
+    return max([registered, *(row.size for row in entries)])
+
+
+def _replace(stay: Household, repeated: list[Household]) -> None:
+    """A current stay replaces a past one, even if that one was entered later, from paper. Then the later wins."""
+    if not repeated:
+        return
+    *others, kept = sorted([stay, *repeated], key=lambda each: (each.left_at is None, each.arrived_at, each.pk))
+    others = [stay] if stay in others else others
+    shelters = _lock_shelters([kept, *others])
+    for other in others:
+        if other.needs and other.needs_met_at is None and other.needs not in kept.needs:
+            kept.needs, kept.needs_met_at = f"{kept.needs}\n{other.needs}".strip(), None
+        other.is_superseded, other.replaced_by, other.left_at = True, kept, other.left_at or kept.arrived_at
+        other.save(update_fields=["is_superseded", "replaced_by", "left_at"])
+    kept.save(update_fields=["needs", "needs_met_at"])
+    for shelter in shelters:
+        register.recount(shelter, site_gettext("A household registered twice now counts once."), None)
+
+
+def restore_stays(*, case_ids: Collection[int], **kwargs: Any) -> None:
+    """Put back in the register the lines that a link, now undone, had replaced."""
+    concerned = Household.objects.filter(Q(case__in=case_ids) | Q(replaced_by__case__in=case_ids))
+    for stay in concerned.select_related("case", "replaced_by__case"):
+        kept = stay.replaced_by
+        if not (kept and kept.case and stay.case) or kept.case.root_id == stay.case.root_id:
+            continue
+        [shelter] = _lock_shelters([stay])
+        was_present = stay.left_at == kept.arrived_at and shelter.closed_at is None
+        stay.is_superseded, stay.replaced_by, stay.left_at = False, None, None if was_present else stay.left_at
+        stay.save(update_fields=["is_superseded", "replaced_by", "left_at"])
+        if stay.needs and stay.needs_met_at is None and kept.needs != stay.needs:
+            kept.needs = kept.needs.replace(f"\n{stay.needs}", "")
+            kept.save(update_fields=["needs"])
+        register.recount(shelter, site_gettext("Register corrected."), None)
+
+
+def _lock_shelters(stays: list[Household]) -> list[Shelter]:
+    """Lock the rooms in a fixed order, to avoid deadlocks."""
+    shelters = Shelter.objects.filter(pk__in=[stay.shelter_id for stay in stays]).order_by("room", "pk")
+    return [register.lock_shelter(shelter) for shelter in shelters]
