@@ -103,7 +103,7 @@ def work_on_both_sides(town):
 def check_merged_rows(town):
     select = partial(town.site.call, "select")
     assert select("watch.Shelter", "occupancy", {"name": "Gymnase du Port"}) == [8]
-    assert select("watch.Household", "name", {"similar_to__name": "Marie Cadic"}) == ["Marie Cadic"]
+    assert select("watch.Household", "name", {"case__similar_to__name": "Marie Cadic"}) == ["Marie Cadic"]
     assert select("lifecycle.Contribution", "state", {"title__endswith": "du Port"}).count("published") == 1
     assert select("watch.Message", "is_unread", {"pk": 1, "text__endswith": "répond plus."}) == [True]
     assert select("exchange.Callee", "outcome", {"pk": 1}) == ["emergency"]

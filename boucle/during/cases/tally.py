@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
-from django.db.models import Count, Min, Q, QuerySet, Sum
+from django.db.models import BooleanField, Count, ExpressionWrapper, Min, Q, QuerySet, Sum
 from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine
@@ -24,6 +24,8 @@ from boucle.during.cases.queries import (
 )
 from boucle.foundation.situations.models import Situation
 
+IS_BY_HEAD = Q(kind=CaseKind.SITE) | Q(counts__isnull=False)  # or a household of which only some are in a shelter
+
 
 @dataclass
 class Tally:
@@ -39,7 +41,7 @@ class Tally:
     self_declared: int = 0  # among the safe people
     in_doubt: int = 0  # said to be safe, but perhaps counted already
     oldest_at: datetime | None = None  # of the good news that still counts, apart from shelters' registers
-    has_sites: bool = False
+    has_head_counts: bool = False
     grave_addresses: Counter[str] = field(default_factory=Counter)
 
     @property
@@ -72,21 +74,26 @@ def count_cases(situation: Situation) -> Tally:
         tally.addresses += count
         tally.open_addresses += count * is_open(status, instruction)
         tally.grave_addresses[status] += count * (status in engine.GRAVITY)
-    columns = ("kind", "current", "instruction", "source")
+    columns = ("current", "instruction", "source")
     evacuated = Sum("evacuated", filter=_match_evacuated_by(situation), default=0)
     totals = {"rows": Count("id"), "people": Sum("headcount"), "evacuated": evacuated, "at": Min("status_at")}
-    for group in cases.values(*columns).annotate(similar=Count("similar_to"), **totals):
+    groups = cases.values(*columns, is_by_head=ExpressionWrapper(IS_BY_HEAD, BooleanField()))
+    for group in groups.annotate(similar=Count("similar_to"), **totals):
         _add_group(tally, group)
-    for site in cases.filter(kind=CaseKind.SITE) if tally.has_sites else ():
-        for status, count in engine.split_site(site.headcount, site.status, site.counts).items():
-            tally.people[status] += count
-            tally.open_people += count * is_open(status, site.instruction)
-        if site.counts and site.counts["left"] and site.status_at:
-            tally.oldest_at = min(tally.oldest_at or site.status_at, site.status_at)
+    for case in cases.filter(IS_BY_HEAD) if tally.has_head_counts else ():
+        _add_by_head(tally, case)
     tally.open_people -= tally.to_tell
     if tally.rows["similar"]:
         _take_lower_reading(tally, cases)
     return tally
+
+
+def _add_by_head(tally: Tally, case: Any) -> None:
+    for status, count in engine.split_site(case.headcount, case.current, case.counts).items():
+        tally.people[status] += count
+        tally.open_people += count * is_open(status, case.instruction)
+    if case.kind == CaseKind.SITE and case.counts and case.counts["left"] and case.status_at:
+        tally.oldest_at = min(tally.oldest_at or case.status_at, case.status_at)
 
 
 def _match_evacuated_by(situation: Situation) -> Q:
@@ -123,8 +130,8 @@ def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
     tally.evacuated += group["evacuated"]
     if status in engine.SAFE and group["source"] != StatusSource.SHELTER:
         tally.oldest_at = min(tally.oldest_at or group["at"], group["at"])
-    if group["kind"] == CaseKind.SITE:
-        tally.has_sites = True
+    if group["is_by_head"]:
+        tally.has_head_counts = True
     else:
         tally.people[status] += group["people"]
         tally.open_people += group["people"] * opens

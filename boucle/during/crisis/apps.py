@@ -48,7 +48,7 @@ class CrisisConfig(AppConfig):
         _register_people()
         _connect_cases()
         _connect_stays()
-    _register_transfers()
+        _register_transfers()
         _register_redaction()
         _register_background_tasks()
         _register_source_tasks()

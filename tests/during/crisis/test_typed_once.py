@@ -149,13 +149,14 @@ def test_an_urgent_shelter_need_is_settled_from_either_side(crew, mayor):
     assert Signal.objects.get().ended_at
 
 
-def test_check_in_suggests_registered_names_to_a_coordinator_only(crew, mayor, client):
+def test_only_a_coordinator_sees_that_an_arrival_is_in_the_register(crew, mayor, client):
     register_person(crew, "Odile Garnier")
-    assert "Odile Garnier" in mayor.get(open_typed(mayor, crew.room)).content.decode()
+    page = mayor.post(open_typed(mayor, crew.room), {"name": "Garnier Odile", "size": 1}, follow=True)
+    assert "personnes vulnérables</a>" in page.text
     assert RegisterAccess.objects.filter(user=crew.mayor).exists()
     Shelter.objects.update(link_key="secret")
     page = client.get(reverse("crisis:shelter_link", args=[Shelter.objects.get().pk, "secret"]))
-    assert page.status_code == 200 and "Odile" not in page.content.decode()
+    assert page.status_code == 200 and "personnes vulnérables" not in page.text
 
 
 def test_a_member_fills_an_entry_of_the_plan_s_directory(crew, mayor):

@@ -63,8 +63,11 @@ def _show_to_those_who_search(cases: list[Case]) -> None:
 
 
 @transaction.atomic
-def link(*, case: Case, other: Case) -> Case:
-    """Count two cases as one from now on, on the lists of both, and return it. Both histories are kept."""
+def link(*, case: Case, other: Case, is_part: bool = False) -> Case:
+    """Count two cases as one from now on, on the lists of both, and return it. Both histories are kept.
+
+    `is_part`: whoever links them saw who of `other` is in a shelter already, and `case` is somebody else.
+    """
     events.list_changing.send(Case, situation=case.situation)
     rows = queries.select_current(case.situation).filter(pk__in=[case.pk, other.pk])
     roots = Case.objects.filter(pk__in={row.root_id for row in rows})
@@ -72,6 +75,7 @@ def link(*, case: Case, other: Case) -> Case:
         raise NotAllowedError(_("These two entries cannot be linked."))
     kept, *rest = sorted(roots, key=rank_as_root)
     for merged in rest:
+        events.linking.send(Case, kept=kept, merged=merged, is_part=is_part)
         absorb(kept, merged)
     Case.objects.filter(Q(similar_to=kept) | Q(similar_to__merged_into=kept), pk=kept.pk).update(similar_to=None)
     _ask_next_question(kept.pk)
@@ -147,6 +151,7 @@ def separate(*, case: Case, other: Case) -> None:
         row.distinct_ids = [*(row.distinct_ids or ()), second.pk]
         row.similar_to_id = None if row.similar_to_id == second.pk else row.similar_to_id
     bulk_update(pair, ["distinct_ids", "similar_to"])
+    events.separated.send(Case, case_ids=[row.pk for row in pair])
     for row in pair:
         _ask_next_question(row.pk)
     status.refresh(row.pk for row in pair)

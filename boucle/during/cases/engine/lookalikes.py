@@ -9,7 +9,6 @@ from boucle.during.cases.engine import matching
 from boucle.foundation.core import text
 
 LISTS = ("register", "subscriber", "site")  # origins that say who lives here, and give no news
-REGISTERS = (*LISTS, "stay")
 LINK_WORDS = frozenset({"de", "du", "des", "la", "le", "les", "l", "d", "au", "a"})
 
 
@@ -67,8 +66,8 @@ class Index:
 
 
 def may_be_same(entry: Entry, other: Entry) -> bool:
-    """Each register already has one entry for each person; only messages and forms can come twice."""
-    is_other_line = entry.origin in REGISTERS and entry.origin == other.origin
+    """Each list already has one entry for each person; only messages, forms and check-ins can come twice."""
+    is_other_line = entry.origin in LISTS and entry.origin == other.origin
     return entry.root_id != other.root_id and not is_other_line
 
 

@@ -67,8 +67,8 @@ class Household(models.Model):
     needs_met_at = models.DateTimeField(null=True, blank=True)
     arrived_at = models.DateTimeField()
     left_at = models.DateTimeField(null=True, blank=True)
-    # An earlier stay that may belong to the same household. Cleared once staff confirm or reject the duplicate.
-    similar_to = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+")
+    # The stay that superseded this one, so that undoing the link between their cases brings it back.
+    replaced_by = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+")
     # True if the household has a later stay; totals then skip this one.
     is_superseded = models.BooleanField(default=False)
     form_key = models.UUIDField(unique=True)  # idempotency key

@@ -1,6 +1,7 @@
 """Forms for shelters and their registers."""
 
 import hashlib
+from dataclasses import fields
 from functools import cached_property
 from typing import Any
 
@@ -8,7 +9,7 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.crisis.forms import CountryPhoneForm, KeyedForm
+from boucle.during.crisis.forms import CountryPhoneForm, KeyedForm, PickForm
 from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.shelters import paper
 from boucle.during.crisis.shelters.actions.opening import ShelterDraft
@@ -60,11 +61,11 @@ class EditShelterForm(ShelterForm):
         return point
 
 
-class HouseholdForm(CountryPhoneForm, KeyedForm):
+class HouseholdForm(CountryPhoneForm, KeyedForm, PickForm):
     name = LineField(
         label=gettext_lazy("Surname and first name"),
         max_length=120,
-        widget=forms.TextInput(attrs={**NO_AUTOCOMPLETE, "list": "expected"}),
+        widget=forms.TextInput(attrs=NO_AUTOCOMPLETE),
     )
     size = forms.IntegerField(
         label=gettext_lazy("Number of people"),
@@ -95,7 +96,7 @@ class HouseholdForm(CountryPhoneForm, KeyedForm):
         return any(self[name].value() for name in ("phone", "address", "needs", "is_urgent"))
 
     def build_draft(self) -> HouseholdDraft:
-        data = {name: value for name, value in self.cleaned_data.items() if name != "form_key"}
+        data = {each.name: self.cleaned_data[each.name] for each in fields(HouseholdDraft)}
         number = phones.to_e164(data["phone"], self.phone_country) if len(phones.split(data["phone"])) == 1 else ""
         display = phones.format_for_display(number, self.phone_country) if number else data["phone"]
         return HouseholdDraft(**{**data, "phone": display})

@@ -1,6 +1,5 @@
 """Query shelters and their registers."""
 
-from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
@@ -25,6 +24,8 @@ from django.utils.translation import ngettext
 
 from boucle.before.plans.entries import presets
 from boucle.before.town.models import Refuge
+from boucle.during.cases import engine
+from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.engine import matching
 from boucle.during.cases.engine.matching import build_name_key
 from boucle.during.cases.enums import Instruction
@@ -170,16 +171,20 @@ def find_duplicate_shelter(shelter: Shelter) -> Shelter | None:
     return None
 
 
-def find_similar_stay(household: Household, excluded: Collection[int] = ()) -> Household | None:
-    """Return a stay with the household's name or phone number, in any of the room's shelters.
+def select_offered(situation: Situation, *, is_by_link: bool) -> QuerySet[Case]:
+    """Select what the picker may offer: each named case, and each stay that is only part of its case.
 
-    A current stay is preferred, then the stay that ended last.
+    Without an account, it offers only those whom a shelter expects. Being in a register is not such a reason.
     """
-    is_same = Q(name_key=household.name_key)
-    if household.phone:
-        is_same |= Q(phone=household.phone)
-    stays = Household.objects.filter(is_same, shelter__in=select_shelters(household.shelter.room), is_superseded=False)
-    return stays.exclude(pk__in=excluded).order_by(F("left_at").desc(nulls_first=True), "-id").first()
+    current = Household.objects.filter(is_superseded=False, case__isnull=False).values("case")
+    is_part = Q(pk__in=current, size__lt=F("headcount"))
+    known = cases_queries.select_known(situation).filter(cases_queries.IS_NAMED, continued_as=None)
+    offered = known.filter(Q(merged_into=None) | is_part).exclude(key__startswith="shelter:")
+    offered = offered.exclude(name="", phones="", address="")
+    if not is_by_link:
+        return offered
+    is_expected = Q(instruction=Instruction.LEAVE) | Q(status__in=(*engine.GRAVE, *engine.OUT)) | is_part
+    return offered.filter(is_expected).exclude(status__in=engine.CASUALTIES).exclude(name="")
 
 
 def search_households(shelters: list[Shelter], query: str) -> QuerySet[Household]:
@@ -206,7 +211,7 @@ def format_occupancy(shelter: Shelter) -> str:
 def list_item_sources() -> list[ItemSource]:
     shelters = Shelter.objects.filter(Q(closed_at=None) | Q(occupancy__gt=0))
     needy = Household.objects.filter(HAS_UNMET_NEEDS, shelter=OuterRef("pk"))
-    doubtful = Household.objects.filter(shelter=OuterRef("pk"), is_superseded=False, similar_to__isnull=False)
+    doubtful = Household.objects.filter(shelter=OuterRef("pk"), is_superseded=False, case__similar_to__isnull=False)
     return [
         ItemSource(
             kind="shelter",

@@ -28,7 +28,6 @@ from boucle.during.crisis.models import (
     Zone,
 )
 from boucle.during.crisis.shelters.actions import publication, register
-from boucle.during.crisis.shelters.queries import find_similar_stay
 from boucle.during.crisis.signals.actions import attention, source_counts
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
 from boucle.during.crisis.subscribers.actions import dispatch
@@ -65,7 +64,6 @@ def repair_derived_data(merge: Merge) -> None:
         _repair_shelter(shelter, is_contested=("watch.Shelter", shelter.pk) in merge.contested)
     for site_shelter, duplicate in merge.duplicate_shelters:
         _archive_duplicate_shelter(site_shelter, duplicate)
-    _flag_similar_households(merge)
     _repair_cases(merge)
     for room in _load_affected(merge, Room, {PublicAlert: "room_id", Shelter: "room_id", Zone: "room_id"}):
         outdated.review_diverging_versions(room)
@@ -211,19 +209,3 @@ def _archive_duplicate_shelter(site_shelter: Shelter, duplicate: Shelter) -> Non
     Shelter.objects.filter(pk=site_shelter.pk, link_key="").update(link_key=duplicate.link_key)
     text = _("Also opened on the standby laptop. The registers are merged; check the capacity and the phone number.")
     register.log(site_shelter, text, None)
-
-
-def _flag_similar_households(merge: Merge) -> None:
-    """Flag the laptop's new households that may duplicate a household on the site."""
-    new = [change.pk for change in merge.applied if change.model is Household and change.old is None]
-    flagged = set()
-    for household in Household.objects.select_related("shelter__room__situation__territory").in_bulk(new).values():
-        if household.name and not household.is_superseded and household.similar_to_id is None:
-            household.similar_to = find_similar_stay(household, excluded=new)
-            if household.similar_to is not None:
-                household.save(update_fields=["similar_to"])
-                flagged.add(household.shelter)
-    for shelter in flagged:
-        register.log(
-            shelter, _("A household may be registered on both the site and the laptop: see the register."), None
-        )

@@ -59,7 +59,7 @@ def erase_messages(messages: QuerySet[Message]) -> None:
 def erase_households(households: QuerySet[Household]) -> None:
     notes = Message.objects.filter(external_id__in=[signals_queries.build_note_message_id(each) for each in households])
     erase_messages(notes.exclude(match_emergency("signal")))
-    Household.objects.filter(similar_to__in=households).update(similar_to=None)
+    Household.objects.filter(replaced_by__in=households).update(replaced_by=None)
     columns.blank(households)
 
 

@@ -1,12 +1,14 @@
 """Write a shelter's arrivals, transfers and departures to the history of their cases."""
 
+from collections import defaultdict
 from collections.abc import Collection, Sequence
 from typing import Any
 
 from django.db import transaction
+from django.db.models import Q
 
-from boucle.during.cases import engine, queries
-from boucle.during.cases.actions import links, listing, status
+from boucle.during.cases import engine, events, queries
+from boucle.during.cases.actions import crises, links, listing, sharing, status
 from boucle.during.cases.engine.standing import Stay
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
@@ -59,15 +61,19 @@ def record_stays(*, situation: Situation, stays: Sequence[Household], user: User
 
 
 def _list_stays(situation: Situation, stays: Sequence[Household]) -> None:
-    """A shelter outlives its crisis: its later arrivals go to the newest open one."""
     if not stays:
         return
-    newest = queries.select_overlapping(situation).order_by("pk").last() if situation.is_closed else None
-    home = newest or situation
+    home = _find_home(situation)
     drafts = [_build_case(home, stay) for stay in stays]
     for stay, case in zip(stays, listing.add_cases(situation=home, drafts=drafts), strict=True):
         stay.case = case
     bulk_update(stays, ["case"])
+
+
+def _find_home(situation: Situation) -> Situation:
+    """A shelter outlives its crisis: its people go to the newest open one."""
+    newest = queries.select_overlapping(situation).order_by("pk").last() if situation.is_closed else None
+    return newest or situation
 
 
 def _follow_correction(case: Case, stay: Household) -> None:
@@ -103,11 +109,32 @@ def close_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
     status.add_updates([StatusUpdate(case=case, seen_at=case.status_at, **closed) for case in cases])
 
 
-def merge_stays(*, kept: Household, other: Household, **kwargs: Any) -> None:
-    """Follow a shelter's confirmation that two entries are one household."""
-    if kept.case and other.case and queries.select_current(kept.case.situation).filter(pk=other.case.pk).exists():
-        links.link(case=kept.case, other=other.case)
-    status.refresh(filter(None, [kept.case_id, other.case_id]))
+def tell_new_room(*, created: bool, raw: bool = False, **kwargs: Any) -> None:
+    if created and not raw:
+        pass_on_occupants()
+
+
+def pass_on_occupants() -> int:
+    """Put those who are still in a shelter when their crisis has closed on the newest open list. Return how many."""
+    stays = Household.objects.filter(Q(case=None) | Q(case__situation__closed_at__isnull=False), left_at=None)
+    by_crisis = defaultdict(list)
+    for stay in stays.exclude(name="").select_related("case__situation", "shelter__room__situation"):
+        by_crisis[stay.case.situation if stay.case else stay.shelter.room.situation].append(stay)
+    return sum(_pass_on(situation, own) for situation, own in by_crisis.items())
+
+
+@transaction.atomic
+def _pass_on(situation: Situation, stays: list[Household]) -> int:
+    """Their links go with them, so that the new crisis does not look for a registered person who is in a shelter."""
+    home = _find_home(situation)
+    if home.is_closed:
+        return 0
+    events.list_changing.send(Case, situation=home)
+    sharing.share(situation=home, case_ids={stay.case.root_id for stay in stays if stay.case})
+    if situation.is_closed:
+        crises.leave_crisis(situation)
+    record_stays(situation=home, stays=[stay for stay in stays if stay.case is None])
+    return len(stays)
 
 
 def check_out(*, case: Case, user: User | None, **kwargs: Any) -> None:

@@ -21,7 +21,7 @@ from boucle.during.crisis.alerts import evacuations
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.people import addresses, figures
-from boucle.during.crisis.people.actions import access, calls, new_cases, orders
+from boucle.during.crisis.people.actions import access, additions, calls, new_cases, orders
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.forms import CaseForm, RoundForm
 from boucle.during.crisis.shelters.forms import SearchForm
@@ -104,20 +104,25 @@ def redirect_to_next_call(request: HttpRequest, ctx: RoomContext) -> HttpRespons
 def add_case(request: HttpRequest, number: int) -> HttpResponseBase:
     """Add a person, a household or a site to the list, such as somebody whom a relative is looking for."""
     ctx = get_room_context(request, number)
+    initial = {"status": CaseStatus.MISSING} if "missing" in request.GET else {}
+    form = CaseForm(form_actions.get_post_data(request), initial=initial)
 
     def save(data: dict[str, Any]) -> Case:
         draft = new_cases.CaseDraft(**{name: data[name] for name in ("kind", "name", "size", "phone", "address")})
         reported = {name: data[name] for name in ("status", "place", "note")}
         report = reports.Report(source=StatusSource.STAFF, user=ctx.user, **reported)
-        return new_cases.add_case(situation=ctx.room.situation, draft=draft, report=report, form_key=data["form_key"])
+        return additions.add_entry(
+            situation=ctx.room.situation, draft=draft, report=report, form_key=data["form_key"], pick=form.build_pick()
+        )
 
     return form_actions.form_page(
         request,
-        CaseForm,
+        form,
         title=_("Add to the list of people"),
         save=save,
         next_url=lambda case: reverse("crisis:party", args=[number, case.pk]),
-        form_options={"initial": {"status": CaseStatus.MISSING} if "missing" in request.GET else {}},
+        template="crisis/people/add.html",
+        offers_url=reverse("crisis:offers", args=[number]),
         submit_label=_("Add"),
         cancel_url=reverse("crisis:people", args=[number]),
     )

@@ -8,16 +8,18 @@ from django.core.paginator import Paginator
 from django.db.models import Case, F, When
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.crypto import constant_time_compare
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods
 
+from boucle.during.crisis.forms import PickForm
 from boucle.during.crisis.models import Household, Shelter
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters import exports, queries, vulnerable
-from boucle.during.crisis.shelters.actions import register
+from boucle.during.crisis.shelters.actions import identity, register
 from boucle.during.crisis.shelters.forms import MAX_NOTE_LENGTH, HouseholdForm, PaperForm, SearchForm
 from boucle.during.crisis.shelters.registry import find_shelter
 from boucle.during.crisis.views import get_room_context, render_room, room_view
@@ -34,7 +36,6 @@ from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.queries import match_within
 
 PAGE_SIZE = 30
-MAX_SUGGESTED_NAMES = 500
 
 Renderer = Callable[[dict[str, Any], int], HttpResponse]
 
@@ -46,6 +47,7 @@ def shelter_register(request: HttpRequest, number: int, pk: int) -> HttpResponse
     ctx = get_room_context(request, number)
 
     def render_page(context: dict[str, Any], status: int) -> HttpResponse:
+        context["offers_url"] = reverse("crisis:offers", args=[ctx.room.pk])
         return render_room(request, ctx, "crisis/shelters/register.html", context, status=status)
 
     # Its twin may be in another crisis of the territory.
@@ -62,17 +64,24 @@ def shelter_link(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
 
     The link stops working when it is revoked, or a day after the shelter closes.
     """
-    shelter = find_shelter(Shelter.objects.select_related("room__situation__territory"), pk)
-    if shelter is None or not register.has_valid_link(shelter) or not constant_time_compare(shelter.link_key, key):
+    shelter, offers_url = find_linked_shelter(pk, key), reverse("crisis:shelter_offers", args=[pk, key])
+    if shelter is None:
         unsaved = [request.POST.get(name) for name in ("name", "size", "phone", "address", "needs", "lines")]
-        context = {"unsaved": [value for value in unsaved if value]}
+        context = {"unsaved": [value for value in unsaved if value], "offers_url": offers_url}
         return page_cache.mark_private(render(request, "crisis/shelters/link_closed.html", context, status=404))
     layout.set_page_context(request, shelter.room.situation.territory, shelter.room.situation)
 
     def render_page(context: dict[str, Any], status: int) -> HttpResponse:
+        context["offers_url"] = offers_url
         return page_cache.mark_private(render(request, "crisis/shelters/link.html", context, status=status))
 
     return _serve_register(request, shelter, None, render_page)
+
+
+def find_linked_shelter(pk: int, key: str) -> Shelter | None:
+    shelter = find_shelter(Shelter.objects.select_related("room__situation__territory"), pk)
+    is_valid = shelter and register.has_valid_link(shelter) and constant_time_compare(shelter.link_key, key)
+    return shelter if is_valid else None
 
 
 def _serve_register(
@@ -122,16 +131,17 @@ def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) ->
     else:
         needs_first = Case(When(queries.HAS_UNMET_NEEDS, then=0), default=1)
         listed = stays.order_by(needs_first, F("left_at").desc(nulls_first=True), "-id")
-    page = Paginator(listed, PAGE_SIZE).get_page(request.POST.get("page"))
-    doubts = list(stays.exclude(similar_to=None).select_related("similar_to__shelter")[:PAGE_SIZE])
+    page = Paginator(listed.select_related("case"), PAGE_SIZE).get_page(request.POST.get("page"))
+    doubts = list(stays.filter(case__similar_to__isnull=False).select_related("case")[:PAGE_SIZE])
     register.log_access(households=list({*page, *doubts}), user=user, is_search=search.is_bound)
-    people = _list_registered_people(shelter, user)
+    registered = vulnerable.match_stays(_list_registered_people(shelter, user), page, shelter.territory.country)
+    register_actions.log_view(people=registered, user=user)
     return {
-        "registered": vulnerable.match_stays(people, page, shelter.territory.country),
-        "expected": _suggest_names(people, user),
+        "registered": registered,
         "search": search,
         "page": page,
         "doubts": doubts,
+        "member": user,
         "is_evacuated": (is_evacuated := not shelter.closed_at and queries.is_evacuated(shelter)),
         "alternatives": queries.list_alternatives(shelter)
         if is_evacuated or shelter.is_full or shelter.closed_at
@@ -148,23 +158,13 @@ def _list_registered_people(shelter: Shelter, user: User | None) -> list[Registe
     return list(people.select_related("contact", "territory"))
 
 
-def _suggest_names(people: list[RegisteredPerson], user: User | None) -> list[str]:
-    """Return the names to autocomplete in the check-in form, and log that the user saw them.
-
-    No names are returned if there are more than `MAX_SUGGESTED_NAMES`.
-    """
-    if len(people) > MAX_SUGGESTED_NAMES:
-        return []
-    register_actions.log_view(people=people, user=user)
-    return sorted(person.contact.name for person in people)
-
-
 def _save_household(
     request: HttpRequest, shelter: Shelter, edited: Household | None, user: User | None, form: HouseholdForm
 ) -> None:
     draft = form.build_draft()
     if edited is None:
-        register.check_in(shelter=shelter, user=user, drafts=[draft], form_key=form.cleaned_data["form_key"])
+        form_key = form.cleaned_data["form_key"]
+        register.check_in(shelter=shelter, user=user, drafts=[draft], form_key=form_key, pick=form.build_pick())
         _flash_check_in(request, [draft])
         return
     register.update_household(household=edited, user=user, draft=draft)
@@ -193,12 +193,15 @@ def _flash_danger(request: HttpRequest) -> None:
 
 def _run_household_command(request: HttpRequest, household: Household | None, user: User | None) -> None:
     target: dict[str, Any] = {"household": household, "user": user}
+    shown = PickForm(request.POST)
+    shown.full_clean()
     commands: dict[str, Callable[[], object]] = {
         "leave": lambda: register.set_presence(**target, is_present=False),
         "return": lambda: register.set_presence(**target, is_present=True),
         "met": lambda: register.mark_needs_met(**target),
-        "same": lambda: register.resolve_duplicate(**target, is_same=True),
-        "different": lambda: register.resolve_duplicate(**target, is_same=False),
+        "same": lambda: identity.answer_question(**target, pick=shown.build_pick(), is_same=True),
+        "different": lambda: identity.answer_question(**target, pick=shown.build_pick(), is_same=False),
+        "unlink": lambda: identity.undo_link(**target),
     }
     if household is None or request.POST["do"] not in commands:
         messages.error(request, _("This household is no longer in this register."))
