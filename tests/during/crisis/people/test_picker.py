@@ -1,7 +1,6 @@
 """The picker of the call form, the shelter's desk and the list, and what a pick does at the desk."""
 
 import json
-from datetime import timedelta
 from uuid import uuid4
 
 import pytest
@@ -267,7 +266,7 @@ def test_adding_a_picked_household_lists_it_once_unless_the_news_is_of_only_some
 
 def test_a_shelter_that_outlives_its_crisis_tells_the_next_one_who_is_in_it(crew, mayor):
     arrive(mayor, ask(mayor, "feraud")[0], 1)
-    Situation.objects.update(closed_at=clock.now() - timedelta(seconds=1))
+    Situation.objects.update(closed_at=clock.now(), closed_by=crew.mayor)
     storm = actions.get_or_create_room(situations.situation(crew.room.situation.territory, name="Tempête")).situation
     assert list(queries.select_cases(storm).values_list("name", "status")) == [("Aimé Feraud", "arrived")]
     assert stays.pass_on_occupants() == 0
