@@ -112,7 +112,9 @@ class Crisis:
         total, is_shelter_inside = 0, any(STREETS[-1] in zone.streets for zone in Zone.objects.filter(ended_at=None))
         for root in (row for row in rows if row.pk not in self.groups):
             group = [row for row in rows if self.groups.get(row.pk, row.pk) == root.pk]
-            total += max(sum(row.size for row in group if row.stay), 0 if root.stay else root.size)
+            total += max(
+                sum(row.size for row in group if row.stay and not row.stay.is_superseded), 0 if root.stay else root.size
+            )
             if any(row.stay and not row.stay.left_at for row in group):
                 assert not (is_shelter_inside and root.current in engine.SAFE)
             elif root.current in engine.SAFE:

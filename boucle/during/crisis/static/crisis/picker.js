@@ -84,7 +84,8 @@
     for (const field of listFields(box, box.dataset.filled)) {
       const typed = field.value, value = String(known[field.name]);
       const isSearch = field.type === "text" && caseMatching.finds(caseMatching.parse(typed), name, address, phones);
-      if (!value || typed && typed !== field.defaultValue && !isSearch) continue;
+      const isDefault = field.type === "number" && typed === field.defaultValue;
+      if (!value || typed && !isSearch && !isDefault) continue;
       filled.set(field, { typed, value });
       field.value = value;
     }
