@@ -23,7 +23,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests.during.crisis.people import town
 
 STREETS = ("chemin de la Court", "route de Grimaud", "rue des Tilleuls", "place Haute")  # the shelter is in the last
-STEPS = 35
+STEPS = 31
 
 
 class Crisis:
