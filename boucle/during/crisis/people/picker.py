@@ -49,8 +49,8 @@ def list_aliases(offered: QuerySet[Case]) -> dict[int, str]:
     """Return the names of the rows linked to each case, apart from those that are offered themselves."""
     shown = offered.values("pk")
     aliases: dict[int, str] = defaultdict(str)
-    for pk, name in Case.objects.filter(merged_into__in=shown).exclude(pk__in=shown).values_list("merged_into", "name"):
-        aliases[pk] = f"{aliases[pk]} {name}".strip()
+    for row in Case.objects.filter(merged_into__in=shown).exclude(pk__in=shown).only("merged_into", "name"):
+        aliases[row.root_id] = f"{aliases[row.root_id]} {row.name}".strip()
     return aliases
 
 

@@ -77,8 +77,10 @@ def _settle(household: Household, case: Case, user: User | None, seen_at: dateti
     stay = Household.objects.select_related("case", "shelter").get(pk=household.pk)
     was_shown = case.status in engine.ENDED_BY_ARRIVAL and seen_at == case.status_at
     if is_whole and was_shown and stay.case and stay.left_at is None:
-        arrival = {"source": StatusSource.SHELTER, "status": CaseStatus.ARRIVED, "place": stay.shelter.name}
-        reports.record(case=stay.case, report=reports.Report(seen_at=seen_at, user=user, **arrival))
+        arrival = reports.Report(
+            source=StatusSource.SHELTER, status=CaseStatus.ARRIVED, place=stay.shelter.name, seen_at=seen_at, user=user
+        )
+        reports.record(case=stay.case, report=arrival)
     events.stays_changed.send(Household, situation=stay.shelter.room.situation, stays=[stay], user=user)
 
 
