@@ -7,9 +7,7 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.during.cases import queries
-from boucle.during.cases.actions import reports
 from boucle.during.cases.engine import mentions as rules
-from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import DoorTeam, Message, Signal, Transfer
@@ -155,15 +153,6 @@ def test_a_colleagues_new_call_stops_a_closing_from_an_older_page(crew, mayor):
     assert Signal.objects.get().is_open and tally(crew).people == {"transport": 1}
 
 
-def test_a_check_in_ends_the_signal_and_the_task_of_somebody_who_was_fetched(crew, mayor):
-    call(mayor, crew, **ORTIZ)
-    case = find(crew, "Ortiz")
-    mayor.post(url(case, "party_team"), {"title": "Aller le chercher", "to": "Navette"})
-    arrival = reports.Report(source=StatusSource.SHELTER, status="arrived", seen_at=case.status_at)
-    reports.record(case=case, report=arrival)
-    assert not Signal.objects.get().is_open and not Task.objects.open().exists() and count_urgent(crew) == 0
-
-
 def test_a_status_ends_no_signal_that_is_unread_or_about_somebody_else(crew, mayor):
     send(crew, text=SHUT_IN, address=DOOR, in_danger="yes")
     mentions.catch_up()
@@ -284,3 +273,14 @@ def test_an_sms_from_a_shared_phone_asks_whom_it_is_about(crew, mayor, gateway):
     before = count_urgent(crew)
     reply("transport", "+33639980031")
     assert count_urgent(crew) == before + 1
+
+
+def test_somebody_who_phones_is_fetched_and_checks_in_is_one_case_ended_once(crew, mayor):
+    call(mayor, crew, **ORTIZ, case="new")
+    call(mayor, crew, text="Attend toujours son transport", case=find(crew, "Ortiz").pk)
+    case, shelter = find(crew, "Ortiz"), crew.room.shelters.get()
+    mayor.post(url(case, "party_team"), {"title": "Aller le chercher", "to": "Navette"})
+    arrival = {"name": case.name, "size": 1, "case": case.pk, "seen_at": case.status_at.isoformat()}
+    mayor.post(reverse("crisis:shelter", args=[crew.room.pk, shelter.pk]), arrival)
+    assert not Signal.objects.filter(ended_at=None).exists() and not Task.objects.open().exists()
+    assert tally(crew).people == {"arrived": 1} and count_urgent(crew) == 0
