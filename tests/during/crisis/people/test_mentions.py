@@ -277,7 +277,7 @@ def test_an_sms_from_a_shared_phone_asks_whom_it_is_about(crew, mayor, gateway):
 
 def test_somebody_who_phones_is_fetched_and_checks_in_is_one_case_ended_once(crew, mayor):
     call(mayor, crew, **ORTIZ, case="new")
-    call(mayor, crew, text="Attend toujours son transport", case=find(crew, "Ortiz").pk)
+    call(mayor, crew, text="Demande un transport pour le gymnase", case=find(crew, "Ortiz").pk)
     case, shelter = find(crew, "Ortiz"), crew.room.shelters.get()
     mayor.post(url(case, "party_team"), {"title": "Aller le chercher", "to": "Navette"})
     arrival = {"name": case.name, "size": 1, "case": case.pk, "seen_at": case.status_at.isoformat()}
