@@ -17,11 +17,12 @@ from django.views.decorators.http import require_http_methods, require_safe
 from boucle.during.cases import queries
 from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case
+from boucle.during.crisis.forms import SeenField
 from boucle.during.crisis.models import DoorTeam
 from boucle.during.crisis.people import addresses, display, maps
 from boucle.during.crisis.people.actions import access, marks, orders
 from boucle.during.crisis.people.doors import Door, list_doors
-from boucle.during.crisis.people.forms import SeenField, StatusForm, TeamForm
+from boucle.during.crisis.people.forms import StatusForm, TeamForm
 from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.views import get_room_context, render_room, room_view
 from boucle.foundation.core import page_cache
