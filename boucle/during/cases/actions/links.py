@@ -138,7 +138,7 @@ def _give_back(kept: Case, merged: Case) -> None:
     kept.is_fragile = kept.is_fragile and FRAGILE not in lent
     numbers = {number for at, number in enumerate(merged.phones.splitlines()) if f"{PHONE}{at}" in lent}
     kept.phones = "\n".join(number for number in kept.phones.splitlines() if number not in numbers)
-    merged.merged_into, merged.lent = None, ""
+    merged.merged_into_id, merged.lent = None, ""
     bulk_update([kept, merged], [*BORROWED, "merged_into", "lent"])
 
 

@@ -56,7 +56,7 @@ def _detach(root: Case, member: Case, rows: list[Case]) -> tuple[Case, Case]:
     rest = min(others, key=links.rank_as_root) if member == root else root
     for row in rows:
         links.copy_order(root, row)
-        row.merged_into = None if row in (member, rest) else rest
+        row.merged_into_id = None if row in (member, rest) else rest.pk
         row.since = row.since or root.since
         row.save(update_fields=["merged_into", "since", *links.ORDER_FIELDS])
     return member, rest
