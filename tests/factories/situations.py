@@ -4,6 +4,7 @@ import itertools
 from typing import Any, Unpack
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
 from boucle.foundation.situations import actions, queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation, Template
@@ -50,3 +51,9 @@ def closed(territory: Territory | None = None, **options: Any) -> Situation:
     """A situation that is over; nothing was in it."""
     made = situation(territory, **options)
     return actions.close(situation=made, by=accounts.coordinator(made.territory), report={})
+
+
+def set_closed(*, is_closed: bool) -> None:
+    """Close or reopen every crisis, without what a closure sets off."""
+    closer = User.objects.first() if is_closed else None
+    Situation.objects.update(closed_at=clock.now() if is_closed else None, closed_by=closer)

@@ -244,11 +244,11 @@ class Actor:
         yield "exchange.Callee", {"campaign__name": mark}
 
     def record_call(self, mark):
-        callee = self.pick(Callee.objects.filter(campaign__situation=self.room.pk, outcome=Outcome.WAITING))
+        callee = self.pick(Callee.objects.filter(campaign__situation=self.room.pk))
         calls.record_call(
             callee=callee, outcome=self.random.choice([Outcome.FINE, Outcome.VISIT]), heard=mark, user=self.user
         )
-        yield "exchange.CallAttempt", {"note": mark, "user": self.user.pk, "at": self.now}
+        yield "cases.StatusUpdate", {"note": mark, "user": self.user.pk, "at": self.now}
 
     def evacuate(self, mark):
         draft = zones.ZoneDraft(uuid.uuid4(), ZoneKind.EVACUATED, mark, [f"rue {mark}", "rue du Moulin"])
@@ -299,7 +299,7 @@ class Actor:
     def call_first(self, mark):
         outcome = Outcome.EMERGENCY if state.is_laptop() else Outcome.FINE
         calls.record_call(callee=Callee.objects.get(pk=1), outcome=outcome, heard=mark, user=self.user)
-        yield "exchange.CallAttempt", {"note": mark}
+        yield "cases.StatusUpdate", {"note": mark}
 
     def write_lines(self, mark):
         for number in range(int(mark.split()[-1])):

@@ -106,7 +106,8 @@ def check_merged_rows(town):
     assert select("watch.Household", "name", {"similar_to__name": "Marie Cadic"}) == ["Marie Cadic"]
     assert select("lifecycle.Contribution", "state", {"title__endswith": "du Port"}).count("published") == 1
     assert select("watch.Message", "is_unread", {"pk": 1, "text__endswith": "répond plus."}) == [True]
-    assert select("exchange.Callee", "outcome", {"pk": 1}) == ["emergency"]
+    told = select("cases.StatusUpdate", "status", {"case__callees": 1, "source": "call"})
+    assert {"help", "well"} <= set(told) and select("exchange.Callee", "case__status", {"pk": 1}) != ["well"]
     assert select("watch.LogEntry", "pk", {"text__contains": "signé sur l’ordinateur de secours, devient le n°\u00a02"})
     assert "a household may be counted twice" in town.site.read("/open-items/")
 

@@ -102,9 +102,7 @@ def _seed_campaign(territory: Territory, user: User, data: dict[str, Any]) -> Ca
             script=data["script"],
             people=[row.person for row in rows],
         )
-        for number in range(CALLS_MADE):
-            callee = calls_actions.claim_next_callee(campaign=campaign, user=user)
-            assert callee is not None, "the campaign has more than CALLS_MADE people"
+        for number, callee in enumerate(campaign.callees.order_by("pk")[:CALLS_MADE]):
             outcome, heard = data["heard"].get(str(number), [Outcome.FINE, ""])
             calls_actions.record_call(callee=callee, outcome=Outcome(outcome), heard=heard, user=user)
     return campaign

@@ -7,6 +7,5 @@ from django.dispatch import Signal
 
 list_changing = Signal()  # situation: sent before cases are added or linked, so that its room is locked first
 list_changed = Signal()  # situation_ids
-asked_again = Signal()  # cases: after an order or a round
 returning_home = Signal()  # case, user: sent before the news is saved
 reported = Signal()  # case, former_status, report, is_alarming

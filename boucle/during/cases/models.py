@@ -11,7 +11,9 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
-COMPUTED = "status status_at source place expires_at rival headcount counts evacuated unanswered tried_at".split()
+COMPUTED = (
+    "status status_at source place expires_at rival headcount counts evacuated unanswered tried_at visit_at".split()
+)
 RARE_LINKS = ("contact", "similar_to", "merged_into", "split_from", "continued_as", "taken_by")
 RARE: dict[str, Any] = {"null": True, "blank": True, "db_index": False}  # see the partial indexes
 
@@ -67,8 +69,9 @@ class Case(models.Model):
     headcount = models.PositiveIntegerField(default=1)  # with the merged rows
     counts = models.JSONField(null=True, blank=True)  # of a site: left, arrived, missing
     evacuated = models.PositiveIntegerField(default=0)  # people who left, even if they have gone home since
-    unanswered = models.PositiveIntegerField(default=0)  # tries since the status
+    unanswered = models.PositiveIntegerField(default=0)  # tries since the last answer
     tried_at = models.DateTimeField(null=True, blank=True)
+    visit_at = models.DateTimeField(null=True, blank=True)  # when a visit is due: see `engine.visits`
 
     class Meta:
         ordering = ["id"]
@@ -90,6 +93,10 @@ class Case(models.Model):
     @property
     def is_evacuating(self) -> bool:
         return self.instruction == Instruction.LEAVE
+
+    @property
+    def needs_visit(self) -> bool:
+        return self.visit_at is not None
 
     @property
     def root_id(self) -> int:
@@ -130,6 +137,7 @@ class StatusUpdate(models.Model):
     note = models.TextField(blank=True)
     counts = models.JSONField(null=True, blank=True)
     is_unanswered = models.BooleanField(default=False)
+    asks_visit = models.BooleanField(default=False)
 
     class Meta:
         ordering = ["at", "id"]

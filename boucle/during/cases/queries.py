@@ -7,7 +7,7 @@ from django.db.models import Count, F, Q, QuerySet, Value, When
 from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine
-from boucle.during.cases.engine import matching
+from boucle.during.cases.engine import matching, visits
 from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.foundation.core import clock
@@ -99,8 +99,22 @@ def select_registered(situation: Situation) -> QuerySet[Case]:
     return select_all(situation).filter(kind=CaseKind.PERSON, key__startswith="register:")
 
 
+def match_settled(path: str = "") -> Q:
+    """Match the cases that need no more calls. A person's own word is not enough."""
+    is_self_declared = Q(**{f"{path}source__in": engine.SELF_DECLARED})
+    return Q(**{f"{path}status__in": (*engine.SAFE, *engine.CASUALTIES)}) & ~is_self_declared
+
+
+def match_urgent_visit(path: str = "") -> Q:
+    """Match the visits that cannot wait: after three unanswered calls, or to somebody on life support."""
+    is_worrying = Q(**{f"{path}unanswered__gte": visits.MAX_UNANSWERED}) | Q(**{f"{path}is_fragile": True})
+    return Q(**{f"{path}visit_at__isnull": False}) & is_worrying
+
+
 def select_to_call(situation: Situation) -> QuerySet[Case]:
-    waiting = select_cases(situation).filter(IS_NAMED, Q(current=CaseStatus.TO_WARN)).exclude(phones="")
+    """Select those of whom there is no news, and the vulnerable people of whom there is only their own word."""
+    is_unchecked = Q(contact__isnull=False, source__in=engine.SELF_DECLARED) & ~Q(status__in=engine.GRAVITY)
+    waiting = select_cases(situation).filter(IS_NAMED, Q(current=CaseStatus.TO_WARN) | is_unchecked).exclude(phones="")
     # A call does not move the occupants of an evacuated shelter: its own entry is the emergency.
     return waiting.exclude(status=CaseStatus.TO_WARN, source=StatusSource.SHELTER)
 

@@ -58,7 +58,7 @@ class CrisisConfig(AppConfig):
 def _connect_subjects() -> None:
     from boucle.during.crisis import events
     from boucle.during.crisis.alerts.actions import outdated
-    from boucle.during.crisis.people.actions import orders, stays
+    from boucle.during.crisis.people.actions import calls, orders, stays
     from boucle.during.crisis.people.actions import sources as people_sources
     from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
     from boucle.during.crisis.verification import actions as verification_actions
@@ -76,9 +76,8 @@ def _connect_subjects() -> None:
     events.zone_ended.connect(outdated.review_after_zone_end)
     events.alert_approved.connect(dispatch.start_dispatch)
     events.alert_text_changed.connect(dispatch.rewrite_unsent)
-    events.alert_calls_added.connect(people_sources.add_alert_calls)
-    events.alert_calls_dropped.connect(people_sources.drop_alert_calls)
-    events.alert_call_made.connect(people_sources.record_alert_call)
+    events.alert_calls_added.connect(calls.add_alert_calls)
+    events.alert_calls_dropped.connect(calls.drop_alert_calls)
 
 
 def _register_overview_updates() -> None:
@@ -105,34 +104,27 @@ def _register_people() -> None:
     from boucle.before.town.events import entries_changed
     from boucle.before.town.models import Stake
     from boucle.during.crisis.events import subscribed
-    from boucle.during.crisis.people import open_items
-    from boucle.during.crisis.people.actions import newcomers, orders, sources
+    from boucle.during.crisis.people.actions import newcomers, orders
     from boucle.during.mutual_aid import events
-    from boucle.during.mutual_aid.calls import views as calls_views
     from boucle.during.mutual_aid.models import RegisteredPerson
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
 
-    events.callees_added.connect(sources.add_callees)
-    events.callee_changed.connect(sources.record_welfare_call)
     events.people_saved.connect(newcomers.add_people)
     subscribed.connect(newcomers.add_subscriber)
     entries_changed.connect(newcomers.follow_sites, sender=Stake)
     post_save.connect(newcomers.update_registered, sender=RegisteredPerson)
-    calls_views.CALL_PAGE_FINDERS.append(open_items.find_call_page)
     register_periodic(PeriodicTask("earlier evacuations", MINUTE_SECONDS, orders.list_earlier_evacuations))
 
 
 def _connect_cases() -> None:
     from boucle.during.cases import events, registry
-    from boucle.during.crisis.people.actions import calls, room, stays
+    from boucle.during.crisis.people.actions import room, stays
 
     registry.STAY_FINDERS.append(stays.find_stays)
     registry.ROUND_FINDERS.append(room.find_round_hours)
     events.list_changing.connect(room.lock_list)
     events.list_changed.connect(room.refresh_pages)
-    events.asked_again.connect(calls.call_again)
     events.returning_home.connect(stays.check_out)
-    events.reported.connect(calls.follow_report)
     events.reported.connect(room.log_grave_change)
 
 

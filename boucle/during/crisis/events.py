@@ -23,7 +23,6 @@ alert_text_changed = Signal()  # alert: a shelter that it names has closed or re
 
 alert_calls_added = Signal()  # situation, subscriber_ids
 alert_calls_dropped = Signal()  # situation, subscriber_ids
-alert_call_made = Signal()  # call, user, is_reached
 
 # Sent with `subscriber` once a subscription is confirmed or enrolled, inside the transaction.
 subscribed = Signal()

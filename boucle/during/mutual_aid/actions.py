@@ -10,6 +10,8 @@ from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
+from boucle.during.cases.actions import reports
+from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.mutual_aid import events
 from boucle.during.mutual_aid.enums import OPEN_STAGES, Outcome, Stage
 from boucle.during.mutual_aid.matching import identity
@@ -128,15 +130,17 @@ def _format_note_with_author(note: CircleNote) -> str:
 
 
 @transaction.atomic
-def flag_callee_as_urgent(*, callee: Callee, is_announced: bool = True) -> None:
-    """Mark a callee as an emergency, and reopen their campaign if it had ended."""
+def flag_callee_as_urgent(*, callee: Callee, source: StatusSource = StatusSource.CALL) -> None:
+    """Mark a callee, or their case, as an emergency, and reopen their campaign if it had ended."""
+    if callee.case:
+        callee.attempts.update(is_reviewed=True)
+        reports.record(case=callee.case, report=reports.Report(source=source, status=CaseStatus.HELP))
+        return
     campaign = callee.campaign
     Campaign.objects.filter(pk=campaign.pk).update(ended_at=None, counts={}, handed_to="")
     was_emergency = Callee.objects.filter(pk=callee.pk, outcome=Outcome.EMERGENCY).exists()
     callee.outcome, callee.attention_at = Outcome.EMERGENCY, clock.now()
     callee.save(update_fields=["outcome", "attention_at"])
-    if is_announced:
-        events.callee_changed.send(sender=None, callee=callee)
     if not was_emergency:
         summary = _("Emergency found during welfare calls (call sheet no. %(number)d).") % {"number": callee.pk}
         _emit_danger_reported(campaign.territory, campaign.situation, summary)

@@ -18,9 +18,11 @@ class MutualAidConfig(AppConfig):
     def ready(self) -> None:
         from boucle.before.town import registry as town_registry
         from boucle.commons.moderation import registry as moderation_registry
+        from boucle.during.cases.events import reported
         from boucle.during.mutual_aid.board import facts
         from boucle.during.mutual_aid.board import queries as board_queries
         from boucle.during.mutual_aid.calls import actions as calls_actions
+        from boucle.during.mutual_aid.calls import in_crisis
         from boucle.during.mutual_aid.matching.actions import erasure, notifications, periodic, sms_replies, withdrawal
         from boucle.during.mutual_aid.register import exposure
         from boucle.foundation.core import recompute_registry
@@ -37,6 +39,8 @@ class MutualAidConfig(AppConfig):
         purging.connect(notifications.remember_texted)
         reply_received.connect(sms_replies.attach_reply)
         reply_received.connect(calls_actions.flag_sms_sender)
+        reported.connect(in_crisis.follow_report)
+        registry.register_periodic(registry.PeriodicTask("calls in a crisis", 60, in_crisis.follow_crises))
         registry.register_facts("mutual_aid", facts.list_facts)
         town_registry.RESIDENT_FINDERS.append(exposure.list_residents)
         moderation_registry.SHORTAGE_PROVIDERS.append(board_queries.list_shortages)

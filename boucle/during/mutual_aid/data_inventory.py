@@ -1,14 +1,15 @@
 """What this package stores about people, why and for how long."""
 
-from django.db.models import F, Q
+from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.mutual_aid.calls import actions as calls_actions
-from boucle.during.mutual_aid.enums import OPEN_STAGES, SAFE_OUTCOMES, Outcome
+from boucle.during.mutual_aid.enums import OPEN_STAGES
 from boucle.during.mutual_aid.interest import actions as interest_actions
 from boucle.during.mutual_aid.matching.actions import erasure, periodic
 from boucle.during.mutual_aid.models import Callee, Need
 from boucle.during.mutual_aid.models.calls import REGISTER_RETENTION
+from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, URGENT_CALLEE
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import contact
@@ -62,8 +63,8 @@ REGISTER = Activity(
 )
 
 URGENT_NEEDS = Need.objects.filter(urgent_since__isnull=False, stage__in=OPEN_STAGES).values("pk")
-AWAITED = Callee.objects.filter(campaign__ended_at=None).exclude(outcome__in=SAFE_OUTCOMES)
-ALARMING = AWAITED.filter(Q(outcome=Outcome.EMERGENCY) | Q(unanswered__gte=F("urgent_after")))
+AWAITED = Callee.objects.filter(OPEN_CALLEE)
+ALARMING = AWAITED.filter(URGENT_CALLEE)
 CALL_HOLDS = (
     Hold(lambda: Q(contact__in=ALARMING.values("contact"))),
     Hold(lambda: Q(contact__in=AWAITED.values("contact")), _("Welfare calls are under way")),

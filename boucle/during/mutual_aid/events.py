@@ -8,11 +8,5 @@ danger_reported = Signal()
 # Sent with `campaign` once every callee has been tried, whether or not they answered. Sent inside the transaction.
 everybody_called = Signal()
 
-# Sent with `campaign` and its new `callees`, inside the transaction.
-callees_added = Signal()
-
-# Sent with `callee` and, for a call, `user`, `note` and `is_unanswered`, inside the transaction.
-callee_changed = Signal()
-
 # Sent with the `people` of one territory's register who were added or saved, inside the transaction.
 people_saved = Signal()

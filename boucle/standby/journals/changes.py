@@ -26,6 +26,7 @@ MOVED_MODELS = {
     "watch.PartyAccess": "watch.CaseAccess",
 }
 DROPPED_COLUMNS = ("stay_id", "subscriber_id", "need_id")  # of those models
+DROPPED_CALL_COLUMNS = ("unanswered", "called_at", "called_by_id", "is_reached")  # the case's history has them too
 
 
 @dataclass
@@ -108,16 +109,25 @@ def parse_change(stored: list[Any]) -> Change:
     model = apps.get_model(MOVED_MODELS.get(label, label))
     if label in MOVED_MODELS:
         old, new = (row and _upgrade_row(label, row) for row in (old, new))
+    if label == "watch.AlertCall":
+        old, new = (row and _drop_columns(row, DROPPED_CALL_COLUMNS) for row in (old, new))
     return Change(model, old and _parse_row(model, old), new and _parse_row(model, new))
+
+
+def _drop_columns(row: Row, names: tuple[str, ...]) -> Row:
+    return {name: value for name, value in row.items() if name not in names}
 
 
 def _upgrade_row(label: str, row: Row) -> Row:
     """Read a row of the list of people as an earlier release wrote it. Its key still names its stay or subscriber."""
-    upgraded = {name.replace("party", "case"): value for name, value in row.items() if name not in DROPPED_COLUMNS}
+    upgraded = {name.replace("party", "case"): value for name, value in _drop_columns(row, DROPPED_COLUMNS).items()}
     if label == "watch.Party":
         situations = apps.get_model("situations.Situation").objects.filter(pk=row["situation_id"])
         upgraded["territory_id"] = situations.values_list("territory", flat=True).first()
         upgraded |= {"lent": "", "distinct_ids": None, "split_from_id": None, "continued_as_id": None}
+        upgraded["visit_at"] = None
+    elif label == "watch.StatusUpdate":
+        upgraded["asks_visit"] = False
     return upgraded
 
 

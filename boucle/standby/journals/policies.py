@@ -169,9 +169,7 @@ POLICIES = {
         is_in_progress=lambda row: row["finished_at"] is None,
     ),
     "watch.AlertPush": OUTBOX,
-    "watch.AlertCall": Policy(
-        _site_wins("unanswered called_at called_by_id") | {"is_reached": _greatest, "case_id": _least}
-    ),
+    "watch.AlertCall": Policy({"due_since": _least, "case_id": _least}),
 }
 
 

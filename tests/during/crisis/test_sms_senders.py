@@ -28,7 +28,7 @@ def test_the_signal_has_their_address_and_their_welfare_call_becomes_an_emergenc
     campaign = calls_actions.start_campaign(**shared, name="Crue", script="", people=[row.person])
     reply("je ne peux plus respirer")
     assert crew.room.messages.get().contact.name == "Jean Essai, 6 rue Haute"
-    assert campaign.callees.get().is_urgent and RegisterAccess.objects.filter(action="view").exists()
+    assert campaign.callees.get().case.status == "help" and RegisterAccess.objects.filter(action="view").exists()
 
 
 @pytest.mark.django_db

@@ -15,7 +15,7 @@ from boucle.during.mutual_aid.register.actions import purge_register
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
-from tests.factories import accounts, mutual_aid, rooms
+from tests.factories import accounts, mutual_aid, rooms, situations
 from tests.roles import read_main
 
 LIST = """NOM;Prénom;Téléphone;Adresse;Remarques
@@ -32,13 +32,15 @@ def crew() -> rooms.Crew:
 
 @pytest.fixture
 def caller(crew):
-    """Signed in, with a campaign that was submitted twice."""
+    """Signed in, with a campaign that was submitted twice before the crisis, which lists none of its people."""
+    situations.set_closed(is_closed=True)
     client = Client()
     client.force_login(crew.mayor)
     for _submission in range(2):
         file = io.BytesIO(LIST.encode())
         file.name = "registre.csv"
         assert "Léon Morel" in client.post("/t/bron/neighbours/calls/", {"name": "Grand froid", "list": file}).text
+    situations.set_closed(is_closed=False)
     return client
 
 
@@ -152,6 +154,7 @@ def test_a_visit_needed_by_somebody_on_life_support_is_an_emergency(caller):
 
 def call_again(client, name):
     """Start a second campaign, and return the person's calls in the first and in the second."""
+    situations.set_closed(is_closed=True)
     client.post("/t/bron/neighbours/calls/", {"name": "Seconde nuit"})
     return Callee.objects.filter(contact__name__contains=name).order_by("pk")
 
@@ -171,14 +174,13 @@ def test_an_earlier_emergency_or_visit_is_closed_only_by_a_caller_who_saw_it(cal
     url = f"/neighbours/call/{second.pk}/"
     assert caller.post(url, {"outcome": "fine"}).url == f"/neighbours/call/{first.pk}/"
     assert f"welfare_call:{first.pk}" in [item.key for item in mutual_aid.items("welfare_call")]
-    page = caller.get(url, follow=True)  # in a crisis, the person's page on its list of people
-    assert "Volets fermés" in page.text
-    seen_at = page.context["party"].status_at.isoformat()
-    caller.post(page.request["PATH_INFO"], {"status": "well", "seen_at": seen_at})
+    assert "Volets fermés" in caller.get(url).text
+    caller.post(url, {"outcome": "fine", "seen": first.version})
     assert len(mutual_aid.items("welfare_call")) == 2
 
 
 def test_open_items_name_whom_to_call_and_log_each_reader_once(crew, caller):
+    Campaign.objects.update(situation=crew.room.situation)
     logged = RegisterAccess.objects.filter(contact=find("Marie").contact)
     observer = Client()
     observer.force_login(accounts.observer(crew.room.situation.territory))

@@ -24,7 +24,9 @@ from boucle.before.town.records import types
 from boucle.during.cases.actions import status as cases_status
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Household, LogEntry, Message, PublicAlert, SituationReport, Strike
+from boucle.during.mutual_aid.calls import in_crisis
 from boucle.during.mutual_aid.models import Callee, Match, Need
+from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, select_callees
 from boucle.foundation.lifecycle.models import Contribution, Delivery
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.server.backups import archive, restore, staging, upgrade
@@ -140,10 +142,13 @@ def check_restored(restored: restore.RestoreResult, *, has_card_measures: bool =
 def check_cases() -> None:
     """Each stay and each welfare call of a crisis refers to its case, whose history still gives its status."""
     assert not Household.objects.filter(case=None).exclude(name="").exists()
-    assert not Callee.objects.filter(case=None).exclude(campaign__situation=None).exists()
     columns = ("pk", "status", "place", "headcount")
     stored = list(Case.objects.values_list(*columns))
+    outcomes = dict(Callee.objects.values_list("pk", "outcome"))
     with transaction.atomic():
+        in_crisis.follow_crises()
+        assert not Callee.objects.filter(OPEN_CALLEE, case=None).exclude(campaign__situation=None).exists()
+        assert dict(select_callees().values_list("pk", "current")) == outcomes
         cases_status.refresh(row[0] for row in stored)
         assert list(Case.objects.values_list(*columns)) == stored
         transaction.set_rollback(True)

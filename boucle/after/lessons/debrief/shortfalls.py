@@ -16,7 +16,7 @@ from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.enums import CaseStatus, Instruction
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import Origin
-from boucle.during.crisis.models import AlertCall, LogEntry, Room, Signal
+from boucle.during.crisis.models import LogEntry, Room, Signal
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions.triage import EMERGENCY_SERVICES
 from boucle.foundation.core import clock, formatting
@@ -83,22 +83,11 @@ def _iter_residents(room: Room) -> Iterator[Shortfall]:
     if count := unwarned.filter(cases_queries.IS_ADDRESS).count():
         title = ngettext("%(count)d address to evacuate", "%(count)d addresses to evacuate", count)
         yield Shortfall(title % {"count": count}, _("no contact made"), url, is_danger=True)
-    if count := _count_unreached_subscribers(room):
-        title = ngettext("%(count)d subscriber to alert by phone", "%(count)d subscribers to alert by phone", count)
-        alerts_url = reverse("crisis:alerts", args=[room.pk])
-        yield Shortfall(title % {"count": count}, _("no contact made"), alerts_url, is_danger=True)
 
 
 def _count_people(cases: QuerySet[Case]) -> int:
     """An address, whose occupants are not known, stands for one person."""
     return int(cases.aggregate(count=Sum(Greatest("headcount", 1), default=0))["count"])
-
-
-def _count_unreached_subscribers(room: Room) -> int:
-    """Leave out those who are on the list of people, which counts them already."""
-    calls = AlertCall.objects.filter(alert__room=room)
-    reached = calls.filter(subscriber=OuterRef("subscriber"), is_reached=True)
-    return calls.filter(~Exists(reached), case=None).order_by().values("subscriber").distinct().count()
 
 
 def _iter_silent_team(room: Room) -> Iterator[Shortfall]:

@@ -27,6 +27,7 @@ class Report:
     note: str = ""
     details: str = ""  # kept with the note, but already understood, so they raise no alarm
     is_unanswered: bool = False
+    asks_visit: bool = False
     counts: dict[str, int] | None = None
 
 
@@ -51,7 +52,7 @@ def record(*, case: Case, report: Report) -> Case:
         updates.append(StatusUpdate(case=row, at=now, status=CaseStatus.HELP, note=note, **who))
     [saved] = status.add_updates(updates)
     if saved.status != root.status or saved.status not in engine.GRAVE:
-        Case.objects.filter(pk=root.pk).update(taken_by=None, taken_until=None)
+        Case.objects.filter(queries.match_group(root)).update(taken_by=None, taken_until=None)
     events.reported.send(Case, case=saved, former_status=root.status, report=report, is_alarming=is_alarming)
     return saved
 

@@ -84,6 +84,7 @@ def _gather_facts(root: Case, group: list[Case], hours: int, stays: dict[int, st
         instruction=root.instruction,
         since=max(filter(None, (row.since for row in group)), default=None),
         is_fragile=root.is_fragile,
+        has_phone=bool(root.phones),
         round_hours=hours,
         registered=sum(row.size for row in entries if row.kind == CaseKind.PERSON),
         largest_entry=max((row.size for row in entries), default=0) + sum(row.size for row in rejoined),
@@ -98,15 +99,13 @@ def ask_again(*, cases: QuerySet[Case], source: StatusSource) -> list[Case]:
     now, rows = clock.now(), list(cases.values_list("pk", "status", "status_at"))
     for ids in iter_chunks(row[0] for row in rows):
         Case.objects.filter(pk__in=ids).update(since=now)
-    changed = add_updates(
+    return add_updates(
         [
             StatusUpdate(case_id=pk, status=CaseStatus.TO_WARN, source=source, at=now)
             for pk, _status, status_at in rows
             if status_at is not None
         ]
     )
-    events.asked_again.send(Case, cases=changed)
-    return changed
 
 
 def expire_statuses() -> int:

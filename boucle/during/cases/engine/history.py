@@ -2,12 +2,12 @@
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from itertools import accumulate
 from typing import Any, Protocol
 
-from boucle.during.cases.engine.statuses import CASUALTIES, GRAVITY, OUT, RESETS, SAFE
+from boucle.during.cases.engine.statuses import CASUALTIES, GRAVITY, OUT, RESETS, SAFE, SELF_DECLARED
 
 
 class Update(Protocol):
@@ -19,6 +19,7 @@ class Update(Protocol):
     place: Any
     counts: Any
     is_unanswered: Any
+    asks_visit: Any
 
 
 @dataclass
@@ -26,8 +27,9 @@ class Resolution:
     current: Update | None = None  # None: to warn
     rival: Update | None = None  # what another source says, until somebody who saw both decides
     counts: Mapping[str, int] | None = None
-    unanswered: int = 0
+    missed: list[datetime] = field(default_factory=list)  # the unanswered tries since the last answer
     tried_at: datetime | None = None
+    visit_asked_at: datetime | None = None
 
     @property
     def is_sheltered(self) -> bool:
@@ -44,9 +46,13 @@ def resolve(updates: Iterable[Update], since: datetime | None) -> Resolution:
     state = Resolution()
     for update in sorted(updates, key=lambda each: (each.at, each.pk)):
         if update.is_unanswered:
-            state.unanswered, state.tried_at = state.unanswered + 1, update.at
+            state.missed.append(update.at)
+        if update.asks_visit:
+            state.visit_asked_at = update.at
         if update.status and not (is_reset(update) and state.is_lasting):
             _apply(state, update)
+        if update.is_unanswered or update.asks_visit:
+            state.tried_at = update.at
     if state.current and since and state.current.at < since and not state.is_lasting:
         state.current = state.rival = state.counts = None
     return state
@@ -62,8 +68,15 @@ def _apply(state: Resolution, update: Update) -> None:
     if update.counts is not None or update.status in ("to_warn", *SAFE):
         state.counts = update.counts
     state.current = update
-    if not update.is_unanswered:
-        state.unanswered, state.tried_at = 0, None
+    state.tried_at = None
+    if is_answer(update):
+        state.missed = []
+        state.visit_asked_at = None
+
+
+def is_answer(update: Update) -> bool:
+    """Only news that somebody checked ends a run of unanswered calls: not a new round, nor the person's own word."""
+    return not (update.is_unanswered or update.asks_visit or update.source in (*RESETS, *SELF_DECLARED))
 
 
 def is_reset(update: Update) -> bool:

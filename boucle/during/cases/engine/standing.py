@@ -4,9 +4,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
-from boucle.during.cases.engine import history
+from boucle.during.cases.engine import history, visits
 from boucle.during.cases.engine.history import Update
-from boucle.during.cases.engine.statuses import GRAVITY, OUT
+from boucle.during.cases.engine.statuses import GRAVITY, OUT, SAFE, SELF_DECLARED
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -24,6 +24,7 @@ class Facts:
     instruction: str = ""  # "leave", "return" or none
     since: datetime | None = None  # the last order or round
     is_fragile: bool = False
+    has_phone: bool = True
     round_hours: int = 24
     registered: int = 0  # individual people
     largest_entry: int = 0  # apart from stays
@@ -56,6 +57,7 @@ class Standing:
     evacuated: int = 0
     unanswered: int = 0
     tried_at: datetime | None = None
+    visit_at: datetime | None = None
 
 
 def compute_standing(facts: Facts, updates: Sequence[Update], now: datetime) -> Standing:
@@ -68,6 +70,7 @@ def compute_standing(facts: Facts, updates: Sequence[Update], now: datetime) -> 
     if not state.is_lasting:
         standing = let_good_news_expire(standing, facts)
     standing = count_evacuated(standing, facts)
+    standing = ask_for_visit(standing, facts, state)
     return distrust_unsafe_shelter(standing, facts)
 
 
@@ -76,7 +79,7 @@ def _start_from(state: history.Resolution, facts: Facts) -> Standing:
         rival=state.rival.status if state.rival else "",
         counts=state.counts if facts.is_site else None,
         headcount=count_heads(facts),
-        unanswered=state.unanswered,
+        unanswered=len(state.missed),
         tried_at=state.tried_at,
     )
     if (news := state.current) is None:
@@ -145,6 +148,25 @@ def count_evacuated(standing: Standing, facts: Facts) -> Standing:
     gone = sum(shares[status] for status in (*OUT, "hospital")) if facts.must_leave else 0
     whole_household = standing.headcount if facts.stays and not facts.is_site else 0
     return replace(standing, evacuated=max(gone, facts.sheltered, whole_household))
+
+
+def is_accounted_for(standing: Standing) -> bool:
+    """A person's own word is not enough to stop the calls and visits to them."""
+    return standing.status in SAFE and standing.source not in SELF_DECLARED
+
+
+def ask_for_visit(standing: Standing, facts: Facts, state: history.Resolution) -> Standing:
+    """Date the visit that a person needs, unless they are accounted for or something graver is known."""
+    if facts.kind != "person" or standing.status in GRAVITY or is_accounted_for(standing):
+        return standing
+    asked_at = None if standing.status == "warned" else facts.since
+    has_left = facts.must_leave and standing.evacuated > 0
+    reasons = (
+        state.visit_asked_at,
+        visits.find_visit_after_silence(state.missed, is_fragile=facts.is_fragile),
+        visits.find_visit_without_phone(asked_at, has_phone=facts.has_phone, has_left=has_left),
+    )
+    return replace(standing, visit_at=min(filter(None, reasons), default=None))
 
 
 def distrust_unsafe_shelter(standing: Standing, facts: Facts) -> Standing:

@@ -102,10 +102,8 @@ class AlertCall(models.Model):
     alert = models.ForeignKey(PublicAlert, models.CASCADE, related_name="calls")
     subscriber = models.ForeignKey(AlertSubscriber, models.CASCADE, related_name="calls")
     case = models.ForeignKey(Case, models.SET_NULL, null=True, blank=True, related_name="alert_calls")
-    unanswered = models.PositiveSmallIntegerField(default=0)
-    called_at = models.DateTimeField(null=True, blank=True)  # the last attempt
-    called_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
-    is_reached = models.BooleanField(default=False)
+    # News of the case from then on means that the alert was passed on. Empty: an earlier release recorded that it was.
+    due_since = models.DateTimeField(null=True, blank=True)
 
     class Meta:
         ordering = ["id"]

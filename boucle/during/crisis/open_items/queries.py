@@ -100,7 +100,7 @@ def _list_sources() -> list[ItemSource]:
         *proposals_queries.list_item_sources(),
         *proposals_queries.list_worsening_item_sources(),
         *people_open_items.list_item_sources(),
-        *map(people_open_items.without_cases_in_difficulty, mutual_aid_open_items.list_item_sources()),
+        *mutual_aid_open_items.list_item_sources(),
         *initiatives_open_items.list_report_sources(),
         *alerts_open_items.list_item_sources(),
         *subscribers_open_items.list_item_sources(),

@@ -1,13 +1,18 @@
 """What the channels hold about a case."""
 
-from django.db.models import QuerySet
+from typing import Any
 
+from boucle.during.cases import engine
 from boucle.during.cases.engine import matching
+from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction
 from boucle.during.cases.models import Case
-from boucle.during.cases.queries import match_group
-from boucle.during.crisis.models import AlertCall
-from boucle.during.mutual_aid.enums import Outcome
-from boucle.during.mutual_aid.models import Callee, Need
+from boucle.during.cases.queries import match_group, select_history
+from boucle.during.crisis.alerts.display import build_alert_texts
+from boucle.during.crisis.alerts.queries import select_to_pass_on
+from boucle.during.crisis.shelters.queries import list_available
+from boucle.during.crisis.subscribers.queries import select_waiting_calls
+from boucle.during.mutual_aid.models import Need
+from boucle.during.mutual_aid.queries.callees import read_case, select_callees
 from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.core import phones
 from boucle.foundation.lifecycle.models import Contact
@@ -15,19 +20,26 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories.queries import match_within
 
 
-def select_callees(case: Case) -> QuerySet[Callee]:
-    """Select the case's entries in the running welfare calls."""
-    running = Callee.objects.filter(match_group(case, "case__"), campaign__ended_at=None)
-    return running.select_related("campaign", "owner").order_by("-pk")
+def describe_calls(case: Case) -> dict[str, Any]:
+    """Return the context of `crisis/people/script.html`: what to say to a case."""
+    running = select_callees().filter(match_group(case, "case__"), campaign__ended_at=None)
+    callee = running.order_by("-pk").first()
+    alerts = select_to_pass_on().filter(calls__in=select_waiting_calls().filter(match_group(case, "case__")))
+    has_left = case.kind == CaseKind.PERSON and case.evacuated > 0
+    order = case.zone if case.is_evacuating and not has_left else None
+    return {
+        "callee": read_case(callee) if callee else None,
+        "alerts": [build_alert_texts(alert)[0] for alert in alerts.distinct().order_by("-pk")],
+        "order": order,
+        "order_shelters": list_available(order.room) if order else [],
+        "is_return_to_tell": case.instruction == Instruction.RETURN and not _is_back_home(case),
+        "is_unchecked": case.contact_id is not None and case.source in engine.SELF_DECLARED,
+    }
 
 
-def exclude_own_calls(callees: QuerySet[Callee], case: Case) -> QuerySet[Callee]:
-    """Keep the emergencies and visits of calls outside a crisis, which this case's status does not show."""
-    return callees.exclude(match_group(case, "case__")).exclude(outcome=Outcome.WAITING)
-
-
-def select_alert_calls(case: Case) -> QuerySet[AlertCall]:
-    return AlertCall.objects.filter(match_group(case, "case__"), is_reached=False)
+def _is_back_home(case: Case) -> bool:
+    lifted_at = case.zone.ended_at if case.zone else None
+    return bool(lifted_at) and select_history(case).filter(status=CaseStatus.WELL, at__gte=lifted_at).exists()
 
 
 def list_similar_requests(case: Case) -> list[tuple[Need, Contact]]:

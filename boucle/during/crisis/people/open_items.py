@@ -1,6 +1,5 @@
 """The open items of the list of people: each case in difficulty, and each evacuation that is not finished."""
 
-from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
@@ -15,8 +14,6 @@ from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusS
 from boucle.during.cases.models import Case, Listing
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Zone
-from boucle.during.mutual_aid.models import Callee
-from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, URGENT_CALLEE
 from boucle.foundation.core import clock, phones
 from boucle.foundation.core.open_items import ItemSource, OpenItem, Person, if_past
 
@@ -41,24 +38,8 @@ def list_item_sources() -> list[ItemSource]:
     return [_build_case_source(), _build_evacuation_source()]
 
 
-def without_cases_in_difficulty(source: ItemSource) -> ItemSource:
-    """Return an item source without the routine welfare calls to people who have an item here."""
-    if source.kind != "welfare_call":
-        return source
-    cases = Case.objects.filter(pk=OuterRef("case"))
-    return replace(source, rows=source.rows.filter(URGENT_CALLEE | ~Exists(cases.filter(status__in=engine.GRAVE))))
-
-
-def find_call_page(callee: Callee) -> str:
-    case = callee.case
-    return reverse("crisis:party", args=[callee.campaign.situation_id, case.root_id]) if case else ""
-
-
 def _build_case_source() -> ItemSource:
-    urgent_calls = Callee.objects.filter(OPEN_CALLEE, URGENT_CALLEE, case=OuterRef("pk"))
-    cases = Case.objects.filter(
-        ~Exists(urgent_calls), ~queries.IS_RELEASED, status__in=engine.GRAVE, merged_into=None, continued_as=None
-    )
+    cases = Case.objects.filter(~queries.IS_RELEASED, status__in=engine.GRAVE, merged_into=None, continued_as=None)
     gravest = Switch(*(When(status=status, then=at) for at, status in enumerate(engine.GRAVE)))
     return ItemSource(
         kind="party",

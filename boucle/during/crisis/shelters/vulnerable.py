@@ -4,19 +4,18 @@ A match on a name or phone number is only a hint: it never marks anybody as safe
 """
 
 from collections.abc import Iterable
-from typing import TypeVar
 
 from boucle.during.cases.engine.matching import build_name_key
 from boucle.during.crisis.models import Household
 from boucle.during.crisis.shelters.queries import select_real_shelters
-from boucle.during.mutual_aid.models import Callee, RegisteredPerson
+from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import phones
 from boucle.foundation.territories.models import Territory
 
-Person = TypeVar("Person", bound=Callee | RegisteredPerson)
 
-
-def match_stays(people: Iterable[Person], stays: Iterable[Household], country: str) -> dict[Person, Household]:
+def match_stays(
+    people: Iterable[RegisteredPerson], stays: Iterable[Household], country: str
+) -> dict[RegisteredPerson, Household]:
     """Map each person to a stay with the same name or phone number. People without one are left out."""
     index: dict[str, Household] = {}
     for stay in stays:
@@ -31,7 +30,7 @@ def match_stays(people: Iterable[Person], stays: Iterable[Household], country: s
     return matches
 
 
-def find_current_stays(people: Iterable[Person], territory: Territory) -> dict[Person, Household]:
+def find_current_stays(people: Iterable[RegisteredPerson], territory: Territory) -> dict[RegisteredPerson, Household]:
     """Map each person who seems to be in a real shelter to their stay there."""
     stays = Household.objects.filter(shelter__in=select_real_shelters(territory), left_at=None, is_superseded=False)
     return match_stays(people, stays.select_related("shelter"), territory.country)

@@ -4,10 +4,14 @@ import math
 from dataclasses import dataclass
 from datetime import timedelta
 
-from django.db.models import Count, Exists, F, Min, OuterRef, Q, QuerySet
+from django.db.models import Count, Exists, Min, OuterRef, Q, QuerySet
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.crypto import salted_hmac
 
+from boucle.during.cases import engine
+from boucle.during.cases.enums import CaseStatus, StatusSource
+from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import (
     AlertCall,
@@ -30,6 +34,7 @@ from boucle.foundation.territories.models import Territory
 
 CODE_VALIDITY = timedelta(days=1)
 DELIVERY_RETENTION = timedelta(days=29)  # the SMS queue is purged after that
+SPOKEN = (StatusSource.CALL, StatusSource.DOOR, StatusSource.STAFF)
 PENDING_SIGNER = tokens.TokenSigner("boucle.alerts.pending", CODE_VALIDITY)
 MANAGE_SIGNER = tokens.TokenSigner("boucle.alerts.manage")
 
@@ -78,14 +83,13 @@ def load_delivery(alert: PublicAlert) -> Delivery | None:
         sent=Count("pk", filter=Q(sent_at__isnull=False)),
         failed=Count("pk", filter=Q(next_at=None, sent_at=None)),
     )
+    waiting = select_waiting_calls().filter(alert=alert).count()
     return Delivery(
         is_queueing=dispatch.finished_at is None,
         sms=sms,
         email=email,
         push=dict(alert.pushes.order_by().values_list("status").annotate(Count("pk"))),
-        calls=alert.calls.aggregate(
-            waiting=Count("pk", filter=Q(is_reached=False)), reached=Count("pk", filter=Q(is_reached=True))
-        ),
+        calls={"waiting": waiting, "reached": alert.calls.count() - waiting},
         gateway_error=sms_queries.get_blocking_error() if sms[Status.QUEUED] else None,
         is_mail_down=bool(email["queued"]) and messages_queries.is_mail_server_down(),
         is_purged=clock.now() - alert.sent_at > DELIVERY_RETENTION,
@@ -97,10 +101,15 @@ def select_dispatched() -> QuerySet[PublicAlert]:
     return PublicAlert.objects.filter(dispatch__is_stopped=False, expires_at__gt=clock.now())
 
 
-def select_calls(alert: PublicAlert) -> QuerySet[AlertCall]:
-    """List an alert's calls: people never tried come first, and people already reached come last."""
-    calls = alert.calls.select_related("subscriber__territory", "called_by")
-    return calls.order_by("is_reached", F("called_at").asc(nulls_first=True), "pk")
+def select_waiting_calls() -> QuerySet[AlertCall]:
+    """Select the calls still to make: nobody has spoken to the case since, and it is not known to be elsewhere."""
+    is_in_group = Q(case=OuterRef("root")) | Q(case__in=Case.objects.filter(merged_into=OuterRef(OuterRef("root"))))
+    news = StatusUpdate.objects.filter(is_in_group, source__in=SPOKEN, at__gte=OuterRef("due_since"))
+    news = news.exclude(status__in=("", CaseStatus.TO_WARN, CaseStatus.MISSING))
+    calls = AlertCall.objects.filter(case__isnull=False, due_since__isnull=False)
+    at_home = calls.exclude(case__status__in=(*engine.OUT, *engine.CASUALTIES))
+    waiting: QuerySet[AlertCall] = at_home.annotate(root=Coalesce("case__merged_into", "case")).filter(~Exists(news))
+    return waiting
 
 
 def select_subscribers(territory: Territory, search: str = "") -> QuerySet[AlertSubscriber]:

@@ -9,11 +9,9 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts import approvers
-from boucle.during.crisis.models import FieldMember, Household, PublicAlert, Room
-from boucle.during.crisis.shelters import vulnerable
+from boucle.during.crisis.models import FieldMember, PublicAlert, Room
 from boucle.during.crisis.team import queries as team_queries
 from boucle.during.crisis.team.forms import TaskForm
-from boucle.during.mutual_aid.models import Callee, Campaign
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
@@ -81,13 +79,6 @@ def list_field_deliveries(task: Task, reader: User) -> list[tuple[Contact, Outgo
         sms.number: sms for sms in OutgoingSms.objects.filter(batch__startswith=f"given:{task.uid}:").order_by("pk")
     }
     return [(each, sent.get(phones.find_mobile(each.phone, task.territory.country))) for each in contacts]
-
-
-@register.inclusion_tag("crisis/shelters/callees.html")
-def sheltered_callees(campaign: Campaign, shown: Callee | Iterable[Callee]) -> dict[str, dict[Callee, Household]]:
-    """Show the people on a welfare call list who seem to be in a shelter. Skip those already known to be safe."""
-    callees = [shown] if isinstance(shown, Callee) else shown
-    return {"stays": vulnerable.find_current_stays((each for each in callees if not each.is_safe), campaign.territory)}
 
 
 @register.simple_tag

@@ -241,6 +241,6 @@ def _count_waiting(situation: Situation) -> dict[str, int]:
             "crisis:resources": resources_queries.select_idle_commitments(situation.pk),
             "mutual_aid:board": needs,
             "crisis:people": cases.filter(cases_queries.IS_NAMED, cases_queries.IS_OPEN),
-            "mutual_aid:campaigns": callees.exclude(campaign__situation=situation),
+            "mutual_aid:campaigns": callees.filter(case=None),
         }
     )

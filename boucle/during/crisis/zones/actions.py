@@ -24,8 +24,8 @@ from boucle.during.crisis.verification.notices import actions as notices_actions
 from boucle.during.crisis.zones import follow_up
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.calls import actions as calls_actions
-from boucle.during.mutual_aid.enums import SAFE_OUTCOMES
 from boucle.during.mutual_aid.models import Callee, Campaign
+from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -154,8 +154,7 @@ def start_calls(*, impact: Impact, user: User, script: str, with_unlocated: bool
     if not people:
         raise NotAllowedError(_("Nobody on the register is known to be in this zone."))
     name = f"{Truncator(zone.title).chars(105)} ({zone.pk})"
-    running = Callee.objects.filter(campaign__situation=situation, campaign__ended_at=None)
-    pending = {each.contact_id: each for each in running.exclude(outcome__in=SAFE_OUTCOMES)}
+    pending = {each.contact_id: each for each in Callee.objects.filter(OPEN_CALLEE, campaign__situation=situation)}
     if all(person.contact_id in pending for person in people):
         return pending[people[0].contact_id].campaign
     people = [person for person in people if person.contact_id not in pending]

@@ -3,7 +3,7 @@
 A *callee* is one person's entry in one campaign. An outcome is *safe* if the person is fine or in somebody's care.
 """
 
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Container, Iterable
 from datetime import timedelta
 from typing import Any
 
@@ -11,12 +11,22 @@ from django.db import transaction
 from django.db.models import Count, Q, prefetch_related_objects
 from django.utils.translation import gettext as _
 
+from boucle.during.cases.engine.visits import MAX_UNANSWERED, VISIT_DELAY
+from boucle.during.cases.enums import StatusSource
 from boucle.during.mutual_aid import events
 from boucle.during.mutual_aid.actions import flag_callee_as_urgent
+from boucle.during.mutual_aid.calls import in_crisis
 from boucle.during.mutual_aid.enums import OUTCOMES_TO_CALL, SAFE_OUTCOMES, Outcome
 from boucle.during.mutual_aid.models import CallAttempt, Callee, Campaign, RegisteredPerson
-from boucle.during.mutual_aid.models.calls import MAX_UNANSWERED
-from boucle.during.mutual_aid.queries.callees import URGENT_CALLEE, select_other_open_calls
+from boucle.during.mutual_aid.queries.callees import (
+    OPEN_CALLEE,
+    OUTCOME,
+    TO_VISIT,
+    URGENT_CALLEE,
+    read_case,
+    select_callees,
+    select_other_open_calls,
+)
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones, text
 from boucle.foundation.core.languages import site_gettext
@@ -30,7 +40,6 @@ from boucle.foundation.territories.models import Territory
 
 CLAIM_DURATION = timedelta(minutes=20)
 RETRY_DELAY, LIFE_SUPPORT_RETRY_DELAY = timedelta(hours=1), timedelta(minutes=15)
-VISIT_DELAY = timedelta(hours=2)  # for people without a phone
 MAX_NOTE_LENGTH = 2000
 FORGOTTEN_AFTER = timedelta(days=90)  # without a call
 
@@ -73,7 +82,8 @@ def add_callees(*, campaign: Campaign, people: Iterable[RegisteredPerson]) -> No
     if Campaign.objects.select_for_update().get(pk=campaign.pk).ended_at is not None:
         raise NotAllowedError(_("This campaign has ended: start a new one."))
     now, present = clock.now(), set(campaign.callees.values_list("contact", flat=True))
-    callees = Callee.objects.bulk_create(
+    new = [person for person in people if person.contact_id not in present]
+    callees = [
         Callee(
             campaign=campaign,
             contact_id=person.contact_id,
@@ -83,20 +93,14 @@ def add_callees(*, campaign: Campaign, people: Iterable[RegisteredPerson]) -> No
             outcome=Outcome.WAITING if person.phones else Outcome.VISIT,
             attention_at=None if person.phones else now + VISIT_DELAY,
         )
-        for person in people
-        if person.contact_id not in present
-    )
-    if campaign.situation_id:
-        prefetch_related_objects(callees, "contact")
-        events.callees_added.send(sender=None, campaign=campaign, callees=callees)
-
-
-def call_again(*, case_ids: Sequence[int]) -> None:
-    """Make the calls to these people due again in the running campaigns, if they were counted as safe."""
-    running = Callee.objects.filter(Q(case__in=case_ids) | Q(case__merged_into__in=case_ids), campaign__ended_at=None)
-    safe, now = running.filter(outcome__in=SAFE_OUTCOMES), clock.now()
-    safe.filter(phones=[]).update(outcome=Outcome.VISIT, due_at=now, attention_at=now + VISIT_DELAY)
-    safe.update(outcome=Outcome.WAITING, due_at=now)
+        for person in new
+    ]
+    if situation := campaign.open_situation:
+        prefetch_related_objects(new, "contact")
+        for callee, case in zip(callees, in_crisis.list_people(situation=situation, people=new), strict=True):
+            callee.case = case
+    Callee.objects.bulk_create(callees)
+    in_crisis.hand_to_cases(Callee.objects.filter(OPEN_CALLEE))
 
 
 @transaction.atomic
@@ -107,7 +111,8 @@ def claim_next_callee(*, campaign: Campaign, user: User) -> Callee | None:
     """
     now = clock.now()
     Campaign.objects.select_for_update().get(pk=campaign.pk)  # so that two callers never claim the same person
-    waiting = campaign.callees.filter(outcome__in=OUTCOMES_TO_CALL, campaign__ended_at=None)
+    in_crisis.hand_to_cases(campaign.callees.filter(OPEN_CALLEE))
+    waiting = campaign.callees.filter(outcome__in=OUTCOMES_TO_CALL, case=None, campaign__ended_at=None)
     callee = waiting.filter(taken_by=user, taken_until__gt=now).first()
     if callee is None:
         callee = waiting.filter(Q(taken_until=None) | Q(taken_until__lte=now), due_at__lte=now).first()
@@ -128,7 +133,6 @@ def record_call(
     has_answered: bool = False,
     knows_emergency: bool = False,
     seen: Container[str] = (),
-    is_announced: bool = True,
 ) -> Callee:
     """Record the outcome of a call or a visit, and schedule the next call.
 
@@ -136,25 +140,27 @@ def record_call(
     - `has_answered` is true if the person picked up and asked to be called back.
     - `knows_emergency` is true if the caller's page showed this callee's emergency. If not, the emergency stays open.
     - `seen` identifies the person's entries in other campaigns that the page showed: see `_propagate_safe_outcome`.
-    - `is_announced` is false if the crisis's list of people already has this call.
     """
     campaign = Campaign.objects.select_for_update().get(pk=callee.campaign_id)
-    locked, now = Callee.objects.get(pk=callee.pk), clock.acted_at()
-    locked.campaign, note = campaign, text.clean(heard)[:MAX_NOTE_LENGTH]
+    in_crisis.hand_to_cases(Callee.objects.filter(pk=callee.pk))
+    locked, note = Callee.objects.get(pk=callee.pk), text.clean(heard)[:MAX_NOTE_LENGTH]
     is_unanswered = outcome == Outcome.AGAIN and not has_answered
-    locked.attempts.create(user=user, outcome=outcome, is_unanswered=is_unanswered, note=note, at=now)
-    _apply_outcome(locked, outcome, note, is_unanswered=is_unanswered, knows_emergency=knows_emergency)
-    locked.heard, locked.calls = note[:500] or locked.heard, locked.calls + 1
-    _schedule_next_call(locked, hours, is_unanswered=is_unanswered)
-    locked.taken_by = locked.taken_until = None
-    locked.save()
-    if is_announced:
-        events.callee_changed.send(sender=None, callee=locked, user=user, note=note, is_unanswered=is_unanswered)
-    if locked.is_safe:
-        _propagate_safe_outcome(locked, user, seen)
-    else:  # reopen the campaign, in case it ended while the caller had the page open
+    if locked.case:
+        delay = timedelta(hours=hours) or RETRY_DELAY
+        call: dict[str, Any] = {"outcome": outcome, "note": note, "user": user, "is_unanswered": is_unanswered}
+        in_crisis.record_call(case=locked.case, delay=delay, is_seen=knows_emergency, **call)
+        locked = read_case(select_callees().get(pk=callee.pk))
+    else:
+        locked.attempts.create(user=user, outcome=outcome, is_unanswered=is_unanswered, note=note, at=clock.acted_at())
+        _apply_outcome(locked, outcome, note, is_unanswered=is_unanswered, knows_emergency=knows_emergency)
+        locked.heard, locked.calls = note[:500] or locked.heard, locked.calls + 1
+        _schedule_next_call(locked, hours, is_unanswered=is_unanswered)
+        locked.taken_by = locked.taken_until = None
+        locked.save()
+    if not locked.is_safe:  # reopen the campaign, in case it ended while the caller had the page open
         Campaign.objects.filter(pk=campaign.pk).update(ended_at=None, counts={}, handed_to="")
-    _announce_if_all_called(locked)
+    elif locked.case is None:
+        _propagate_safe_outcome(locked, user, seen)
     return locked
 
 
@@ -163,7 +169,7 @@ def _apply_outcome(callee: Callee, outcome: Outcome, note: str, *, is_unanswered
     if ends_emergency:
         callee.attempts.update(is_reviewed=True)
     elif _is_alarming(callee, outcome, note):
-        flag_callee_as_urgent(callee=callee, is_announced=False)
+        flag_callee_as_urgent(callee=callee)
     if callee.outcome != Outcome.EMERGENCY or ends_emergency:
         _set_outcome_and_escalate(callee, outcome, is_unanswered=is_unanswered)
 
@@ -184,10 +190,6 @@ def _propagate_safe_outcome(callee: Callee, user: User | None, seen: Container[s
         if unchanged.update(outcome=callee.outcome, unanswered=0, attention_at=None, calls=other.calls + 1):
             CallAttempt.objects.create(callee=other, user=user, outcome=callee.outcome, note=note, at=clock.now())
             other.attempts.update(is_reviewed=True)
-            other.calls, other.outcome = other.calls + 1, callee.outcome
-            if other.campaign.situation_id != callee.campaign.situation_id:
-                events.callee_changed.send(sender=None, callee=other, user=user, note=note)
-            _announce_if_all_called(other)
 
 
 def _schedule_next_call(callee: Callee, hours: int, *, is_unanswered: bool) -> None:
@@ -197,12 +199,6 @@ def _schedule_next_call(callee: Callee, hours: int, *, is_unanswered: bool) -> N
         callee.due_at, callee.attention_at = now + LIFE_SUPPORT_RETRY_DELAY, callee.attention_at or now
     else:
         callee.due_at = now + (timedelta(hours=hours) or RETRY_DELAY)
-
-
-def _announce_if_all_called(callee: Callee) -> None:
-    campaign = callee.campaign
-    if callee.calls == 1 and campaign.situation_id and not campaign.callees.filter(calls=0).exists():
-        events.everybody_called.send(sender=None, campaign=campaign)
 
 
 def _set_outcome_and_escalate(callee: Callee, outcome: Outcome, *, is_unanswered: bool) -> None:
@@ -237,13 +233,14 @@ def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
     locked = Campaign.objects.select_for_update().get(pk=campaign.pk)
     if locked.ended_at is not None:
         return locked
-    if locked.callees.filter(URGENT_CALLEE | Q(outcome=Outcome.VISIT)).exists():
+    if locked.callees.filter(URGENT_CALLEE | TO_VISIT).exists():
         raise NotAllowedError(_("Somebody still needs a visit or help. Record what was done for them first."))
     counts, locked.handed_to = count_outcomes(locked), text.clean_line(handed_to)[:120]
     if counts[Outcome.WAITING] + counts[Outcome.AGAIN] and not locked.handed_to:
         raise NotAllowedError(_("Some people have not been reached: continue the calls, or say who takes over."))
     locked.counts, locked.ended_at = counts, clock.now()
     locked.save(update_fields=["counts", "ended_at", "handed_to"])
+    in_crisis.take_back(select_callees().filter(campaign=locked))
     if locked.situation is not None:
         entry = site_gettext("Welfare calls “%(name)s” ended: %(safe)d of %(total)d people are safe or taken care of.")
         entry %= {
@@ -258,7 +255,7 @@ def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
 def end_forgotten_campaigns() -> int:
     """End, as of their last call, the campaigns that nobody ended: they would keep their people on file for ever."""
     campaigns = Campaign.objects.filter(Q(situation=None) | Q(situation__closed_at__isnull=False), ended_at=None)
-    pending = Callee.objects.filter(URGENT_CALLEE | Q(outcome=Outcome.VISIT)).values("campaign")
+    pending = Callee.objects.filter(URGENT_CALLEE | TO_VISIT).values("campaign")
     count = 0
     for campaign in campaigns.exclude(pk__in=pending):
         calls = CallAttempt.objects.filter(callee__campaign=campaign).order_by("-at")
@@ -275,8 +272,8 @@ def _is_alarming(callee: Callee, outcome: str, note: str) -> bool:
 
 
 def count_outcomes(campaign: Campaign) -> dict[str, int]:
-    totals = campaign.callees.aggregate(**{each: Count("pk", filter=Q(outcome=each)) for each in Outcome.values})
-    return {name: int(number) for name, number in totals.items()}
+    totals = campaign.callees.order_by().values_list(OUTCOME).annotate(Count("pk"))
+    return dict.fromkeys(Outcome.values, 0) | dict(totals)
 
 
 def flag_sms_sender(*, message: IncomingSms, **kwargs: Any) -> bool:
@@ -294,7 +291,8 @@ def flag_sms_sender(*, message: IncomingSms, **kwargs: Any) -> bool:
         if any(phones.is_same_number(each, message.number, country) for each in numbers)
     ]
     for callee in running.filter(pk__in=ids):
-        note = _("SMS received: %(text)s") % {"text": message.text}
-        CallAttempt.objects.get_or_create(callee=callee, outcome=Outcome.EMERGENCY, note=note, at=message.received_at)
-        flag_callee_as_urgent(callee=callee)
+        if callee.case_id is None:
+            note = _("SMS received: %(text)s") % {"text": message.text}
+            callee.attempts.get_or_create(outcome=Outcome.EMERGENCY, note=note, at=message.received_at)
+        flag_callee_as_urgent(callee=callee, source=StatusSource.SMS)
     return False

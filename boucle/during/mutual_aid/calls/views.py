@@ -1,6 +1,5 @@
 """Views of campaigns of welfare calls, and of the call to each person in a campaign (a callee)."""
 
-from collections.abc import Callable
 from typing import Any
 
 from django import forms
@@ -9,16 +8,18 @@ from django.core.paginator import Paginator
 from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
 from django.utils import formats
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from boucle.during.cases.models import Case
 from boucle.during.mutual_aid.actions import claim_callee
 from boucle.during.mutual_aid.board.access import get_board_territory
 from boucle.during.mutual_aid.calls import actions
 from boucle.during.mutual_aid.enums import Access, Outcome
 from boucle.during.mutual_aid.models import Callee, Campaign, RegisteredPerson
-from boucle.during.mutual_aid.queries.callees import select_callees, select_other_open_calls
+from boucle.during.mutual_aid.queries.callees import read_case, select_callees, select_other_open_calls
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register.forms import RegisterFileField
 from boucle.during.mutual_aid.register.parser import PHONE
@@ -35,8 +36,6 @@ from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.models import Territory
 
 PAGE_SIZE = 100
-# Registered by the crisis room: in a crisis, a person has one page, on its list of people.
-CALL_PAGE_FINDERS: list[Callable[[Callee], str]] = []
 RETRY_DELAY_HOURS = {"again_later": 3, "again_tomorrow": 20}
 
 
@@ -85,13 +84,14 @@ def campaign_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     if saved := form_actions.run_form_action(form, lambda: _start_campaign(request, territory, form.cleaned_data)):
         return saved.result
     campaigns = [
-        (campaign, actions.count_outcomes(campaign)) for campaign in Campaign.objects.filter(territory=territory)[:50]
+        (campaign, actions.count_outcomes(campaign), not campaign.ended_at and _select_missing(campaign).count())
+        for campaign in Campaign.objects.filter(territory=territory)[:50]
     ]
     context = {
         "place": territory,
         "form": form,
         "campaigns": campaigns,
-        "is_running": any(campaign.ended_at is None for campaign, _counts in campaigns),
+        "is_running": any(campaign.ended_at is None for campaign, _counts, _missing in campaigns),
         "registered": _select_register(territory).count(),
     }
     return render(request, "mutual_aid/calls/campaigns.html", context, status=form_actions.get_form_status(form))
@@ -119,6 +119,10 @@ def _select_register(territory: Territory) -> QuerySet[RegisteredPerson]:
     return RegisteredPerson.objects.filter(territory=territory)
 
 
+def _select_missing(campaign: Campaign) -> QuerySet[RegisteredPerson]:
+    return _select_register(campaign.territory).exclude(contact__in=campaign.callees.values("contact"))
+
+
 def _get_campaign_and_user(request: HttpRequest, number: int) -> tuple[Campaign, User]:
     campaign = get_object_or_404(Campaign.objects.select_related("territory"), pk=number)
     current_user.check_room_right(request, campaign.territory_id)
@@ -130,16 +134,18 @@ def _get_campaign_and_user(request: HttpRequest, number: int) -> tuple[Campaign,
 def campaign_detail(request: MemberRequest, number: int) -> HttpResponseBase:
     """List a campaign's callees, most worrying first. A POST adds any registered people who are not listed yet."""
     campaign, user = _get_campaign_and_user(request, number)
-    missing = _select_register(campaign.territory).exclude(contact__in=campaign.callees.values("contact"))
+    missing = _select_missing(campaign)
     if request.method == "POST":
         form_actions.run_with_message(
             request, _("Your changes are saved."), lambda: actions.add_callees(campaign=campaign, people=missing)
         )
         return redirect("mutual_aid:campaign", campaign.pk)
+    if campaign.open_situation and not campaign.ended_at:
+        return redirect("crisis:people", campaign.situation_id)
     counts = campaign.counts or actions.count_outcomes(campaign)
     callees = select_callees().filter(campaign=campaign).select_related("contact").prefetch_related("attempts")
     page = Paginator(callees, PAGE_SIZE).get_page(request.GET.get("page"))
-    contacts = [callee.contact for callee in page]
+    contacts = [read_case(callee).contact for callee in page]
     register_actions.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=contacts)
     context = {
         "campaign": campaign,
@@ -157,6 +163,8 @@ def campaign_detail(request: MemberRequest, number: int) -> HttpResponseBase:
 def claim_next_call(request: MemberRequest, number: int) -> HttpResponseBase:
     """Claim the next callee who is due and redirect to their call page."""
     campaign, user = _get_campaign_and_user(request, number)
+    if campaign.open_situation and not campaign.ended_at:
+        return redirect("crisis:next_call", campaign.situation_id, preserve_request=True)
     callee = actions.claim_next_callee(campaign=campaign, user=user)
     if callee is None:
         messages.success(request, _("No call is due right now. Check the list below for visits and later calls."))
@@ -170,12 +178,14 @@ def call_detail(request: MemberRequest, number: int) -> HttpResponseBase:
     callee = get_object_or_404(Callee.objects.select_related("campaign", "contact"), pk=number)
     campaign, user = _get_campaign_and_user(request, callee.campaign_id)
     if "claim" in request.POST:
+        if callee.case:
+            return redirect(_build_case_url(callee.case, campaign, "crisis:party_claim"), preserve_request=True)
         claim_callee(callee=callee, user=user)
         return redirect("mutual_aid:one_call", callee.pk)
     if (form := CallForm(request.POST)).is_valid():
         return _record_call(request, callee, user, form.cleaned_data)
-    if url := next(filter(None, (find(callee) for find in CALL_PAGE_FINDERS)), ""):
-        return redirect(url)
+    if callee.case:
+        return redirect(_build_case_url(callee.case, campaign, "crisis:party"))
     register_actions.log_access(territory=campaign.territory, user=user, action=Access.VIEW, contacts=[callee.contact])
     others = list(select_other_open_calls(callee).prefetch_related("attempts__user"))
     context = {
@@ -188,6 +198,11 @@ def call_detail(request: MemberRequest, number: int) -> HttpResponseBase:
         "person": RegisteredPerson.objects.filter(contact=callee.contact).first(),
     }
     return render(request, "mutual_aid/calls/call.html", context)
+
+
+def _build_case_url(case: Case, campaign: Campaign, route: str) -> str:
+    """In a crisis, a person has one page, on its list of people."""
+    return reverse(route, args=[(campaign.open_situation or case.situation).pk, case.root_id])
 
 
 def _record_call(request: HttpRequest, callee: Callee, user: User, data: dict[str, Any]) -> HttpResponseBase:
@@ -209,6 +224,8 @@ def _record_call(request: HttpRequest, callee: Callee, user: User, data: dict[st
         return redirect("mutual_aid:one_call", unseen.pk)
     if saved.outcome != Outcome.EMERGENCY:
         messages.success(request, _("Your changes are saved."))
+        if saved.case and saved.needs_help:
+            return redirect("mutual_aid:one_call", callee.pk)
         return redirect("mutual_aid:campaign", callee.campaign_id)
     warning = _("Recorded as a possible emergency. Call 112 if needed; if the person is safe, say so below.")
     messages.warning(request, warning)

@@ -9,6 +9,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.cases.engine.statuses import LIFE_SUPPORT
+from boucle.during.cases.engine.visits import MAX_UNANSWERED
 from boucle.during.cases.models import Case
 from boucle.during.mutual_aid.enums import SAFE_OUTCOMES, Access, Outcome
 from boucle.foundation.core.text import fold
@@ -17,7 +18,6 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
-MAX_UNANSWERED = 3  # consecutive calls, after which a visit is needed
 REGISTER_RETENTION = timedelta(days=730)
 
 
@@ -92,13 +92,21 @@ class Campaign(models.Model):
     def __str__(self) -> str:
         return self.name
 
+    @property
+    def open_situation(self) -> Situation | None:
+        """The crisis on whose list of people these calls are made, until it closes."""
+        return None if self.situation is None or self.situation.is_closed else self.situation
+
 
 class Callee(models.Model):
-    """A person to call in a campaign. Name and address are in the contact."""
+    """A person to call in a campaign. Name and address are in the contact.
+
+    While a crisis follows them, `case` holds how they are, and the fields from `outcome` on are not used.
+    """
 
     campaign = models.ForeignKey(Campaign, models.CASCADE, related_name="callees")
     contact = models.ForeignKey(Contact, models.CASCADE, related_name="+")
-    case = models.ForeignKey(Case, models.SET_NULL, null=True, blank=True, related_name="callees")  # in a crisis
+    case = models.ForeignKey(Case, models.SET_NULL, null=True, blank=True, related_name="callees")
     phones = models.JSONField(default=list)
     known = models.TextField(blank=True)  # remarks from the register, e.g. a neighbour has the key
     outcome = models.CharField(max_length=9, choices=Outcome.choices, default=Outcome.WAITING)

@@ -5,13 +5,15 @@ from datetime import timedelta
 from typing import Any
 
 from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models.functions import Coalesce, Greatest
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.models import StatusUpdate
 from boucle.during.mutual_aid.enums import (
-    OUTCOMES_TO_CALL,
     Event,
     Stage,
 )
@@ -27,8 +29,11 @@ from boucle.during.mutual_aid.models import (
 from boucle.during.mutual_aid.models.notifications import MAX_UNANSWERED_CALLBACKS
 from boucle.during.mutual_aid.queries.callbacks import select_callbacks
 from boucle.during.mutual_aid.queries.callees import (
+    DUE_AT,
     OPEN_CALLEE,
+    TO_CALL,
     URGENT_CALLEE,
+    read_case,
     select_callees_to_reach,
 )
 from boucle.during.mutual_aid.queries.needs import (
@@ -229,26 +234,30 @@ def _build_welfare_call_source() -> ItemSource:
         kind="welfare_call",
         label=_("Vulnerable people to reach"),
         rows=select_callees_to_reach().select_related("contact"),
-        build=lambda callee: OpenItem(
-            key=f"welfare_call:{callee.pk}",
-            title=f"{_format_callee_step(callee)} ({callee.campaign.name})",
-            person=_build_person(callee),
-            status=callee.status,
-            url=reverse("mutual_aid:one_call", args=[callee.pk]),
-            territory_id=callee.campaign.territory_id,
-            situation_id=callee.campaign.situation_id,
-            since=callee.campaign.created_at,
-            due_at=callee.attention_at or callee.due_at + MAX_CAMPAIGN_IDLE,
-            is_urgent=callee.is_urgent,
-            owner=str(callee.owner or ""),
-            unattended_since=if_past(callee.attention_at),
-        ),
+        build=lambda callee: _build_welfare_call_item(read_case(callee)),
         territory_field="campaign__territory",
         situation_field="campaign__situation",
         urgent=URGENT_CALLEE,
         # A person who is in several campaigns has only one item. Show that item in the situation of each campaign.
         shared=Q(Exists(Callee.objects.filter(OPEN_CALLEE, contact=OuterRef("contact")).exclude(pk=OuterRef("pk")))),
-        unattended=Q(attention_at__lte=clock.now()),
+        unattended=Q(case=None, attention_at__lte=clock.now()) | Q(case__visit_at__isnull=False),
+    )
+
+
+def _build_welfare_call_item(callee: Callee) -> OpenItem:
+    return OpenItem(
+        key=f"welfare_call:{callee.pk}",
+        title=f"{_format_callee_step(callee)} ({callee.campaign.name})",
+        person=_build_person(callee),
+        status=callee.status,
+        url=reverse("mutual_aid:one_call", args=[callee.pk]),
+        territory_id=callee.campaign.territory_id,
+        situation_id=callee.campaign.situation_id,
+        since=callee.campaign.created_at,
+        due_at=callee.attention_at or callee.due_at + MAX_CAMPAIGN_IDLE,
+        is_urgent=callee.is_urgent,
+        owner=str(callee.owner or ""),
+        unattended_since=if_past(callee.attention_at),
     )
 
 
@@ -264,15 +273,17 @@ def _format_callee_step(callee: Callee) -> str:
 def _build_idle_campaign_source() -> ItemSource:
     """Build the `ItemSource` of stalled call campaigns, with one item per campaign."""
     cutoff = clock.now() - MAX_CAMPAIGN_IDLE
-    due = Callee.objects.filter(campaign=OuterRef("pk"), outcome__in=OUTCOMES_TO_CALL).order_by("due_at")
-    attempts = CallAttempt.objects.filter(callee__campaign=OuterRef("pk")).order_by("-at")
+    due = Callee.objects.filter(TO_CALL, campaign=OuterRef("pk")).annotate(at=DUE_AT).order_by("at")
+    attempts = CallAttempt.objects.filter(callee__campaign=OuterRef("pk"))
+    updates = StatusUpdate.objects.filter(case__callees__campaign=OuterRef("pk"), source=StatusSource.CALL)
+    latest = [Coalesce(Subquery(each.order_by("-at").values("at")[:1]), "created_at") for each in (attempts, updates)]
     campaigns = Campaign.objects.filter(ended_at=None).annotate(
-        first_due=Subquery(due.values("due_at")[:1]), last_call=Subquery(attempts.values("at")[:1])
+        first_due=Subquery(due.values("at")[:1]), last_call=Greatest(*latest)
     )
     return ItemSource(
         kind="idle_campaign",
         label=_("Interrupted call campaigns"),
-        rows=campaigns.filter(Q(last_call=None) | Q(last_call__lte=cutoff), first_due__lte=cutoff),
+        rows=campaigns.filter(last_call__lte=cutoff, first_due__lte=cutoff),
         build=lambda campaign: OpenItem(
             key=f"idle_campaign:{campaign.pk}",
             title=campaign.name,
@@ -281,7 +292,7 @@ def _build_idle_campaign_source() -> ItemSource:
             territory_id=campaign.territory_id,
             situation_id=campaign.situation_id,
             since=campaign.created_at,
-            unattended_since=max(campaign.first_due, campaign.last_call or campaign.first_due) + MAX_CAMPAIGN_IDLE,
+            unattended_since=max(campaign.first_due, campaign.last_call) + MAX_CAMPAIGN_IDLE,
         ),
         territory_field="territory",
         situation_field="situation",

@@ -14,9 +14,10 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.imports import actions as imports_actions
 from boucle.during.mutual_aid import events
-from boucle.during.mutual_aid.enums import SAFE_OUTCOMES, Access
+from boucle.during.mutual_aid.enums import Access
 from boucle.during.mutual_aid.models import Callee, RegisterAccess, RegisteredPerson, RegisterPhoneKey
 from boucle.during.mutual_aid.models.calls import REGISTER_RETENTION
+from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE
 from boucle.during.mutual_aid.register import matching, names, remarks
 from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.accounts.models import User
@@ -108,7 +109,7 @@ def remove_person(*, person: RegisteredPerson, user: User) -> None:
 
 
 def _delete_person(person: RegisteredPerson, user: User) -> None:
-    if _select_running_calls().filter(contact=person.contact).exclude(outcome__in=SAFE_OUTCOMES).exists():
+    if Callee.objects.filter(OPEN_CALLEE, contact=person.contact).exists():
         raise NotAllowedError(_("A campaign has still to reach this person: record the outcome there first."))
     log_access(territory=person.territory, user=user, action=Access.REMOVE, contacts=[person.contact])
     person.contact.delete()

@@ -8,11 +8,12 @@ from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.actions import status
 from boucle.during.crisis import actions
 from boucle.during.crisis.people.actions import sources
-from boucle.during.mutual_aid.models import Callee
+from boucle.during.mutual_aid.calls.actions import count_outcomes
+from boucle.during.mutual_aid.models import Callee, Campaign
 from boucle.foundation.core import clock
 from tests.during.crisis.people.test_evacuation import read_figures, say
 from tests.during.crisis.people.town import evacuate, find, url
-from tests.factories import situations
+from tests.factories import mutual_aid, situations
 from tests.roles import read_main
 
 
@@ -30,7 +31,7 @@ def test_one_call_does_not_make_somebody_safe_for_a_week(crew, mayor):
             assert (found["reached"], found["not_reached"]) == (safe, 4 - safe)
             assert found.get("age") == (hours + 1 if safe else None)
     with clock.freeze(clock.now() + timedelta(hours=25)):
-        assert status.expire_statuses() == 4 and not any(each.is_safe for each in Callee.objects.all())
+        assert status.expire_statuses() == len(mutual_aid.items("welfare_call")) == 4
         page = read_main(mayor.post(reverse("crisis:next_call", args=[crew.room.pk]), follow=True))
     assert page.get("heading", "Odile Roux")
 
@@ -47,7 +48,7 @@ def test_a_campaigns_form_and_an_sms_write_the_same_status(crew, mayor):
     mayor.post(page, {"outcome": "emergency"})
     assert find(crew, "Paul").status == "help" and mayor.get(page).url == url(find(crew, "Paul"))
     say(mayor, find(crew, "Paul"), "hospital")
-    assert Callee.objects.get(contact__name="Paul Blanc").is_safe
+    assert count_outcomes(Campaign.objects.get())["referred"] == 1
     evacuate(crew)
     sources.record_sms(number="+33639980001", message="Partis !", is_urgent=False)
     assert (find(crew, "Aimé").status, find(crew, "Aimé").source) == ("left", "sms")

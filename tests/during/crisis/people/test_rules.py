@@ -21,6 +21,7 @@ class News:
     seen_at: datetime | None = None
     counts: dict | None = None
     is_unanswered: bool = False
+    asks_visit: bool = False
 
     @property
     def at(self):
@@ -91,3 +92,21 @@ def test_neither_a_round_nor_the_return_lowers_the_count_of_evacuees():
 def test_nobody_is_safe_in_a_shelter_that_is_itself_evacuated():
     standing = compute(News(1, "arrived", "shelter"), stays=[Stay(size=2, unsafe_shelter="Gymnase")])
     assert (standing.status, standing.place) == ("to_warn", "Gymnase")
+
+
+def test_three_unanswered_calls_need_a_visit_and_one_does_on_life_support():
+    missed = [News(hour, "", is_unanswered=True) for hour in (1, 2, 3)]
+    assert [compute(*missed[:count], kind="person").visit_at for count in (2, 3)] == [None, at(3)]
+    assert compute(missed[0], kind="person", is_fragile=True).visit_at == at(1)
+
+
+def test_only_checked_news_cancels_a_visit():
+    asked = News(1, "", asks_visit=True)
+    later = (News(2, "to_warn", "round"), News(2, "well", "sms"), News(2, "well"), News(2, "hospital"))
+    assert [compute(asked, each, kind="person").visit_at for each in later] == [at(1), at(1), None, None]
+
+
+def test_somebody_without_a_phone_is_visited_but_not_in_the_evacuated_home_that_they_left():
+    facts = {"kind": "person", "has_phone": False, "since": at(2)}
+    assert compute(**facts).visit_at == at(4)
+    assert compute(News(2, "to_warn", "round"), instruction="leave", evacuated=1, **facts).visit_at is None

@@ -17,6 +17,7 @@ from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.subscribers import audience, queries
 from boucle.during.crisis.subscribers.actions import dispatch
+from boucle.during.crisis.subscribers.queries import select_waiting_calls
 from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.actions import deliver
@@ -108,6 +109,12 @@ def test_landlines_and_failures_make_the_call_list(crew, residents, gateway, cli
         client.post(f"/room/{crew.room.pk}/alerts/{alert.pk}/calls/", {"call": call.pk, "do": action})
     [group] = list_open_items(user=crew.mayor, kind="alert_calls")
     assert group.items[0].status == "1 personne à appeler"
+    assert sorted(alert.calls.values_list("case__status", flat=True)) == ["to_warn", "warned", "warned"]
+    with clock.freeze(clock.now() + timedelta(minutes=1)):
+        later = send(crew)
+        work()
+    assert select_waiting_calls().filter(alert=later, subscriber__destination=LANDLINE).exists()
+    assert select_waiting_calls().filter(alert=alert).count() == 1
 
 
 def test_without_a_gateway_mobiles_are_called(crew, residents):

@@ -1,24 +1,24 @@
-"""Share the calls between callers, and keep the welfare calls and alert calls in step with the statuses."""
+"""Share the calls between callers, and list those who must be phoned about an alert."""
 
+from collections.abc import Iterable, Sequence
 from datetime import timedelta
 from typing import Any
 
 from django.db import transaction
-from django.db.models import F, Q
+from django.db.models import Q
 
 from boucle.during.cases import engine, queries
-from boucle.during.cases.actions import status
-from boucle.during.cases.actions.reports import Report
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.actions import listing, reports, status
+from boucle.during.cases.enums import CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
-from boucle.during.crisis.models import Room
-from boucle.during.crisis.people import channels
-from boucle.during.mutual_aid import actions as mutual_aid_actions
+from boucle.during.crisis.models import AlertCall, AlertSubscriber, Room
+from boucle.during.crisis.people.actions import residents
 from boucle.during.mutual_aid.calls import actions as calls_actions
-from boucle.during.mutual_aid.enums import Outcome
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.actions import bulk_update
+from boucle.foundation.situations.models import Situation
 
 RETRY_DELAY, PRESSING_RETRY_DELAY = timedelta(hours=1), timedelta(minutes=15)
 EMERGENCY_CLAIM = timedelta(hours=1)  # limited, because whoever deals with it may be called away
@@ -32,7 +32,7 @@ def claim_next_call(*, room: Room, user: User) -> Case | None:
     is_pressing = Q(is_fragile=True) | Q(instruction=Instruction.LEAVE)
     is_due = Q(tried_at=None) | Q(tried_at__lte=now - RETRY_DELAY)
     is_due |= is_pressing & Q(tried_at__lte=now - PRESSING_RETRY_DELAY)
-    case = waiting.filter(taken_by=user, taken_until__gt=now).first()
+    case = waiting.filter(taken_by=user, taken_until__gt=now, visit_at=None).first()
     case = case or queries.rank(waiting.filter(is_due, Q(taken_until=None) | Q(taken_until__lte=now))).first()
     if case is not None:
         Case.objects.filter(pk=case.pk).update(taken_by=user, taken_until=now + calls_actions.CLAIM_DURATION)
@@ -41,48 +41,33 @@ def claim_next_call(*, room: Room, user: User) -> Case | None:
 
 @transaction.atomic
 def claim(*, case: Case, user: User) -> None:
-    """Record who deals with a case in difficulty, which silences its reminders for a while."""
-    for callee in channels.select_callees(case):
-        mutual_aid_actions.claim_callee(callee=callee, user=user)
-    Case.objects.filter(pk=case.pk).update(taken_by=user, taken_until=clock.now() + EMERGENCY_CLAIM)
+    """Record who deals with a case in difficulty or to visit, which silences its reminders for a while."""
+    Case.objects.filter(queries.match_group(case)).update(taken_by=user, taken_until=clock.now() + EMERGENCY_CLAIM)
     status.announce(case.situation_id)
 
 
-def align_calls(case: Case, user: User | None) -> None:
-    """Stop the calls to a case that is accounted for. Its own word is not enough to stop a welfare call."""
-    if case.source in engine.SELF_DECLARED or case.status not in (*engine.SAFE, *engine.CASUALTIES):
-        return
-    outcome = Outcome.FINE if case.status == CaseStatus.WELL else Outcome.REFERRED
-    for callee in channels.select_callees(case).exclude(outcome=outcome):
-        calls_actions.record_call(callee=callee, outcome=outcome, user=user, knows_emergency=True, is_announced=False)
-    if case.status != CaseStatus.WELL:
-        channels.select_alert_calls(case).update(is_reached=True)
+def add_alert_calls(*, situation: Situation, subscriber_ids: Sequence[int], **kwargs: Any) -> None:
+    """List the subscribers who must be phoned about an alert. A new alert must be phoned again."""
+    subscribers = AlertSubscriber.objects.filter(pk__in=subscriber_ids)
+    drafts = [residents.build_subscriber(situation, each) for each in subscribers]
+    cases = listing.add_cases(situation=situation, drafts=drafts)
+    by_subscriber = {subscriber.pk: case for subscriber, case in zip(subscribers, cases, strict=True)}
+    new = list(AlertCall.objects.filter(alert__room=situation.pk, subscriber__in=by_subscriber, case=None))
+    for call in new:
+        call.case = by_subscriber[call.subscriber_id]
+    bulk_update(new, ["case"])
+    if at_home := [each.root_id for each in cases if each.status in ("warned", "well")]:
+        status.ask_again(cases=Case.objects.filter(pk__in=at_home), source=StatusSource.ORDER)
 
 
-def count_try(case: Case, user: User | None, source: str, *, is_unanswered: bool) -> None:
-    """Count a call or a visit in the welfare calls and alert calls, which escalate when nobody answers."""
-    if source not in (StatusSource.CALL, StatusSource.DOOR):
-        return
-    made = {"called_at": clock.acted_at(), "called_by": user}
-    outcome = {"unanswered": F("unanswered") + 1} if is_unanswered else {"is_reached": True}
-    if source == StatusSource.CALL or case.is_evacuating:  # the script that was read out covers the alert
-        channels.select_alert_calls(case).update(**made, **outcome)
-    if case.status not in (*engine.SAFE, *engine.CASUALTIES):
-        for callee in channels.select_callees(case):
-            calls_actions.record_call(
-                callee=callee, outcome=Outcome.AGAIN, user=user, has_answered=not is_unanswered, is_announced=False
-            )
+def drop_alert_calls(*, situation: Situation, subscriber_ids: Iterable[int], **kwargs: Any) -> None:
+    """Take off the list those who were only on it for a call that is no longer needed."""
+    unused = Case.objects.filter(situation=situation, instruction="", updates=None, merged=None, merged_into=None)
+    unused.filter(key__in=[f"subscriber:{pk}" for pk in subscriber_ids], alert_calls=None, listings=None).delete()
 
 
-def follow_report(*, case: Case, report: Report, **kwargs: Any) -> None:
-    if case.kind == CaseKind.ADDRESS:
-        return
-    if report.status or report.is_unanswered:
-        count_try(case, report.user, report.source, is_unanswered=report.is_unanswered)
-    align_calls(case, report.user)
-
-
-def call_again(*, cases: list[Case], **kwargs: Any) -> None:
-    waiting = [case.pk for case in cases if case.status == CaseStatus.TO_WARN and case.kind != CaseKind.ADDRESS]
-    if waiting:
-        calls_actions.call_again(case_ids=waiting)
+def record_alert_call(*, case: Case, user: User, is_reached: bool) -> None:
+    """Passing an alert on does not bring back somebody who has left."""
+    new = CaseStatus.WARNED if is_reached and case.status not in engine.OUT else ""
+    report = reports.Report(source=StatusSource.CALL, status=new, user=user, is_unanswered=not is_reached)
+    reports.record(case=case, report=report)

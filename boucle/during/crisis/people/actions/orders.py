@@ -231,7 +231,9 @@ def start_round(
     situation = _lock_open_room(room).situation
     Room.objects.filter(pk=room.pk).update(round_hours=hours or room.round_hours)
     cases = queries.select_cases(situation)
-    status.ask_again(cases=cases if is_for_all else cases.filter(kind=CaseKind.PERSON), source=StatusSource.ROUND)
+    # Whether they have left is for the crisis that evacuates them to ask.
+    asked = cases.exclude(Q(instruction=Instruction.LEAVE) & ~Q(zone__room=room))
+    status.ask_again(cases=asked if is_for_all else asked.filter(kind=CaseKind.PERSON), source=StatusSource.ROUND)
     running = Callee.objects.filter(campaign__situation=situation, campaign__ended_at=None)
     register = RegisteredPerson.objects.filter(match_within([situation.territory_id], "territory"))
     people = [] if is_exercise(room) else list(register.exclude(contact__in=running.values("contact")))

@@ -11,7 +11,7 @@ from boucle.during.cases.engine.standing import Stay
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.models import Household, Shelter
-from boucle.during.crisis.people.actions import calls, new_cases
+from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.shelters.queries import match_evacuated
 from boucle.foundation.accounts.models import User
@@ -53,9 +53,7 @@ def record_stays(*, situation: Situation, stays: Sequence[Household], user: User
             update.user, update.at = user, max(update.at, before.at) if before else update.at
             updates.append(update)
     StatusUpdate.objects.bulk_create(updates)
-    for case in status.refresh(cases):
-        if case.origin != "stay":
-            calls.align_calls(case, user)
+    status.refresh(cases)
 
 
 def _list_stays(situation: Situation, stays: Sequence[Household]) -> None:

@@ -15,14 +15,12 @@ from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, reports
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.alerts.display import build_alert_texts
 from boucle.during.crisis.people import channels, display, maps, timeline, work
 from boucle.during.crisis.people.actions import access, calls, new_cases, orders
 from boucle.during.crisis.people.forms import CountsForm, StatusForm
 from boucle.during.crisis.people.views.people import redirect_to_next_call
 from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
-from boucle.during.mutual_aid.queries.callees import select_other_open_calls
 from boucle.foundation.core import phones
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -79,8 +77,7 @@ def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
     merged = list(cases.filter(merged_into=case))
     similar = list(cases.filter(Q(similar_to=case) | Q(pk=case.similar_to_id or 0), merged_into=None))
     access.log_access(situation=ctx.room.situation, cases=[case, *merged, *similar], user=ctx.user)
-    callees, (usual, rare) = list(channels.select_callees(case)), display.list_buttons(case)
-    alert_calls = channels.select_alert_calls(case).select_related("alert__room__situation__territory")
+    usual, rare = display.list_buttons(case)
     return {
         "case": case,
         "row": display.Row(case),
@@ -94,9 +91,7 @@ def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
         "events": timeline.list_events(case),
         "work": work.load_work(case),
         "map": maps.build_home_map(case),
-        "callee": max(callees, key=lambda each: (each.is_urgent, each.needs_help), default=None),
-        "other_calls": channels.exclude_own_calls(select_other_open_calls(callees[0]), case) if callees else [],
-        "alerts": [build_alert_texts(call.alert)[0] for call in alert_calls.order_by("-alert")[:1]],
+        **channels.describe_calls(case),
         "shelters": list_available(ctx.room),
         "is_grave": case.status in engine.GRAVE,
         "usual": usual,
@@ -124,7 +119,7 @@ def act_on_case(request: HttpRequest, number: int, pk: int, verb: str) -> HttpRe
     commands: dict[str, Callable[[], object]] = {
         "claim": lambda: calls.claim(case=case, user=ctx.user),
         "outside": lambda: orders.remove_from_zone(case=case, user=ctx.user),
-        "link": lambda: calls.align_calls(links.link(case=case, other=get_other()), ctx.user),
+        "link": lambda: links.link(case=case, other=get_other()),
         "unlink": lambda: links.separate(case=case, other=get_other()),
         "request": link_request,
     }

@@ -22,7 +22,6 @@ from boucle.during.crisis.subscribers.audience import (
     get_channel,
     load_subscribers,
 )
-from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting, wakeup
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
@@ -144,7 +143,8 @@ def _add_calls(alert: PublicAlert, recipients: list[Recipient]) -> int:
         )
         new = Callees(listed.values_list("destination", "name", "address")).add_new(chunk)
         AlertCall.objects.bulk_create(
-            (AlertCall(alert=alert, subscriber_id=each.id) for each in new), ignore_conflicts=True
+            (AlertCall(alert=alert, subscriber_id=each.id, due_since=clock.now()) for each in new),
+            ignore_conflicts=True,
         )
         events.alert_calls_added.send(
             AlertCall, situation=alert.room.situation, subscriber_ids=[each.id for each in new]
@@ -225,7 +225,7 @@ def _update_call_list(alert: PublicAlert) -> int:
     rows = list(map(Recipient._make, unlisted.values_list(*Recipient._fields)))
     added = _add_calls(alert, list(filter(Audience(alert).includes, rows))) if rows else 0
     reached = messages.filter(status__in=(Status.SENT, Status.DELIVERED)).values("number")
-    needless = alert.calls.filter(is_reached=False, subscriber__destination__in=reached)
+    needless = queries.select_waiting_calls().filter(alert=alert, subscriber__destination__in=reached)
     if dropped := list(needless.values_list("subscriber", flat=True)):
         needless.delete()
         events.alert_calls_dropped.send(AlertCall, situation=alert.room.situation, subscriber_ids=dropped)
@@ -238,11 +238,3 @@ def stop_expired() -> int:
     for dispatch in expired:
         _cancel_unsent(dispatch.pk)
     return len(expired)
-
-
-@transaction.atomic
-def record_call(*, call: AlertCall, user: User, is_reached: bool) -> None:
-    AlertCall.objects.filter(pk=call.pk, is_reached=False).update(
-        is_reached=is_reached, unanswered=call.unanswered + (not is_reached), called_at=clock.acted_at(), called_by=user
-    )
-    events.alert_call_made.send(AlertCall, call=call, user=user, is_reached=is_reached)

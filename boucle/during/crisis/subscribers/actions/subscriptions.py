@@ -214,7 +214,7 @@ def _merge_lines(*texts: str) -> str:
 @transaction.atomic
 def remove_subscribers(subscribers: QuerySet[AlertSubscriber]) -> int:
     contact_ids = list(subscribers.exclude(contact=None).values_list("contact", flat=True))
-    awaited = list(subscribers.filter(calls__is_reached=False).values_list("destination", flat=True))
+    awaited = list(subscribers.filter(calls__in=queries.select_waiting_calls()).values_list("destination", flat=True))
     count = subscribers.delete()[1].get("watch.AlertSubscriber", 0)
     Contact.objects.filter(pk__in=contact_ids).delete()
     # A number has one call for all its subscriptions, so another may have to take it over.

@@ -1,23 +1,20 @@
-"""Staff pages: a territory's subscribers, and an alert's call list."""
+"""The staff's page of a territory's subscribers."""
 
 from functools import partial
 
 from django.contrib import messages
-from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from boucle.commons.imports.views import Undo, import_page
-from boucle.during.crisis.alerts import display
-from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers import queries
-from boucle.during.crisis.subscribers.actions import dispatch, importer, subscriptions
+from boucle.during.crisis.subscribers.actions import importer, subscriptions
 from boucle.during.crisis.subscribers.forms import EnrolForm, ImportForm
-from boucle.during.crisis.views import get_room_context, render_room, room_view
+from boucle.during.crisis.views import room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
@@ -90,23 +87,3 @@ def _enrol(request: HttpRequest, form: EnrolForm, user: User) -> None:
     messages.success(request, _("This person is enrolled.") if is_new else _("This person was already enrolled."))
     if sms_queries.has_opted_out(details.destination):
         messages.warning(request, _("This number replied STOP: it gets no SMS until its owner signs up again."))
-
-
-@require_http_methods(FORM_METHODS)
-@room_view
-def call_list(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
-    """List the subscribers whom staff must phone about an alert; POST records a call."""
-    ctx = get_room_context(request, number)
-    alert = get_object_or_404(ctx.room.alerts, pk=alert_id, dispatch__isnull=False)
-    if request.method == "POST":
-        if call := alert.calls.filter(pk=get_post_int(request, "call")).first():
-            dispatch.record_call(call=call, user=ctx.user, is_reached=request.POST.get("do") == "reached")
-        return redirect(request.get_full_path())
-    context = {
-        "alert": alert,
-        "texts": display.build_alert_texts(alert),
-        "has_gateway": sms_queries.has_gateway(),
-        "is_current": alerts_queries.select_to_pass_on().filter(pk=alert.pk).exists(),
-        "page": Paginator(queries.select_calls(alert), PAGE_SIZE).get_page(request.GET.get("page")),
-    }
-    return render_room(request, ctx, "crisis/subscribers/calls.html", context)

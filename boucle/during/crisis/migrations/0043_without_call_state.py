@@ -1,0 +1,8 @@
+from django.db import migrations
+
+
+class Migration(migrations.Migration):
+    dependencies = [("watch", "0042_calls_on_cases")]
+    operations = [
+        migrations.RemoveField("alertcall", name) for name in ("unanswered", "called_at", "called_by", "is_reached")
+    ]
