@@ -51,7 +51,7 @@ def record(*, case: Case, report: Report) -> Case:
         who = {"source": report.source, "user": report.user, "team": report.team}
         updates.append(StatusUpdate(case=row, at=now, status=CaseStatus.HELP, note=note, **who))
     [saved] = status.add_updates(updates)
-    if saved.status != root.status or saved.status not in engine.GRAVE:
+    if saved.taken_until and (saved.status != root.status or saved.status not in engine.GRAVE):
         Case.objects.filter(queries.match_group(root)).update(taken_by=None, taken_until=None)
     events.reported.send(Case, case=saved, former_status=root.status, report=report, is_alarming=is_alarming)
     return saved

@@ -39,7 +39,8 @@ def list_people(*, situation: Situation, people: Sequence[RegisteredPerson]) -> 
     cases = listing.add_cases(situation=situation, drafts=drafts)
     roots = Case.objects.filter(pk__in={each.root_id for each in cases})
     status.ask_again(cases=roots.exclude(instruction=Instruction.LEAVE), source=StatusSource.ROUND)
-    status.refresh(each.pk for each in cases if not each.phones)
+    if to_visit := [each.pk for each in cases if not each.phones and each.status_at is None]:
+        status.refresh(to_visit)
     return cases
 
 
@@ -136,8 +137,9 @@ def follow_report(*, case: Case, report: reports.Report, **kwargs: Any) -> None:
         events.danger_reported.send(sender=None, territory=case.territory, situation=case.situation, summary=summary)
     if report.status == CaseStatus.WELL and report.source not in engine.SELF_DECLARED:
         RegisteredPerson.objects.filter(contact=case.contact_id).update(confirmed_on=clock.today())
-    own = Callee.objects.filter(cases_queries.match_group(case, "case__"))
-    _announce_if_all_called(Campaign.objects.filter(pk__in=own.values("campaign"), ended_at=None))
+    if report.source == StatusSource.CALL:  # `follow_crises` notes the other news
+        own = Callee.objects.filter(cases_queries.match_group(case, "case__"))
+        _announce_if_all_called(Campaign.objects.filter(pk__in=own.values("campaign"), ended_at=None))
 
 
 def _announce_if_all_called(campaigns: QuerySet[Campaign]) -> None:
