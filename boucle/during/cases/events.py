@@ -9,3 +9,6 @@ list_changing = Signal()  # situation: sent before cases are added or linked, so
 list_changed = Signal()  # situation_ids
 returning_home = Signal()  # case, user: sent before the news is saved
 reported = Signal()  # case, former_status, report, is_alarming
+linked = Signal()  # case: another row has just joined it
+linking = Signal()  # kept, merged, is_part: sent while the two cases are still apart
+separated = Signal()  # case_ids: sent before their statuses are computed again

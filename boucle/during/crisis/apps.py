@@ -47,6 +47,8 @@ class CrisisConfig(AppConfig):
         _register_overview_updates()
         _register_people()
         _connect_cases()
+        _connect_mentions()
+        _connect_stays()
         _register_transfers()
         _register_redaction()
         _register_background_tasks()
@@ -59,7 +61,6 @@ def _connect_subjects() -> None:
     from boucle.during.crisis import events
     from boucle.during.crisis.alerts.actions import outdated
     from boucle.during.crisis.people.actions import calls, orders, stays
-    from boucle.during.crisis.people.actions import sources as people_sources
     from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
     from boucle.during.crisis.verification import actions as verification_actions
     from boucle.foundation.territories.events import addresses_loaded
@@ -67,12 +68,10 @@ def _connect_subjects() -> None:
     addresses_loaded.connect(subscriptions.locate_subscribers)
     events.denial_reopened.connect(verification_actions.suspend_denial)
     events.emergencies_received.connect(verification_actions.reopen_denials_of_messages)
-    events.sms_received.connect(people_sources.record_sms)
     events.shelter_placed.connect(orders.place_shelter)
     events.shelter_changed.connect(outdated.review_after_shelter_change)
     events.shelter_closed.connect(stays.close_shelter)
     events.stays_changed.connect(stays.record_stays)
-    events.stays_merged.connect(stays.merge_stays)
     events.zone_ended.connect(outdated.review_after_zone_end)
     events.alert_approved.connect(dispatch.start_dispatch)
     events.alert_text_changed.connect(dispatch.rewrite_unsent)
@@ -126,6 +125,46 @@ def _connect_cases() -> None:
     events.list_changed.connect(room.refresh_pages)
     events.returning_home.connect(stays.check_out)
     events.reported.connect(room.log_grave_change)
+
+
+def _connect_mentions() -> None:
+    from boucle.during.cases import events as cases_events
+    from boucle.during.crisis import events
+    from boucle.during.crisis.people.actions import mentions
+    from boucle.during.crisis.people.views import teams
+    from boucle.during.crisis.signals.actions import outcomes
+    from boucle.during.mutual_aid.events import need_described, need_erasing
+    from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+    from boucle.foundation.tasks.events import finish_posted
+
+    events.call_recorded.connect(mentions.list_call)
+    events.sms_received.connect(mentions.list_sms)
+    events.signal_moved.connect(mentions.follow_address)
+    events.messages_erased.connect(mentions.forget_erased)
+    need_described.connect(mentions.list_request)
+    need_erasing.connect(mentions.forget_request)
+    cases_events.linked.connect(mentions.apply_sms_answer)
+    cases_events.reported.connect(outcomes.follow_report)
+    finish_posted.connect(teams.save_task_news)
+    register_periodic(PeriodicTask("people in messages", 3, mentions.catch_up, rest_factor=20))
+    register_periodic(PeriodicTask("people in erased messages", MINUTE_SECONDS, mentions.forget_erased))
+
+
+def _connect_stays() -> None:
+    from django.db.models.signals import post_save
+
+    from boucle.during.cases import events as cases_events
+    from boucle.during.crisis import events
+    from boucle.during.crisis.models import Room
+    from boucle.during.crisis.people.actions import stays
+    from boucle.during.crisis.shelters.actions import identity
+    from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+
+    events.case_picked.connect(identity.apply_pick)
+    cases_events.linking.connect(identity.merge_stays)
+    cases_events.separated.connect(identity.restore_stays)
+    post_save.connect(stays.tell_new_room, sender=Room)
+    register_periodic(PeriodicTask("shelters of closed crises", MINUTE_SECONDS, stays.pass_on_occupants))
 
 
 def _register_transfers() -> None:

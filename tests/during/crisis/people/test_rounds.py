@@ -7,13 +7,13 @@ from django.urls import reverse
 from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.actions import status
 from boucle.during.crisis import actions
-from boucle.during.crisis.people.actions import sources
 from boucle.during.mutual_aid.calls.actions import count_outcomes
 from boucle.during.mutual_aid.models import Callee, Campaign
 from boucle.foundation.core import clock
 from tests.during.crisis.people.test_evacuation import read_figures, say
 from tests.during.crisis.people.town import evacuate, find, url
 from tests.factories import mutual_aid, situations
+from tests.foundation.sms.helpers import reply
 from tests.roles import read_main
 
 
@@ -42,7 +42,7 @@ def test_calls_count_in_the_crisis_that_started_them(crew, mayor):
     assert [cases_tally.count_registered(room.situation)[1] for room in (crew.room, newer)] == [4, 0]
 
 
-def test_a_campaigns_form_and_an_sms_write_the_same_status(crew, mayor):
+def test_a_campaigns_form_and_an_sms_write_the_same_status(crew, mayor, gateway):
     start_round(mayor, crew)
     page = reverse("mutual_aid:one_call", args=[Callee.objects.get(contact__name="Paul Blanc").pk])
     mayor.post(page, {"outcome": "emergency"})
@@ -50,7 +50,7 @@ def test_a_campaigns_form_and_an_sms_write_the_same_status(crew, mayor):
     say(mayor, find(crew, "Paul"), "hospital")
     assert count_outcomes(Campaign.objects.get())["referred"] == 1
     evacuate(crew)
-    sources.record_sms(number="+33639980001", message="Partis !", is_urgent=False)
+    reply("Partis !", "+33639980001")
     assert (find(crew, "Aimé").status, find(crew, "Aimé").source) == ("left", "sms")
 
 

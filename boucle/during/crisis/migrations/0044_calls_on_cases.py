@@ -18,7 +18,7 @@ def fill(apps, schema_editor):
 
 
 class Migration(migrations.Migration):
-    dependencies = [("watch", "0041_without_parties"), ("exchange", "0022_cases")]
+    dependencies = [("watch", "0043_replaced_stays"), ("exchange", "0022_cases")]
     operations = [
         migrations.AddField("alertcall", "due_since", models.DateTimeField(blank=True, null=True)),
         migrations.RunPython(fill, migrations.RunPython.noop),
