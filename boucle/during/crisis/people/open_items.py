@@ -1,6 +1,5 @@
 """The open items of the list of people: each case in difficulty, and each evacuation that is not finished."""
 
-from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
@@ -18,8 +17,7 @@ from boucle.during.cases.models import Case, Listing
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Message, Signal, Zone
 from boucle.during.crisis.signals import queue
-from boucle.during.mutual_aid.models import Callee, Need
-from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, URGENT_CALLEE
+from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.needs import UNRESOLVED_NEED
 from boucle.foundation.core import clock, phones
 from boucle.foundation.core.open_items import ItemSource, OpenItem, Person, if_past
@@ -43,24 +41,8 @@ def list_item_sources() -> list[ItemSource]:
     return [_build_case_source(), _build_question_source(), _build_evacuation_source()]
 
 
-def without_cases_in_difficulty(source: ItemSource) -> ItemSource:
-    """Return an item source without the routine welfare calls to people who have an item here."""
-    if source.kind != "welfare_call":
-        return source
-    cases = Case.objects.filter(pk=OuterRef("case"))
-    return replace(source, rows=source.rows.filter(URGENT_CALLEE | ~Exists(cases.filter(status__in=engine.GRAVE))))
-
-
-def find_call_page(callee: Callee) -> str:
-    case = callee.case
-    return reverse("crisis:party", args=[callee.campaign.situation_id, case.root_id]) if case else ""
-
-
 def _build_case_source() -> ItemSource:
-    urgent_calls = Callee.objects.filter(OPEN_CALLEE, URGENT_CALLEE, case=OuterRef("pk"))
-    cases = Case.objects.filter(
-        ~Exists(urgent_calls), ~queries.IS_RELEASED, status__in=engine.GRAVE, merged_into=None, continued_as=None
-    )
+    cases = Case.objects.filter(~queries.IS_RELEASED, status__in=engine.GRAVE, merged_into=None, continued_as=None)
     # An urgent signal or request is the one item of the emergency, until it ends.
     alarms = Message.objects.filter(signal__in=Signal.objects.filter(queue.OPEN, queue.URGENT))
     requests = Need.objects.filter(UNRESOLVED_NEED, urgent_since__isnull=False)
