@@ -78,7 +78,8 @@ def check_in(night: Night, household: Household) -> None:
     night.town.note(f"{household.name}, {household.address}, check in; picked: {case}.")
     who = {"name": household.name, "phone": household.phone, "size": household.size, "address": household.address}
     url = reverse("crisis:shelter", args=[night.shelter.room_id, night.shelter.pk])
-    page = night.get_secretary(crisis).press(url, form_key=uuid4(), case=case or "", **who)
+    seen_at = case.status_at.isoformat() if case and case.status_at else ""
+    page = night.get_secretary(crisis).press(url, form_key=uuid4(), case=case or "", seen_at=seen_at, **who)
     assert page.status_code == 200, checks.read_text(page)
     night.hear(household, is_well=True)
     night.truths[household].is_sheltered = True
@@ -153,5 +154,5 @@ def act(night: Night) -> Household | None:
         )
         return None
     household = rng.choice(night.households)
-    rng.choice([declare, declare, text, check_in, visit, visit])(night, household)
+    rng.choice([declare, declare, phone, text, check_in, visit, visit])(night, household)
     return household

@@ -7,6 +7,7 @@ import pytest
 from boucle.during.cases import queries
 from boucle.during.cases.actions import links, status
 from boucle.during.cases.models import Case
+from boucle.during.crisis.people.actions import mentions
 from boucle.foundation.core import clock
 from tests.town import headcounts, news
 from tests.town.night import Night, build_night
@@ -16,6 +17,7 @@ STEPS = 25
 
 
 def settle(night: Night, actor=None) -> None:
+    mentions.catch_up()
     night.attribute_rows(actor)
     if actor and night.truths[actor].is_named:
         headcounts.check_found(night, actor)
