@@ -103,8 +103,10 @@ def evacuate(night: Night, crisis) -> None:
         [each.commune for each in night.households if crisis.territory in (each.commune, night.town.group)]
     )
     street = night.town.rng.choice(STREETS)
-    night.town.note(f"{crisis} evacuates the {street}, {commune}.")
     name = street if crisis.territory == commune else f"{street} ({commune.name})"
+    if any(name in zone.streets for zone in Zone.objects.filter(room=crisis.pk)):
+        return
+    night.town.note(f"{crisis} evacuates the {street}, {commune}.")
     secretary = night.get_secretary(crisis)
     secretary.submit(secretary.get(f"/room/{crisis.pk}/map/"), "streets", kind="evacuated", streets=name)
     assert Zone.objects.filter(room=crisis.pk, created_at=clock.now()).exists(), "The order was refused."
