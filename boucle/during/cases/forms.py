@@ -11,6 +11,7 @@ from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.foundation.core.fields import LineField
+from boucle.foundation.core.languages import site_gettext
 
 NO_NEWS, FALSE_ALARM = "unknown", "nobody"
 SETTLED = (CaseStatus.LEFT, CaseStatus.ARRIVED, CaseStatus.WELL, CaseStatus.HOSPITAL, CaseStatus.DECEASED)
@@ -42,20 +43,28 @@ class OutcomeForm(forms.Form):
         assert isinstance(field, forms.ChoiceField)
         field.choices = choices
 
+    def keep_answers(self, posted: Mapping[str, Any]) -> None:
+        """Show what was posted again, but with today's `seen_at`, as the page now shows today's status."""
+        for name in ("status", "place"):
+            if self.add_prefix(name) in posted:
+                self.initial[name] = posted[self.add_prefix(name)]
+
     @property
     def answer(self) -> str:
         self.is_valid()
         return str(self.cleaned_data.get("status", NO_NEWS))
 
     def build_report(self, source: StatusSource = StatusSource.STAFF, **author: Any) -> Report | None:
-        """Return None unless the answer is news of them."""
-        if self.answer not in SETTLED:
+        """Return what the answer adds to their history, if anything. A search that found nobody sets no status."""
+        answer, place = self.answer, self.cleaned_data.get("place", "")[:200]
+        if self.cleaned_data.get("status") == NO_NEWS:
+            return Report(source=source, place=place, details=site_gettext("No news of them") + ".", **author)
+        if answer not in SETTLED:
             return None
-        place = self.cleaned_data.get("place", "")[:200]
-        if (self.answer, place) == (self.case.status, self.case.place):
+        if (answer, place) == (self.case.status, self.case.place):
             return None
         seen_at = self.cleaned_data.get("seen_at")
-        return Report(source=source, status=self.answer, place=place, seen_at=seen_at, **author)
+        return Report(source=source, status=answer, place=place, seen_at=seen_at, **author)
 
 
 def bind_outcomes(data: Mapping[str, Any], cases: Iterable[Case], prefix: str = "") -> list[OutcomeForm]:

@@ -19,6 +19,7 @@ from boucle.foundation.territories.queries import match_containing, match_within
 IS_OPEN = Q(current__in=(*engine.GRAVE, CaseStatus.TO_WARN)) | Q(
     current=CaseStatus.WARNED, instruction=Instruction.LEAVE
 )
+IN_EMERGENCY = Q(status__in=engine.EMERGENCIES)
 IS_ADDRESS = Q(kind=CaseKind.ADDRESS)
 IS_NAMED = Q(kind__in=(CaseKind.PERSON, CaseKind.HOUSEHOLD, CaseKind.SITE))  # not negated, so that it uses the index
 # Nobody can tell an empty house that it may come back: the alert does that. Its row stays, for marks sent late.
@@ -51,17 +52,38 @@ def select_all(situation: Situation) -> QuerySet[Case]:
     return with_current(Case.objects.filter(match_listed(situation)), situation)
 
 
-def select_known(situation: Situation) -> QuerySet[Case]:
-    """Select the rows that a crisis's staff may read: its list, and its territory's cases in other open crises."""
+def _match_left_open(situation: Situation, condition: Q) -> Q:
+    """Match the cases of the territory's closed real crises that meet `condition`, and still have their name."""
+    if situation.nature not in PUBLIC_NATURES:
+        return Q(pk__in=[])
+    closed = Situation.objects.public().filter(match_within([situation.territory_id]), closed_at__isnull=False)
+    return condition & Q(situation__in=closed, continued_as=None) & ~Q(key__contains=":purged:")
+
+
+def _match_known(situation: Situation) -> Q:
     is_ours = Q(match_within([situation.territory_id]), situation__in=select_overlapping(situation))
-    return with_current(Case.objects.filter(match_listed(situation) | is_ours), situation)
+    return match_listed(situation) | is_ours | _match_left_open(situation, IN_EMERGENCY)
+
+
+def select_known(situation: Situation) -> QuerySet[Case]:
+    """Select the rows that a crisis's staff may work on.
+
+    They are its list, its territory's cases in other open crises, and the emergencies that closed ones left open.
+    """
+    return with_current(Case.objects.filter(_match_known(situation)), situation)
+
+
+def select_findable(situation: Situation) -> QuerySet[Case]:
+    """Select what a relative may be told: also a closed crisis's casualties, and those found since it closed."""
+    is_lasting = IS_NAMED & (Q(status__in=engine.CASUALTIES) | Q(status_at__gt=F("situation__closed_at")))
+    earlier = Case.objects.filter(_match_left_open(situation, is_lasting)).values("pk")
+    return with_current(Case.objects.filter(_match_known(situation) | Q(pk__in=earlier)), situation)
 
 
 def select_current(situation: Situation) -> QuerySet[Case]:
     """Select the rows that may be the same people as this crisis's. They are compared, and never shown."""
-    return Case.objects.filter(
-        situation__in=[situation.pk, *select_overlapping(situation).values_list("pk", flat=True)]
-    )
+    ids = [situation.pk, *select_overlapping(situation).values_list("pk", flat=True)]
+    return Case.objects.filter(Q(situation__in=ids) | _match_left_open(situation, IN_EMERGENCY))
 
 
 def select_crises(case: Case) -> QuerySet[Situation]:
@@ -120,9 +142,9 @@ def select_to_call(situation: Situation) -> QuerySet[Case]:
 
 
 def search(situation: Situation, query: str) -> QuerySet[Case]:
-    """Select the known cases that match a name, an address or the digits of a phone number."""
+    """Select the cases that match a name, an address or the digits of a phone number."""
     wanted = matching.Query(query)
-    listed = select_known(situation).order_by()
+    listed = select_findable(situation).order_by()
     # Plain addresses are many and share few streets, so each street is compared once.
     streets = listed.filter(IS_ADDRESS, name="").values_list("street", flat=True).distinct()
     candidates = listed.filter(

@@ -1,31 +1,21 @@
 """Follow the crises that share cases as they close, reopen and turn out to list the same people."""
 
-from collections import defaultdict
-
 from django.db import transaction
-from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models import OuterRef, Q
 
 from boucle.during.cases import events, queries
-from boucle.during.cases.actions import links, sharing, status
-from boucle.during.cases.enums import CaseKind, Instruction
-from boucle.during.cases.models import Case, Listing, StatusUpdate
-from boucle.foundation.core.actions import bulk_insert, bulk_update
+from boucle.during.cases.actions import closing, links, sharing, status
+from boucle.during.cases.enums import CaseKind
+from boucle.during.cases.models import Case, Listing
 from boucle.foundation.situations.models import Situation
-
-NOT_COPIED = ("id", "contact", "similar_to", "distinct_ids", "merged_into", "split_from", "taken_by", "taken_until")
 
 
 def reconcile_crises() -> int:
     """Catch up with what a standby laptop, an earlier release or two rooms at once have done. Return its count."""
     running = list(Situation.objects.running().public())
     joined = sum(map(join_twins, running)) if len(running) > 1 else 0
-    closed = Situation.objects.filter(pk__in=_select_continued().values("situation"), closed_at__isnull=False)
-    return joined + sum(map(leave_crisis, closed)) if running else 0
-
-
-def _select_continued() -> QuerySet[Listing]:
-    others = Listing.objects.filter(case=OuterRef("case"), situation__closed_at=None)
-    return Listing.objects.filter(Exists(others.exclude(situation=OuterRef("situation"))))
+    closed = Situation.objects.filter(pk__in=closing.select_continued().values("situation"), closed_at__isnull=False)
+    return joined + sum(map(closing.leave_crisis, closed)) if running else 0
 
 
 def join_twins(situation: Situation) -> int:
@@ -49,59 +39,6 @@ def join(kept: Case, twin: Case) -> None:
     if len(roots) > 1:
         links.absorb(roots[kept.root_id], roots[twin.root_id])
     status.refresh([kept.pk])
-
-
-@transaction.atomic
-def leave_crisis(situation: Situation) -> int:
-    """Pass a closed crisis's shared cases to the crises that still follow them, and return their number.
-
-    It keeps a dated copy of each, so that its debrief does not change with what happens next.
-    """
-    leaving = _select_continued().filter(situation=situation)
-    is_ordered = dict(leaving.values_list("case", "is_ordered"))
-    copies: dict[int, Case] = {}
-    for ids in status.iter_chunks(is_ordered):
-        copies |= _copy_cases(situation, ids, is_ordered)
-        Listing.objects.filter(situation=situation, case__in=ids).delete()
-        _pass_on(situation, ids)
-    linked = Case.objects.filter(queries.IS_NAMED, merged_into__isnull=False, listings__isnull=False)
-    for pk, root_id in linked.values_list("pk", "merged_into") if copies else ():
-        if pk in copies and root_id in copies:
-            copies[pk].merged_into = copies[root_id]
-    bulk_update([copy for copy in copies.values() if copy.merged_into_id], ["merged_into"])
-    return len(copies)
-
-
-def _copy_cases(situation: Situation, ids: list[int], is_ordered: dict[int, bool]) -> dict[int, Case]:
-    names = [field.attname for field in Case._meta.concrete_fields if field.name not in NOT_COPIED]
-    copies = {}
-    for case in Case.objects.filter(pk__in=ids):
-        copy = copies[case.pk] = Case(**{name: getattr(case, name) for name in names})
-        copy.situation, copy.continued_as_id = situation, case.root_id
-        copy.key = f"{case.origin}:kept:{case.pk}"
-        if case.zone_id and not is_ordered[case.pk]:
-            copy.evacuated = 0
-    bulk_insert(list(copies.values()))
-    updates = list(StatusUpdate.objects.filter(case__in=ids))
-    for update in updates:
-        update.pk, update.case_id, update.note = None, copies[update.case_id].pk, ""
-    bulk_insert(updates)
-    return copies
-
-
-def _pass_on(situation: Situation, ids: list[int]) -> None:
-    """The return that a closed crisis ordered is over for a crisis that never evacuated them."""
-    remaining = Listing.objects.filter(case__in=ids, situation__closed_at=None)
-    successors = defaultdict(list)
-    for pk, situation_id in remaining.values_list("case", "situation"):
-        successors[situation_id].append(pk)
-    for situation_id, case_ids in sorted(successors.items()):
-        sharing.hand_over(situation.held_cases.filter(pk__in=case_ids), situation_id)
-    returned = Case.objects.filter(queries.IS_NAMED, pk__in=ids, instruction=Instruction.RETURN)
-    home = list(returned.exclude(pk__in=remaining.filter(is_ordered=True).values("case")).values_list("pk", flat=True))
-    Case.objects.filter(pk__in=home).update(zone=None, instruction="", street="", is_unlocated=False)
-    status.refresh(home)
-    status.announce(*successors)
 
 
 @transaction.atomic

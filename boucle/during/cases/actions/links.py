@@ -68,8 +68,9 @@ def link(*, case: Case, other: Case, is_part: bool = False) -> Case:
 
     `is_part`: whoever links them saw who of `other` is in a shelter already, and `case` is somebody else.
     """
-    events.list_changing.send(Case, situation=case.situation)
-    rows = queries.select_current(case.situation).filter(pk__in=[case.pk, other.pk])
+    situation = other.situation if case.situation.is_closed else case.situation
+    events.list_changing.send(Case, situation=situation)
+    rows = queries.select_current(situation).filter(pk__in=[case.pk, other.pk])
     roots = Case.objects.filter(pk__in={row.root_id for row in rows})
     if len(rows) < 2 or roots.filter(queries.IS_ADDRESS).exists():
         raise NotAllowedError(_("These two entries cannot be linked."))

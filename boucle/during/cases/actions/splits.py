@@ -10,7 +10,6 @@ from boucle.during.cases import events, queries
 from boucle.during.cases.actions import links, listing, reports, sharing, status
 from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
-from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
@@ -34,8 +33,7 @@ def split(*, case: Case, member: Case | None, name: str, size: int, report: repo
     Case.objects.filter(pk=rest.pk).update(distinct_ids=[*(rest.distinct_ids or ()), leaver.pk])
     [leaver, rest] = (_keep_standing(root, each) for each in (leaver, rest))
     reports.record(case=leaver, report=replace(report, seen_at=leaver.status_at))
-    note = site_gettext("Some of its people are now followed apart: no. %(number)d.") % {"number": leaver.pk}
-    return reports.record(case=rest, report=reports.Report(source=StatusSource.STAFF, user=report.user, details=note))
+    return rest
 
 
 def _add_part(root: Case, name: str, size: int, form_key: UUID) -> Case:

@@ -14,9 +14,10 @@ from boucle.during.crisis.models import Zone
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import text
 from boucle.foundation.privacy import addresses as privacy_addresses
+from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import match_containing
+from boucle.foundation.territories.queries import match_containing, match_overlapping
 
 HOUSE_NUMBER = re.compile(r"^\s*(\d{1,5})|\s(\d{1,3})\w?\s*(?:,|$)")  # Belgians write it after the street
 FRENCH_NUMBER = re.compile(r"^\d+ ")
@@ -58,6 +59,15 @@ class StreetIndex:
 def select_evacuated_zones(situation: Situation) -> QuerySet[Zone]:
     zones = Zone.objects.filter(room=situation.pk, kind=ZoneKind.EVACUATED, ended_at=None)
     return zones.select_related("room__situation__territory")
+
+
+def select_orders_in_force(situation: Situation) -> QuerySet[Zone]:
+    """Select the evacuations of every crisis that overlaps this one. Closing a crisis does not lift its orders."""
+    zones = Zone.objects.filter(kind=ZoneKind.EVACUATED, ended_at=None).select_related("room__situation__territory")
+    if situation.nature not in PUBLIC_NATURES:
+        return zones.filter(room=situation.pk)
+    real = Situation.objects.public().filter(match_overlapping(situation.territory_id))
+    return zones.filter(room__situation__in=real)
 
 
 def find_evacuated_zone(situation: Situation, address: str) -> Zone | None:

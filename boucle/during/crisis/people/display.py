@@ -47,7 +47,17 @@ class Row:
     @property
     def status(self) -> str:
         case = self.case
-        return f"{self.label} ({case.place})" if case.place and case.current == case.status else self.label
+        status = f"{self.label} ({case.place})" if case.place and case.current == case.status else self.label
+        if not self.is_parted:
+            return status
+        counts = {"sheltered": case.counts["arrived"], "others": case.headcount - case.counts["arrived"]}
+        return _("In a shelter: %(sheltered)d. Others (%(others)d): %(status)s") % (counts | {"status": status})
+
+    @property
+    def is_parted(self) -> bool:
+        """Only some of a household are in a shelter, and its status is that of the others."""
+        case = self.case
+        return bool(case.kind != CaseKind.SITE and case.counts and case.counts["arrived"] < case.headcount)
 
     @property
     def is_in_evacuated_shelter(self) -> bool:

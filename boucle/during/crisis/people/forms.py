@@ -13,6 +13,7 @@ from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.forms import KeyedForm, PickForm, SeenField
+from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.people.actions.new_cases import CaseDraft
 from boucle.during.crisis.people.display import UNANSWERED
 from boucle.during.crisis.shelters.head_counts import parse_head_count
@@ -275,3 +276,15 @@ class SplitForm(KeyedForm):
         if not (data.get("member") or data.get("name")):
             self.add_error("name", _("Say who it is."))
         return data
+
+
+class CorrectionForm(forms.Form):
+    name = LineField(label=pgettext_lazy("party", "Name"), max_length=160, required=False)
+    address = LineField(label=gettext_lazy("Home address"), max_length=200, required=False)
+    size = forms.IntegerField(label=gettext_lazy("Number of people"), min_value=1, max_value=MAX_PEOPLE)
+
+    def __init__(self, *args: Any, case: Case, **options: Any) -> None:
+        initial = {"name": case.name, "address": case.address, "size": case.headcount}
+        super().__init__(*args, initial=initial, **options)
+        if case.origin in new_cases.RECORDS:  # its name and address are corrected in its own register
+            del self.fields["name"], self.fields["address"]

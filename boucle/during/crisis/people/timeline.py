@@ -4,14 +4,17 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
 
+from django.db.models import Q
 from django.urls import reverse
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from boucle.during.cases import queries
 from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Household, Message
 from boucle.during.mutual_aid.models import Need
+from boucle.foundation.core import clock
 
 MAX_EVENTS = 50
 
@@ -23,11 +26,13 @@ class Event:
     text: str = ""
     author: str = ""
     url: str = ""
+    message_id: int = 0
 
 
 def list_events(case: Case) -> list[Event]:
     """Two crises of an earlier release each have the same update, which is shown once."""
     events = [*map(_describe_update, queries.select_history(case)[:MAX_EVENTS]), *_iter_channels(case)]
+    events += _iter_parts(case)
     if case.zone and case.instruction:
         events.append(Event(case.zone.created_at, _("Order to evacuate"), case.zone.title))
     return sorted(dict.fromkeys(events), key=lambda event: event.at, reverse=True)[:MAX_EVENTS]
@@ -44,10 +49,13 @@ def _describe_update(update: StatusUpdate) -> Event:
 
 def _iter_channels(case: Case) -> Iterator[Event]:
     is_about = queries.match_group(case, "case__")
-    for message in Message.objects.filter(is_about).defer("photo").select_related("entered_by")[:MAX_EVENTS]:
+    own = Message.objects.filter(is_about)
+    from_teams = Q(signal__in=own.values("signal"), external_id__startswith="task:")
+    messages = Message.objects.filter(Q(pk__in=own.exclude(origin=Origin.LOG)) | from_teams)
+    for message in messages.defer("photo").select_related("entered_by")[:MAX_EVENTS]:
         url = reverse("crisis:signal", args=[message.room_id, message.signal_id])
         title = str(capfirst(message.get_origin_display()))
-        yield Event(message.said_at, title, message.text, str(message.entered_by or ""), url)
+        yield Event(message.said_at, title, message.text, str(message.entered_by or ""), url, message.pk)
     for need in Need.objects.filter(is_about, declaration=None).select_related("contribution"):
         row = need.contribution
         yield Event(
@@ -55,3 +63,12 @@ def _iter_channels(case: Case) -> Iterator[Event]:
         )
     for stay in Household.objects.filter(is_about).exclude(needs="").select_related("shelter"):
         yield Event(stay.arrived_at, _("Needs noted at the shelter"), stay.needs, stay.shelter.name)
+
+
+def _iter_parts(case: Case) -> Iterator[Event]:
+    """Link the cases that a split has parted. The event is dated from the other's latest news."""
+    is_parted = Q(split_from=case) | Q(pk=case.split_from_id or 0)
+    for other in Case.objects.filter(is_parted, merged_into=None).exclude(status_at=None):
+        url = reverse("crisis:party", args=[other.situation_id, other.pk])
+        at = other.status_at or clock.now()
+        yield Event(at, _("Followed apart: no. %(number)d") % {"number": other.pk}, other.get_status_display(), url=url)

@@ -4,7 +4,6 @@ from dataclasses import dataclass
 from typing import Any
 
 from django import template
-from django.utils.translation import gettext as _
 
 from boucle.during.cases import queries
 from boucle.during.cases.engine.mentions import MESSAGE, REQUEST
@@ -70,10 +69,15 @@ def _list_candidates(case: Case, situation: Situation) -> list[Case]:
     return list(others[:MAX_PEOPLE])
 
 
-@register.inclusion_tag("crisis/people/outcomes.html")
-def outcome_fields(people: list[Person], may_dismiss: bool = False) -> dict[str, Any]:
-    rows = [person.row for person in people]
-    return {"questions": [(row.title, OutcomeForm(case=row.case, may_dismiss=may_dismiss)) for row in rows]}
+@register.inclusion_tag("crisis/people/outcomes.html", takes_context=True)
+def outcome_fields(context: template.Context, people: list[Person], may_dismiss: bool = False) -> dict[str, Any]:
+    """Ask how each person is. The answers of a refused form are shown again."""
+    questions = []
+    for row in (person.row for person in people):
+        form = OutcomeForm(case=row.case, may_dismiss=may_dismiss)
+        form.keep_answers(context["request"].POST)
+        questions.append((f"{row.title} · {row.status}", form))
+    return {"questions": questions}
 
 
 @register.inclusion_tag("crisis/people/outcomes.html")
@@ -82,6 +86,10 @@ def task_outcomes(task: Task, user: User | None = None) -> dict[str, Any]:
     if task.situation is None or not (cases := list(signals_queries.select_task_cases(task)[:MAX_PEOPLE])):
         return {"questions": []}
     access.log_access(situation=task.situation, cases=cases, user=user, team="" if user else task.role)
-    titles = [case.name or case.address or _("Entry no. %(number)s") % {"number": case.pk} for case in cases]
-    forms = [OutcomeForm(case=case, prefix=f"task{task.pk}") for case in cases]
-    return {"questions": list(zip(titles, forms, strict=True))}
+    listed = queries.with_current(Case.objects.filter(pk__in=[case.pk for case in cases]), task.situation)
+    prefix = f"task{task.pk}"
+    return {
+        "questions": [
+            (f"{row.title} · {row.status}", OutcomeForm(case=row.case, prefix=prefix)) for row in map(Row, listed)
+        ]
+    }

@@ -14,6 +14,7 @@ patterns: list[URLPattern] = [
     path("room/<int:number>/people/accesses/", people.access_log, name="people_accesses"),
     path("room/<int:number>/people/<int:pk>/", case.case_detail, name="party"),
     path("room/<int:number>/people/<int:pk>/same/", regrouping.find_same, name="party_same"),
+    path("room/<int:number>/people/<int:pk>/correct/", regrouping.correct_case, name="party_correct"),
     path("room/<int:number>/people/<int:pk>/split/", regrouping.split_case, name="party_split"),
     *(
         path(f"room/<int:number>/people/<int:pk>/{verb}/", case.act_on_case, {"verb": verb}, name=f"party_{verb}")

@@ -11,7 +11,7 @@ from boucle.during.cases.actions import crises
 from boucle.during.cases.models import Case, Listing
 from boucle.during.crisis import actions
 from boucle.during.crisis.closure.actions import situation as closing
-from boucle.during.crisis.models import Shelter
+from boucle.during.crisis.models import Shelter, Signal
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.people.actions import orders
 from boucle.during.crisis.zones import actions as zones_actions
@@ -155,3 +155,89 @@ def test_a_registered_person_leaves_their_sheltered_household_for_hospital(crew,
     found = {each.name: (each.status, each.headcount) for each in Case.objects.filter(pk__in=[stay.pk, listed.pk])}
     assert found == {"Aimé Feraud": ("hospital", 1), "Feraud": ("arrived", 2)}
     assert Shelter.objects.get().occupancy == 2
+
+
+def call(mayor, crew, text, case="", **fields):
+    fields = {"text": text, "origin": "phone", "is_urgent": "on", "case": case, **fields}
+    mayor.post(reverse("crisis:call", args=[crew.room.pk]), fields)
+    return Signal.objects.latest("pk")
+
+
+def act(mayor, signal, **fields):
+    return mayor.post(reverse("crisis:act_on_signal", args=[signal.room_id, signal.pk]), fields)
+
+
+def test_undoing_a_wrong_pick_puts_the_emergency_back_at_the_typed_address(crew, mayor):
+    evacuate(crew)
+    wrong = find(crew, "Aimé")
+    signal = call(mayor, crew, "Je suis bloquée chez moi", wrong.pk, place="2 route de Grimaud")
+    act(mayor, signal, do="disown", other=wrong.pk)
+    case = signal.messages.get().case
+    assert (case.status, case.street, case.number, find(crew, "Aimé").status) == (
+        "help",
+        "Route de Grimaud",
+        2,
+        "to_warn",
+    )
+
+
+def test_a_team_sent_from_a_case_gets_the_messages_that_its_page_showed(crew, mayor):
+    evacuate(crew)
+    signal = call(mayor, crew, "Il est tombé", find(crew, "Aimé").pk)
+    signal.messages.update(is_unread=True)
+    link = read_main(mayor.get(url(find(crew, "Aimé")))).get("link", "Envoyer une équipe")["href"]
+    mayor.post(link, {"title": "Aller voir", "to": "Équipe A"})
+    assert signal.tasks.exists() and not signal.messages.get().is_unread
+
+
+def test_a_search_that_found_nobody_is_on_the_case(crew, mayor):
+    case = add(mayor, crew, "Keller")
+    signal = call(mayor, crew, "Elle a disparu", case.pk)
+    act(mayor, signal, do="end", **{f"case{case.pk}-status": "unknown", f"case{case.pk}-place": "vue au pont"})
+    assert Signal.objects.get().ended_at and find(crew, "Keller").status == "help"
+    assert "vue au pont" in read_main(mayor.get(url(case))).get("region", "Tout ce que l’on sait").text
+
+
+def test_the_next_crisis_finds_the_missing_and_the_injured_of_a_closed_one(crew, storm, mayor):
+    missing, _injured = add(mayor, crew, "Eva Keller", "missing"), add(mayor, crew, "Tom Keller", "hospital")
+    add(mayor, crew, "Zoé Keller", "well")
+    close(crew)
+    assert [each.name for each in queries.search(storm.room.situation, "keller")] == ["Eva Keller", "Tom Keller"]
+    call(mayor, storm, "Elle a été vue au pont", missing.pk)
+    assert (find(storm, "Eva").pk, tally(storm).total, tally(crew).total, tally(crew).count("missing")) == (
+        missing.pk,
+        1,
+        3,
+        1,
+    )
+
+
+def test_nobody_goes_home_into_the_zone_of_a_closed_crisis(crew, storm, mayor):
+    second = evacuate(storm, "chemin de la Court")
+    evacuate(crew, "chemin de la Court")
+    close(crew)
+    zones_actions.end_zone(zone=second, user=crew.mayor)
+    assert find(storm, "Aimé").instruction == "leave"
+
+
+def test_closing_keeps_a_doubt_doubtful(crew, storm, mayor):
+    for each in (crew, storm):
+        evacuate(each)
+    add(mayor, crew, "Félix Daumas", "left")
+    close(crew)
+    assert [(tally(each).safe, tally(each).in_doubt) for each in (crew, storm)] == [(0, 1), (0, 1)]
+
+
+def test_a_household_says_where_each_part_is(crew, mayor):
+    family = add(mayor, crew, "Morel", "left", 3, place="Gap")
+    mayor.post(url(family, "party_link"), {"other": check_in(crew, "Morel", 2).pk})
+    assert "Autres (1) Parti (Gap)" in " ".join(mayor.get(url(family)).text.replace(":", "").split())
+
+
+def test_a_household_is_corrected_but_not_below_its_registers(crew, mayor):
+    evacuate(crew)
+    hikers = add(mayor, crew, "Randonneur", "missing")
+    mayor.post(url(hikers, "party_correct"), {"name": "Deux randonneurs", "size": 2, "address": ""})
+    mayor.post(url(find(crew, "Aimé"), "party_correct"), {"size": 3})
+    assert (tally(crew).count("missing"), find(crew, "Aimé").headcount, find(crew, "Deux").pk) == (2, 3, hikers.pk)
+    assert mayor.post(url(check_in(crew, "Hamon", 4), "party_correct"), {"size": 2}).status_code in (409, 422)

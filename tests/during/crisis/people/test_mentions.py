@@ -7,6 +7,7 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.during.cases import queries
+from boucle.during.cases.actions import status
 from boucle.during.cases.engine import mentions as rules
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
@@ -246,15 +247,19 @@ def test_a_transferred_signal_takes_its_person_to_the_other_room(crew, mayor):
     assert not tally(crew).total and queries.select_cases(other.situation).get().name == "Paul Ortiz"
 
 
-def test_an_evacuation_form_joins_its_case_only_with_bad_news(crew):
+def test_an_evacuation_form_joins_its_case_when_sure_and_good_news_needs_more(crew):
     evacuate(crew)
     path = reverse("crisis:declare", args=[crew.room.situation.territory.slug])
     typed = {"name": "Feraud", "phone": "0639980001", "address": "1 chemin de la Court", "stamp": initiatives.stamp()}
-    Client().post(path, typed | {"status": "left"})
+    Client().post(path, typed | {"status": "left", "address": "ailleurs"})
     assert mentions.catch_up() == 0 and find(crew, "Aimé").status == "to_warn"
     Case.objects.filter(key__startswith="self:").delete()
     Client().post(path, typed | {"status": "transport"})
     assert mentions.catch_up() == 1 and find(crew, "Aimé").status == "transport"
+    Case.objects.filter(key__startswith="self:").delete()
+    status.refresh([find(crew, "Aimé").pk])
+    Client().post(path, typed | {"status": "left"})
+    assert mentions.catch_up() == 1 and (find(crew, "Aimé").status, find(crew, "Aimé").source) == ("left", "self")
 
 
 def test_an_sms_from_a_shared_phone_asks_whom_it_is_about(crew, mayor, gateway):

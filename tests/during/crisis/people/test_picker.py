@@ -189,7 +189,7 @@ def test_the_third_of_three_is_not_accounted_for_until_they_arrive(crew, mayor, 
     arrive(mayor, ask(mayor, "ndiaye")[0], 2)
     after = tally(crew)
     assert (after.safe, after.total, after.open_people) == (2, before.total, before.open_people - 2)
-    assert after.people[status] == before.people[status] - 2 and "2 sur 3" in mayor.get(url(case)).text
+    assert after.people[status] == before.people[status] - 2 and "Autres (1)" in mayor.get(url(case)).text
     household, _stay = ask(mayor, "ndiaye")
     arrive(mayor, household, household.awaited)
     assert (find(crew, "Awa").status, tally(crew).safe, occupancies()) == ("arrived", 3, [3, 0])

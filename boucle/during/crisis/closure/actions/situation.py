@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.activation.actions import activations
 from boucle.commons.moderation.actions import close, reopen
 from boucle.commons.moderation.queries.situation import HandOver
-from boucle.during.cases.actions import crises
+from boucle.during.cases.actions import closing, crises
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.alerts.actions import outdated, publication
@@ -53,7 +53,7 @@ def close_situation(*, situation: Situation, user: User, choices: ClosingChoices
     )
     with occupants.follow_shelters(room):
         closed = close.close_situation(situation=situation, by=user, hand_over=with_matched_offers(situation, choices))
-    crises.leave_crisis(closed)
+    closing.leave_crisis(closed)
     notices_actions.archive_denials(situation=closed)
     retention.update_retention_holds()
     return closed

@@ -50,7 +50,7 @@ def list_call(*, message: Message, choice: int | str | None, **kwargs: Any) -> N
     if picked is not None and picked.kind == CaseKind.ADDRESS:
         _list_message(message, replace(UNNAMED, address=picked.address))
     elif picked is not None:
-        _list_message(message, replace(UNNAMED, address=picked.address or _get_place(message)), picked)
+        _list_message(message, replace(UNNAMED, address=_get_place(message)), picked)
     elif choice == NEW:
         _list_message(message, _describe(message, is_sender=_is_caller_concerned(message)), may_link=False)
     elif _asks_for_help(message) and (message.contact or _get_place(message)):
@@ -301,12 +301,17 @@ def _link_declarations() -> int:
     recent = Case.objects.filter(similar_to__phones__contains=F("phones"), key__startswith="self:", merged_into=None)
     recent = recent.filter(status_at__gt=clock.now() - LINK_WINDOW).exclude(phones="")
     count = 0
-    for row in recent.filter(Q(status__in=engine.EMERGENCIES) | Q(similar_to__status__in=engine.GRAVE))[:BATCH_SIZE]:
+    for row in recent.order_by("-pk")[:BATCH_SIZE]:
         sure = _find_sure(row)
-        if sure is not None and mentions.may_join_unchecked(row.status, sure.status):
+        if sure is not None and (mentions.may_join_unchecked(row.status, sure.status) or _has_every_detail(row, sure)):
             links.link(case=sure, other=row)
             count += 1
     return count
+
+
+def _has_every_detail(row: Case, listed: Case) -> bool:
+    """Good news is sure only with the phone, the name and the address."""
+    return bool(row.name and listed.name) and mentions.has_same_address(row.address, listed.address)
 
 
 def follow_address(*, moved: Signal, former: str, **kwargs: Any) -> None:

@@ -4,10 +4,12 @@ from dataclasses import dataclass
 from uuid import UUID, uuid5
 
 from django.db import transaction
+from django.utils.translation import gettext as _
 
 from boucle.during.cases import queries
 from boucle.during.cases.actions import links, listing, reports, sharing, status
 from boucle.during.cases.actions.reports import Report
+from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Declaration, Zone
@@ -17,11 +19,15 @@ from boucle.during.mutual_aid.matching.actions import workflow
 from boucle.during.mutual_aid.matching.identity import find_author_contact
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, ids
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import find_commune_in_address, is_within, match_containing
+
+RECORDS = (*lookalikes.LISTS, "stay")  # origins whose name and address are those of another record
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -64,6 +70,30 @@ def change_address(*, row: Case, address: str) -> None:
         _place_in_zone(row, zone)
     row.save(update_fields=["address", "zone", "instruction", "street", "number"])
     status.refresh([row.pk])
+
+
+@transaction.atomic
+def correct_case(*, case: Case, user: User, size: int, name: str | None = None, address: str | None = None) -> None:
+    """Correct who a case is. It cannot count fewer people than the registers have."""
+    rows = Case.objects.filter(queries.match_group(case))
+    if not rows.exclude(key__startswith="register:").exclude(key__startswith="stay:").update(size=size):
+        key = f"staff:{ids.uuid7()}"
+        row, _is_new = add_row(
+            situation=case.situation, draft=CaseDraft(kind=CaseKind.HOUSEHOLD, name="", size=size), key=key
+        )
+        Case.objects.filter(pk=row.pk).update(name=case.name)
+        links.link(case=case, other=row)
+    if name is not None:
+        identity = listing.describe(case.situation, name, [], "", "")
+        Case.objects.filter(pk=case.pk).update(name=identity["name"], name_key=identity["name_key"])
+    if address is not None and address != case.address:
+        change_address(row=case, address=address)
+    note = site_gettext("Corrected. Number of people: %(size)d.") % {"size": size}
+    saved = reports.record(case=case, report=Report(source=StatusSource.STAFF, user=user, details=note))
+    if saved.headcount > size:
+        raise NotAllowedError(_("More people than that are in a register. Correct it first."))
+    if not saved.similar_to_id:
+        links.propose_links(saved.situation, [saved])
 
 
 def find_commune(situation: Situation, address: str) -> Territory:

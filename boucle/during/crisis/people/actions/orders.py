@@ -167,16 +167,14 @@ def _build_shelter(room: Room, shelter: Shelter) -> Case:
 def order_return(*, zone: Zone) -> bool:
     """Lift a zone's order: its people are to be told that they may go home.
 
-    Those whom another zone holds, in any crisis, pass to that zone. Return whether there are any.
+    Those whom another zone holds, even in a closed crisis, pass to that zone. Return whether there are any.
     """
     situation, now, impact = zone.room.situation, clock.now(), Impact(zone)
     stays = queries.select_cases(situation).filter(instruction="", key__startswith="stay:").exclude(address="")
     from_zone = [each.pk for each in stays if impact.contains_address(each.address, situation.territory)]
     Case.objects.filter(pk__in=from_zone).update(zone=zone, instruction=Instruction.LEAVE)
     sharing.mark_ordered(situation=situation, case_ids=from_zone)
-    lists = [situation, *queries.select_overlapping(situation)]
-    others = [other for each in lists for other in addresses.select_evacuated_zones(each) if other != zone]
-    held = [_pass_cases(zone, other) for other in others]
+    held = [_pass_cases(zone, other) for other in addresses.select_orders_in_force(situation).exclude(pk=zone.pk)]
     with occupants.follow_shelters(zone.room):
         zone.cases.filter(continued_as=None).update(instruction=Instruction.RETURN)
     lapsed = Q(status=CaseStatus.REFUSES) | Q(status=CaseStatus.TRANSPORT, source=StatusSource.ORDER)

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.db.models import Q
 
 from boucle.during.cases import engine, events, queries
-from boucle.during.cases.actions import crises, links, listing, sharing, status
+from boucle.during.cases.actions import links, listing, sharing, status
 from boucle.during.cases.engine.standing import Stay
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
@@ -129,8 +129,6 @@ def _pass_on(situation: Situation, stays: list[Household]) -> int:
         return 0
     events.list_changing.send(Case, situation=home)
     sharing.share(situation=home, case_ids={stay.case.root_id for stay in stays if stay.case})
-    if situation.is_closed:
-        crises.leave_crisis(situation)
     record_stays(situation=home, stays=[stay for stay in stays if stay.case is None])
     return len(stays)
 

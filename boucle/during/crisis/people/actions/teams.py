@@ -18,9 +18,12 @@ from boucle.foundation.core.languages import site_gettext
 
 
 @transaction.atomic
-def send_team(*, case: Case, room: Room, user: User, title: str, to: str, read_request: Need | None = None) -> Signal:
-    """Give a task to the team or role `to`, and return its signal. Messages that were not read stay unread.
+def send_team(
+    *, case: Case, room: Room, user: User, title: str, to: str, read_request: Need | None = None, last_read: int = 0
+) -> Signal:
+    """Give a task to the team or role `to`, and return its signal.
 
+    `last_read` is the id of the newest message that the member's page showed: later ones stay unread.
     `read_request` is the request for help from whose page the team is sent. The team then gets its text.
     """
     rules.check_operate(room, user)
@@ -33,7 +36,7 @@ def send_team(*, case: Case, room: Room, user: User, title: str, to: str, read_r
     signal = asking or _create_signal(case, room, user)
     if not signal.place:
         Signal.objects.filter(pk=signal.pk).update(place=case.address)
-    signal.last_seen_message = 0
+    signal.last_seen_message = last_read
     triage.assign_task(signal=signal, user=user, title=title, to=to)
     return signal
 

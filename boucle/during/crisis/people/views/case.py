@@ -13,6 +13,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, reports
+from boucle.during.cases.engine.mentions import MESSAGE, REQUEST
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.people import channels, display, maps, timeline, work
@@ -52,7 +53,9 @@ def case_detail(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
 def get_case(ctx: RoomContext, pk: int) -> Case:
     """Return the case that this row is part of. A closed crisis still leads to those that it has passed on."""
     situation = ctx.room.situation
-    row = queries.select_known(situation).filter(pk=pk).first() or situation.held_cases.filter(continued_as=pk).first()
+    row = (
+        queries.select_findable(situation).filter(pk=pk).first() or situation.held_cases.filter(continued_as=pk).first()
+    )
     if row is None:
         raise Http404
     cases = queries.with_current(Case.objects.select_related("zone", "taken_by", "territory"), situation)
@@ -72,9 +75,14 @@ def _redirect_after(request: HttpRequest, ctx: RoomContext, case: Case, asked: s
     return redirect_to_next_call(request, ctx) if "calling" in request.GET else redirect("crisis:people", ctx.room.pk)
 
 
+def _says_who(row: Case) -> bool:
+    """A message without a name is in the history, and is unlinked from its signal's page."""
+    return bool(row.name) or row.origin not in (MESSAGE, REQUEST)
+
+
 def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
-    cases = queries.select_known(ctx.room.situation)
-    merged = list(cases.filter(merged_into=case))
+    cases, events = queries.select_known(ctx.room.situation), timeline.list_events(case)
+    merged = list(queries.with_current(case.merged.all(), ctx.room.situation))
     similar = list(cases.filter(Q(similar_to=case) | Q(pk=case.similar_to_id or 0), merged_into=None))
     access.log_access(situation=ctx.room.situation, cases=[case, *merged, *similar], user=ctx.user)
     usual, rare = display.list_buttons(case)
@@ -85,10 +93,11 @@ def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
             phones.format_for_display(each, ctx.room.situation.territory.country) for each in case.phones.splitlines()
         ],
         "remarks": list(dict.fromkeys(each.remarks for each in (case, *merged) if each.remarks)),
-        "members": list(map(display.Row, [case, *merged])),
+        "members": list(map(display.Row, [case, *(each for each in merged if _says_who(each))])),
         "similar": list(map(display.Row, similar)),
         "requests": channels.list_similar_requests(case),
-        "events": timeline.list_events(case),
+        "events": events,
+        "read": f"?read={max((each.message_id for each in events), default=0)}",
         "work": work.load_work(case),
         "map": maps.build_home_map(case),
         **channels.describe_calls(case),

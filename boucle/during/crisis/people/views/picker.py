@@ -21,7 +21,7 @@ from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.situations.models import Situation
 
 MAX_FIELDS, MAX_TYPED = 4, 200
-SAME_COPY = timedelta(hours=12)  # a device renews its copy every few minutes, and each entry lists every case
+SAME_COPY = timedelta(hours=12)  # a device renews its copy every minute, and each entry lists every case
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -1,19 +1,19 @@
-"""Say that a case is the same household as another, or follow some of its people apart."""
+"""Say who a case is: correct it, join it to another, or follow some of its people apart."""
 
 from typing import Any
 
-from django.http import HttpRequest, HttpResponseBase
+from django.http import Http404, HttpRequest, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from boucle.during.cases import queries
 from boucle.during.cases.actions.reports import Report
-from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.people.actions import access, splits
+from boucle.during.crisis.people.actions import access, new_cases, splits
 from boucle.during.crisis.people.display import Row
-from boucle.during.crisis.people.forms import SplitForm
+from boucle.during.crisis.people.forms import CorrectionForm, SplitForm
 from boucle.during.crisis.people.views.case import get_case
 from boucle.during.crisis.shelters.forms import SearchForm
 from boucle.during.crisis.views import get_room_context, render_room, room_view
@@ -30,7 +30,8 @@ def find_same(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
     ctx = get_room_context(request, number)
     case, search = get_case(ctx, pk), SearchForm(form_actions.get_post_data(request))
     query = search.cleaned_data["query"] if search.is_valid() else case.address or case.name
-    found = list(queries.search(ctx.room.situation, query).filter(queries.IS_NAMED).exclude(pk=case.pk)[:MAX_RESULTS])
+    linkable = queries.select_known(ctx.room.situation).filter(queries.IS_NAMED).exclude(pk=case.pk).values("pk")
+    found = list(queries.search(ctx.room.situation, query).filter(pk__in=linkable)[:MAX_RESULTS])
     access.log_access(situation=ctx.room.situation, cases=[case, *found], user=ctx.user)
     context = {"case": case, "own": Row(case), "search": search, "rows": list(map(Row, found))}
     return render_room(request, ctx, "crisis/people/same.html", context)
@@ -61,5 +62,28 @@ def split_case(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
         next_url=lambda rest: reverse("crisis:party", args=[number, rest.pk]),
         form_options={"members": list(members.values())},
         submit_label=_("Separate"),
+        cancel_url=url,
+    )
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def correct_case(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+    """Correct a household's name, address or number of people."""
+    ctx = get_room_context(request, number)
+    case = get_case(ctx, pk)
+    if case.kind in (CaseKind.ADDRESS, CaseKind.SITE):
+        raise Http404
+    access.log_access(situation=ctx.room.situation, cases=[case], user=ctx.user)
+    url = reverse("crisis:party", args=[number, case.pk])
+    return form_actions.form_page(
+        request,
+        CorrectionForm,
+        title=_("Correct this entry"),
+        lede=Row(case).heading,
+        save=lambda data: new_cases.correct_case(case=case, user=ctx.user, **data),
+        success=_("Your changes are saved."),
+        next_url=url,
+        form_options={"case": case},
         cancel_url=url,
     )

@@ -21,6 +21,7 @@ from boucle.during.crisis.team.queries import list_roles
 from boucle.during.crisis.views import build_page_context, get_room_context, room_view
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import params
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.tasks.models import Task
@@ -35,7 +36,10 @@ def send_team(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
 
     def save(data: dict[str, Any]) -> None:
         read_request = _find_read_request(request, case)
-        signal = teams.send_team(case=case, room=ctx.room, user=ctx.user, read_request=read_request, **data)
+        last_read = params.parse_int(request.GET.get("read"), 0)
+        signal = teams.send_team(
+            case=case, room=ctx.room, user=ctx.user, read_request=read_request, last_read=last_read, **data
+        )
         if not (signal.place or case.address):
             messages.warning(request, _("This task has no place. Add one to the signal: the team will be sent it."))
 

@@ -46,7 +46,7 @@ def end_with_news(
     false_alarms: Sequence[Case],
 ) -> Signal:
     """End a signal, and record how its people are. Those of whom there is no news stay open, in the member's hands."""
-    answers = [str(CaseStatus(report.status).label) for report in news.values()]
+    answers = [str(CaseStatus(report.status).label) if report.status else report.details for report in news.values()]
     answers += [each.get_status_display() for each in queries.select_cases(signal).filter(status__in=SETTLED)]
     if false_alarms:
         answers.append(site_gettext("False alarm."))
@@ -54,7 +54,7 @@ def end_with_news(
     for case in false_alarms:
         mentions.lift_alarm(rows=queries.select_rows(ended).filter(cases_queries.match_group(case)))
     for case, report in news.items():
-        reports.record(case=case, report=report)
+        reports.record(case=case, report=replace(report, details=f"{report.details} {outcome}".strip()))
     cases = queries.select_cases(ended)
     if cases and all(case.status in SETTLED for case in cases):
         _end_tasks(ended, user)

@@ -64,7 +64,7 @@ def act_on_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
         shown.append(handler(request, ctx, found, data) or found)
 
     is_done = form_actions.run_with_message(request, _("Your changes are saved."), do)
-    if not is_done and (data["outcome"] or data["to"]):
+    if not is_done and (data["do"] == "end" or data["to"]):
         return render_signal(request, ctx, signal, refused=data, status=form_actions.STATUS_CONFLICT)
     return redirect("crisis:signal", number, shown[-1].pk)
 

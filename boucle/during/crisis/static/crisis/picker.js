@@ -3,10 +3,10 @@
 "use strict";
 (() => {
   const MAX_OFFERS = 5, MIN_TYPED = 2;
-  const PAUSE = 200, SLOW = 1500, TIMEOUT = 15000; // milliseconds
+  const PAUSE = 200, SLOW = 1500, TIMEOUT = 15000, RENEW = 60000; // milliseconds
   const shown = new WeakMap(); // radio → its offer
   const filled = new Map(); // field → { typed, value }, to take back what a pick wrote in it
-  let timer = 0, turn = 0, copy = null;
+  let timer = 0, turn = 0, copy = null, copiedAt = null;
 
   const toOffer = ([id, name, aliases, address, phones, status, tone, seenAt, heads, awaited]) =>
     ({ id, name, aliases, address, phones, status, tone, seenAt, heads, awaited });
@@ -23,9 +23,10 @@
   }
 
   async function searchCopy(box, typed) {
-    if (!copy) {
-      const html = await (await caches.match(box.dataset.picker, { ignoreVary: true })).text();
-      copy = JSON.parse(new DOMParser().parseFromString(html, "text/html").querySelector("#offers").text).map(toOffer);
+    const saved = await caches.match(box.dataset.picker, { ignoreVary: true }), savedAt = saved.headers.get("X-Saved-At");
+    if (!copy || savedAt !== copiedAt) {
+      const page = new DOMParser().parseFromString(await saved.text(), "text/html");
+      [copy, copiedAt] = [JSON.parse(page.querySelector("#offers").text).map(toOffer), savedAt];
     }
     const queries = typed.map(caseMatching.parse);
     const scored = copy.map(offer => [caseMatching.countHits(queries, offer.name, offer.aliases, offer.address, offer.phones), offer]);
@@ -124,5 +125,8 @@
   for (const box of document.querySelectorAll("[data-picker]")) {
     box.querySelector("[type=search]")?.removeAttribute("hidden");
     search(box);
+    // The list changes all night, while a desk's page stays open.
+    const renewal = { user: document.querySelector("#outbox")?.dataset.user, refresh: [box.dataset.picker] };
+    setInterval(() => document.hidden || navigator.serviceWorker?.controller?.postMessage(renewal), RENEW);
   }
 })();

@@ -7,6 +7,7 @@ const PUBLIC = "boucle-public", PRIVATE = "boucle-own pages", ATTEMPTS = "boucle
 const SLOW = 4000, SLOW_WITHOUT_COPY = 20000, REFRESH_AFTER = 10 * 60 * 1000;
 // rarely, because each download is logged as an access to the plan's contacts
 const REFRESH_PLAN_AFTER = 12 * 3600 * 1000;
+const NAMES_COPY = /\/offers\/$/, REFRESH_NAMES_AFTER = 55 * 1000; // the picker asks each minute
 const PRIVATE_LIFETIME = 7 * 24 * 3600 * 1000; // a phone may be lost
 const MAX_PAGES = 60; // per cache
 const PLAN = /^\/plans\/[-\w]+\//, PLAN_COPY = /^\/plans\/[-\w]+\/offline\/(copy|lasting)\/$/;
@@ -184,13 +185,18 @@ async function switchUser(user) {
   await attempts.put("/attempt/user", new Response(user));
 }
 
+function getRefreshDelay(path) {
+  if (NAMES_COPY.test(path)) return REFRESH_NAMES_AFTER;
+  return PLAN_COPY.test(path) ? REFRESH_PLAN_AFTER : REFRESH_AFTER;
+}
+
 // Download the pages one at a time, so that a weak connection stays usable.
 async function refreshPages(paths, signal) {
   const queue = new Set(paths);
   for (const path of queue) {
     if (signal.aborted) return;
     const attempts = await caches.open(ATTEMPTS), last = await (await attempts.match(`/attempt${path}`))?.text();
-    const isRecent = Math.abs(Date.now() - last) < (PLAN_COPY.test(path) ? REFRESH_PLAN_AFTER : REFRESH_AFTER);
+    const isRecent = Math.abs(Date.now() - last) < getRefreshDelay(path);
     const html = isRecent ? "" : await download(path, signal, PRIVATE);
     if (!isRecent && !html) await attempts.put(`/attempt${path}`, new Response(Date.now()));
     for (const listed of /<meta name="offline" content="([^"]+)"/.exec(html)?.[1].split(" ") || []) queue.add(listed);
