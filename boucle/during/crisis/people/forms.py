@@ -284,7 +284,7 @@ class CorrectionForm(forms.Form):
     size = forms.IntegerField(label=gettext_lazy("Number of people"), min_value=1, max_value=MAX_PEOPLE)
 
     def __init__(self, *args: Any, case: Case, **options: Any) -> None:
-        initial = {"name": case.name, "address": case.address, "size": case.headcount}
-        super().__init__(*args, initial=initial, **options)
+        super().__init__(*args, **options)
+        self.initial = {"name": case.name, "address": case.address, "size": case.headcount}
         if case.origin in new_cases.RECORDS:  # its name and address are corrected in its own register
             del self.fields["name"], self.fields["address"]
