@@ -16,17 +16,10 @@ from django.apps import apps
 from django.db import models
 
 from boucle.standby.copies import tables
-from boucle.standby.journals import policies
+from boucle.standby.journals import former_rows, policies
 
 Row = dict[str, Any]  # by column attribute, such as "room_id"
 Key = tuple[str, Any]  # model label, primary key
-MOVED_MODELS = {
-    "watch.Party": "cases.Case",
-    "watch.StatusUpdate": "cases.StatusUpdate",
-    "watch.PartyAccess": "watch.CaseAccess",
-}
-DROPPED_COLUMNS = ("stay_id", "subscriber_id", "need_id")  # of those models
-DROPPED_CALL_COLUMNS = ("unanswered", "called_at", "called_by_id", "is_reached")  # the case's history has them too
 
 
 @dataclass
@@ -106,29 +99,9 @@ def _select_unmatched(live: sqlite3.Connection, model: tables.Model, schema: str
 def parse_change(stored: list[Any]) -> Change:
     """Parse a stored `[model label, old row, new row]`. Raise LookupError if the model or a column no longer exists."""
     label, old, new = stored[:3]  # a settled conflict also stores the site's row, as a fourth item
-    model = apps.get_model(MOVED_MODELS.get(label, label))
-    if label in MOVED_MODELS:
-        old, new = (row and _upgrade_row(label, row) for row in (old, new))
-    if label == "watch.AlertCall":
-        old, new = (row and _drop_columns(row, DROPPED_CALL_COLUMNS) for row in (old, new))
-    return Change(model, old and _parse_row(model, old), new and _parse_row(model, new))
-
-
-def _drop_columns(row: Row, names: tuple[str, ...]) -> Row:
-    return {name: value for name, value in row.items() if name not in names}
-
-
-def _upgrade_row(label: str, row: Row) -> Row:
-    """Read a row of the list of people as an earlier release wrote it. Its key still names its stay or subscriber."""
-    upgraded = {name.replace("party", "case"): value for name, value in _drop_columns(row, DROPPED_COLUMNS).items()}
-    if label == "watch.Party":
-        situations = apps.get_model("situations.Situation").objects.filter(pk=row["situation_id"])
-        upgraded["territory_id"] = situations.values_list("territory", flat=True).first()
-        upgraded |= {"lent": "", "distinct_ids": None, "split_from_id": None, "continued_as_id": None}
-        upgraded["visit_at"] = None
-    elif label == "watch.StatusUpdate":
-        upgraded["asks_visit"] = False
-    return upgraded
+    model = apps.get_model(former_rows.MOVED_MODELS.get(label, label))
+    old, new = (row and _parse_row(model, former_rows.upgrade(label, row)) for row in (old, new))
+    return Change(model, old, new)
 
 
 def _parse_row(model: Any, row: Row) -> Row:

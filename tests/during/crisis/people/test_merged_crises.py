@@ -195,3 +195,31 @@ def test_a_report_that_crossed_the_merge_follows_it(crew, twin, mayor):
     signal = rooms.signal(crew.room, "Bloqué dans la cave")
     assert merge.move_late_reports() and not merge.move_late_reports()
     assert "Bloqué dans la cave" in mayor.get(reverse("crisis:signal", args=[crew.room.pk, signal.pk])).text
+
+
+def test_a_journal_from_before_cases_is_still_handed_back(crew):
+    row = check_in(crew, "Famille Hamon", 6)
+    added = ("territory_id", "lent", "distinct_ids", "split_from_id", "continued_as_id", "visit_at")
+    party = changes.format_change(changes.Change(Case, None, changes.load_row(Case, row.pk)))[2]
+    party = {name: value for name, value in party.items() if name not in added} | {
+        "stay_id": None,
+        "subscriber_id": None,
+    }
+    update = {"id": 10**6, "party_id": 10**6, "status": "missing", "source": "staff", "at": clock.now().isoformat()}
+    update |= dict.fromkeys(("seen_at", "user_id", "counts", "need_id")) | {
+        "team": "",
+        "place": "",
+        "note": "",
+        "is_unanswered": False,
+    }
+    stay = changes.format_change(changes.Change(Household, None, changes.load_row(Household, row.stays.get().pk)))[2]
+    stay = {name: value for name, value in stay.items() if name not in ("case_id", "replaced_by_id")} | {
+        "similar_to_id": None
+    }
+    journal = [
+        ["watch.Party", None, party | {"id": 10**6, "key": "staff:1", "name": "Katell"}],
+        ["watch.StatusUpdate", None, update],
+        ["watch.Household", stay, stay | {"needs": "Un lit"}],
+    ]
+    hand_back(*map(changes.parse_change, journal))
+    assert (find(crew, "Katell").status, row.stays.get().needs) == ("missing", "Un lit")

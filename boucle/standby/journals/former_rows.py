@@ -1,0 +1,35 @@
+"""Read the rows that journals and conflicts of earlier releases hold, from before the list of people became cases."""
+
+from typing import Any
+
+from boucle.foundation.situations.models import Situation
+
+MOVED_MODELS = {
+    "watch.Party": "cases.Case",
+    "watch.StatusUpdate": "cases.StatusUpdate",
+    "watch.PartyAccess": "watch.CaseAccess",
+}
+# A case's key still names its stay or subscriber, and its history has the calls.
+DROPPED_COLUMNS = {
+    "watch.Party": ("stay_id", "subscriber_id"),
+    "watch.StatusUpdate": ("need_id",),
+    "watch.Household": ("similar_to_id",),
+    "watch.AlertCall": ("unanswered", "called_at", "called_by_id", "is_reached"),
+}
+ADDED_COLUMNS: dict[str, dict[str, Any]] = {
+    "watch.Party": {"lent": "", **dict.fromkeys(("distinct_ids", "split_from_id", "continued_as_id", "visit_at"))},
+    "watch.StatusUpdate": {"asks_visit": False},
+    "watch.Household": {"case_id": None, "replaced_by_id": None},
+    "watch.AlertCall": {"case_id": None, "due_since": None},
+    **{label: {"case_id": None} for label in ("watch.Message", "exchange.Need", "exchange.Callee")},
+}
+
+
+def upgrade(label: str, row: dict[str, Any]) -> dict[str, Any]:
+    kept = {name: value for name, value in row.items() if name not in DROPPED_COLUMNS.get(label, ())}
+    if label in MOVED_MODELS:
+        kept = {name.replace("party", "case"): value for name, value in kept.items()}
+    if label == "watch.Party":
+        crises = Situation.objects.filter(pk=row["situation_id"])
+        kept["territory_id"] = crises.values_list("territory", flat=True).first()
+    return ADDED_COLUMNS.get(label, {}) | kept
