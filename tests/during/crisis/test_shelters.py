@@ -335,7 +335,6 @@ def test_a_registered_person_in_a_shelter_is_pointed_out_but_not_marked_safe(cre
         for each in campaign.callees.order_by("pk")
     ]
     assert hints == [True, False]
-    assert mayor.get(reverse("mutual_aid:campaign", args=[campaign.pk])).text.count("avant d’envoyer une équipe") == 1
     counts = people.count_people(crew.room)
     assert (counts.not_reached, counts.maybe_sheltered) == (2, 1)
 

@@ -1,11 +1,10 @@
 """What was late or missed in a crisis or an exercise. Its debrief starts there."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 
-from django.db.models import Exists, OuterRef, QuerySet, Sum
-from django.db.models.functions import Greatest
+from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
@@ -74,10 +73,10 @@ def _iter_residents(room: Room) -> Iterator[Shortfall]:
     # `status`, unlike `current`, does not go back to "to warn" when good news grows old.
     unwarned = cases.filter(status=CaseStatus.TO_WARN).exclude(instruction=Instruction.RETURN)
 
-    if count := _count_people(cases.filter(status__in=cases_engine.EMERGENCIES)):
+    if count := _count_people(cases, cases_engine.EMERGENCIES):
         title = ngettext("%(count)d person missing or to rescue", "%(count)d people missing or to rescue", count)
         yield Shortfall(title % {"count": count}, _("not known to be safe"), url, is_danger=True)
-    if count := _count_people(unwarned.filter(cases_queries.IS_NAMED)):
+    if count := _count_people(unwarned.filter(cases_queries.IS_NAMED), (CaseStatus.TO_WARN,)):
         title = ngettext("%(count)d person to warn", "%(count)d people to warn", count)
         yield Shortfall(title % {"count": count}, _("no contact made"), url, is_danger=True)
     if count := unwarned.filter(cases_queries.IS_ADDRESS).count():
@@ -85,9 +84,11 @@ def _iter_residents(room: Room) -> Iterator[Shortfall]:
         yield Shortfall(title % {"count": count}, _("no contact made"), url, is_danger=True)
 
 
-def _count_people(cases: QuerySet[Case]) -> int:
-    """An address, whose occupants are not known, stands for one person."""
-    return int(cases.aggregate(count=Sum(Greatest("headcount", 1), default=0))["count"])
+def _count_people(cases: QuerySet[Case], statuses: Sequence[str]) -> int:
+    """A site is counted by head. An address, whose occupants are not known, stands for one person."""
+    rows = cases.filter(status__in=statuses).values_list("headcount", "status", "counts")
+    shares = (cases_engine.split_site(max(size, 1), status, counts) for size, status, counts in rows)
+    return sum(each[status] for each in shares for status in statuses)
 
 
 def _iter_silent_team(room: Room) -> Iterator[Shortfall]:

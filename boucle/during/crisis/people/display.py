@@ -68,6 +68,8 @@ class Row:
         if self.is_in_evacuated_shelter:
             return _("In a shelter to evacuate")
         case = self.case
+        if case.needs_visit and case.current == CaseStatus.TO_WARN and not case.is_evacuating:
+            return _("Visit needed")
         is_order = case.instruction and case.source in ("", StatusSource.ORDER)
         if case.current == CaseStatus.TO_WARN and (case.since or case.status_at) and not is_order:
             return _("News needed")
@@ -75,6 +77,8 @@ class Row:
 
     @property
     def age(self) -> str:
+        if self.case.status_at is None:
+            return ""
         return _("%(time)s ago") % {"time": timesince(self.case.status_at, clock.now(), depth=1)}
 
     @property

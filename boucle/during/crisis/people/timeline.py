@@ -13,6 +13,7 @@ from boucle.during.cases import queries
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Household, Message
+from boucle.during.crisis.people.display import get_label
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 
@@ -31,15 +32,19 @@ class Event:
 
 def list_events(case: Case) -> list[Event]:
     """Two crises of an earlier release each have the same update, which is shown once."""
-    events = [*map(_describe_update, queries.select_history(case)[:MAX_EVENTS]), *_iter_channels(case)]
+    events = [_describe_update(each, case) for each in queries.select_history(case)[:MAX_EVENTS]]
+    events += _iter_channels(case)
     events += _iter_parts(case)
     if case.zone and case.instruction:
         events.append(Event(case.zone.created_at, _("Order to evacuate"), case.zone.title))
     return sorted(dict.fromkeys(events), key=lambda event: event.at, reverse=True)[:MAX_EVENTS]
 
 
-def _describe_update(update: StatusUpdate) -> Event:
+def _describe_update(update: StatusUpdate, case: Case) -> Event:
     title = _("No answer") if update.is_unanswered else update.get_status_display()
+    lifted_at = case.zone.ended_at if case.zone else None
+    if update.status and lifted_at and update.at >= lifted_at:
+        title = get_label(update.status, case.instruction)
     if update.place:
         title = f"{title} ({update.place})".strip()
     counts = _("Left: %(left)s, arrived: %(arrived)s, missing: %(missing)s.") % update.counts if update.counts else ""

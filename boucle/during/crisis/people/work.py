@@ -2,6 +2,8 @@
 
 from dataclasses import dataclass
 
+from django.utils.translation import gettext as _
+
 from boucle.during.cases import engine, queries
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Household, Signal
@@ -15,7 +17,7 @@ from boucle.foundation.tasks.models import Task
 
 @dataclass(frozen=True)
 class Work:
-    next_step: str  # of a case in difficulty
+    next_step: str  # of a case in difficulty, or to visit
     tasks: list[Task]
     signals: list[Signal]
     needs: list[Need]
@@ -29,9 +31,15 @@ def load_work(case: Case) -> Work:
     is_about = queries.match_group(case, "case__")
     signals = Signal.objects.filter(queries.match_group(case, "messages__case__"))
     return Work(
-        next_step=str(NEXT_STEPS[case.status]) if case.status in engine.GRAVE else "",
+        next_step=_get_next_step(case),
         tasks=list(Task.objects.open().filter(signals__in=signals).distinct()),
         signals=list(signals.filter(queue.OPEN).distinct()),
         needs=list(select_open_needs().filter(is_about).select_related("contribution")),
         stays=list(Household.objects.filter(is_about, HAS_UNMET_NEEDS).select_related("shelter")),
     )
+
+
+def _get_next_step(case: Case) -> str:
+    if case.status in engine.GRAVE:
+        return str(NEXT_STEPS[case.status])
+    return _("Visit needed") if case.needs_visit else ""

@@ -6,15 +6,20 @@ from uuid import uuid4
 import pytest
 from django.urls import reverse
 
+from boucle.after.lessons.debrief import shortfalls
 from boucle.during.cases import queries
 from boucle.during.cases.actions import crises
 from boucle.during.cases.models import Case, Listing
 from boucle.during.crisis import actions
 from boucle.during.crisis.closure.actions import situation as closing
-from boucle.during.crisis.models import Shelter, Signal
+from boucle.during.crisis.models import AlertSubscriber, Shelter, Signal
 from boucle.during.crisis.open_items.queries import list_open_items
-from boucle.during.crisis.people.actions import orders
+from boucle.during.crisis.people.actions import mentions, orders
+from boucle.during.crisis.people.views import teams
+from boucle.during.crisis.signals.actions import dispatch
 from boucle.during.crisis.zones import actions as zones_actions
+from boucle.foundation.core import clock
+from boucle.foundation.tasks.models import Task
 from tests.during.crisis.people.test_evacuation import say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
 from tests.factories import situations
@@ -241,3 +246,57 @@ def test_a_household_is_corrected_but_not_below_its_registers(crew, mayor):
     mayor.post(url(find(crew, "Aimé"), "party_correct"), {"size": 3})
     assert (tally(crew).count("missing"), find(crew, "Aimé").headcount, find(crew, "Deux").pk) == (2, 3, hikers.pk)
     assert mayor.post(url(check_in(crew, "Hamon", 4), "party_correct"), {"size": 2}).status_code in (409, 422)
+
+
+def test_a_teams_answer_and_its_note_end_the_emergency(crew, mayor):
+    case = add(mayor, crew, "Marcel Caron", "transport", address="2 rue des Tilleuls")
+    mayor.post(url(case, "party_team"), {"title": "Aller le chercher", "to": "Voirie"})
+    task = Task.objects.get()
+    Task.objects.update(status="done", ended_at=clock.now())
+    task.refresh_from_db()
+    dispatch.ingest_rescue_outcome(task=task, user=None, note="RAS")
+    prefix = f"task{task.pk}case{case.pk}"
+    answer = {f"{prefix}-status": "left", f"{prefix}-seen_at": case.status_at.isoformat()}
+    teams.save_task_news(task=task, user=None, data=answer)
+    assert find(crew, "Caron").status == "left" and Signal.objects.get().ended_at
+    assert "RAS" in read_main(mayor.get(url(case))).get("region", "Tout ce que l’on sait").text
+
+
+def test_the_place_that_came_with_a_wrong_pick_goes_with_it(crew, mayor):
+    case = add(mayor, crew, "Thi Nguyen", address="2 rue des Tilleuls")
+    signal = call(mayor, crew, "Mon père est coincé sous un mur", case.pk)
+    assert signal.place == case.address
+    act(mayor, signal, do="disown", other=case.pk)
+    assert (Signal.objects.get().place, signal.messages.get().case.address) == ("", "")
+
+
+def test_those_in_a_shelter_pass_to_the_open_crisis_as_theirs_closes(crew, storm, mayor):
+    zone = evacuate(crew)
+    stay = check_in(crew, "Gérard Fournier", 2)
+    zones_actions.end_zone(zone=zone, user=crew.mayor)
+    close(crew)
+    assert list(queries.search(storm.room.situation, "fournier")) == [stay] and tally(storm).safe == 2
+
+
+def test_the_debrief_counts_a_sites_missing_people_by_head(crew, mayor):
+    evacuate(crew, "route de Grimaud")
+    mayor.post(url(find(crew, "Camping")), {"expected": 36, "left": 34, "arrived": 0, "missing": 2})
+    add(mayor, crew, "Petit", "missing", 2)
+    assert next(shortfalls._iter_residents(crew.room)).title.startswith("4 ")
+
+
+def test_a_team_is_sent_to_somebody_who_does_not_answer(crew, mayor):
+    orders.start_round(room=crew.room, user=crew.mayor)
+    say(mayor, find(crew, "Odile"), "unanswered")
+    to_do = read_main(mayor.get(url(find(crew, "Odile")))).get("region", "À faire")
+    assert to_do.get("listitem", "Visite").get("link", "Envoyer une équipe")
+
+
+def test_a_registered_subscriber_is_one_person(crew, mayor):
+    same = {"name": "Aimé Feraud", "address": "1 chemin de la Court", "destination": "+33639980001"}
+    dates = {"created_at": clock.now(), "confirmed_at": clock.now()}
+    AlertSubscriber.objects.create(
+        territory=crew.room.situation.territory, channel="sms", language="fr", **same, **dates
+    )
+    evacuate(crew)
+    assert (mentions.catch_up(), tally(crew).total, tally(crew).rows["similar"]) == (1, 304, 0)

@@ -7,8 +7,9 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.during.cases import queries
-from boucle.during.cases.actions import status
+from boucle.during.cases.actions import reports, status
 from boucle.during.cases.engine import mentions as rules
+from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import DoorTeam, Message, Signal, Transfer
@@ -289,3 +290,13 @@ def test_somebody_who_phones_is_fetched_and_checks_in_is_one_case_ended_once(cre
     mayor.post(reverse("crisis:shelter", args=[crew.room.pk, shelter.pk]), arrival)
     assert not Signal.objects.filter(ended_at=None).exists() and not Task.objects.open().exists()
     assert tally(crew).people == {"arrived": 1} and count_urgent(crew) == 0
+
+
+def test_an_urgent_request_ends_when_a_member_confirms_what_a_team_found(crew, mayor):
+    ask(crew.room.situation.territory, text="Au secours, l’eau monte", name="Ana Roy", address="7 rue Haute")
+    mentions.catch_up()
+    case = find(crew, "Ana Roy")
+    reports.record(case=case, report=reports.Report(source=StatusSource.DOOR, status="left", seen_at=case.status_at))
+    assert count_urgent(crew) == 1
+    say(mayor, find(crew, "Ana Roy"), "left")
+    assert count_urgent(crew) == 0 and not Need.objects.get().is_open

@@ -16,7 +16,7 @@ from boucle.during.crisis.closure import queries
 from boucle.during.crisis.closure.actions import retention
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.people.actions import occupants
+from boucle.during.crisis.people.actions import occupants, stays
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.transfers import actions as transfers_actions
 from boucle.during.crisis.verification.notices import actions as notices_actions
@@ -54,6 +54,7 @@ def close_situation(*, situation: Situation, user: User, choices: ClosingChoices
     with occupants.follow_shelters(room):
         closed = close.close_situation(situation=situation, by=user, hand_over=with_matched_offers(situation, choices))
     closing.leave_crisis(closed)
+    stays.pass_on_occupants()
     notices_actions.archive_denials(situation=closed)
     retention.update_retention_holds()
     return closed

@@ -51,6 +51,8 @@ def list_call(*, message: Message, choice: int | str | None, **kwargs: Any) -> N
         _list_message(message, replace(UNNAMED, address=picked.address))
     elif picked is not None:
         _list_message(message, replace(UNNAMED, address=_get_place(message)), picked)
+        unplaced = Signal.objects.filter(pk=message.signal_id, place="", lat=None)
+        unplaced.update(place=picked.address, lat=picked.lat, lon=picked.lon)
     elif choice == NEW:
         _list_message(message, _describe(message, is_sender=_is_caller_concerned(message)), may_link=False)
     elif _asks_for_help(message) and (message.contact or _get_place(message)):
@@ -103,7 +105,7 @@ def catch_up() -> int:
         _catch_up_message(message)
     for need in requests:
         _catch_up_request(need)
-    return len(messages) + len(requests) + _link_declarations()
+    return len(messages) + len(requests) + _link_declarations() + _link_subscribers()
 
 
 def _select_alarms() -> QuerySet[Message]:
@@ -307,6 +309,17 @@ def _link_declarations() -> int:
             links.link(case=sure, other=row)
             count += 1
     return count
+
+
+def _link_subscribers() -> int:
+    """Somebody who is in the register and subscribes, with one name, one phone and one address, is one person."""
+    is_alike = Q(similar_to__name_key=F("name_key"), similar_to__phones__contains=F("phones"))
+    rows = Case.objects.filter(is_alike, key__startswith="subscriber:", situation__closed_at=None).exclude(phones="")
+    pairs = [(row, row.similar_to) for row in rows.select_related("similar_to") if row.similar_to]
+    sure = [(row, listed) for row, listed in pairs if listed.contact_id and _has_every_detail(row, listed)]
+    for row, listed in sure[:BATCH_SIZE]:
+        links.link(case=listed, other=row)
+    return len(sure[:BATCH_SIZE])
 
 
 def _has_every_detail(row: Case, listed: Case) -> bool:

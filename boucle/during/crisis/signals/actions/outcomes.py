@@ -12,17 +12,18 @@ from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.actions import mentions, reports
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseStatus, StatusSource
-from boucle.during.cases.models import Case
+from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis import actions
 from boucle.during.crisis.enums import MessageCategory, Origin
 from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.signals import queries, queue
-from boucle.during.crisis.signals.actions import triage
+from boucle.during.crisis.signals.actions import attention, triage
 from boucle.during.crisis.signals.locks import lock_signal
 from boucle.during.crisis.team.actions import tasks
 from boucle.during.mutual_aid import actions as mutual_aid_actions
 from boucle.during.mutual_aid.enums import Stage
 from boucle.during.mutual_aid.matching.actions import workflow
+from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.needs import URGENT_SNOOZE, select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -58,15 +59,25 @@ def end_with_news(
     cases = queries.select_cases(ended)
     if cases and all(case.status in SETTLED for case in cases):
         _end_tasks(ended, user)
+    for case in cases.filter(status__in=SETTLED):
+        _settle(case, user, queue.URGENT)
     cases.filter(status__in=engine.EMERGENCIES).update(taken_by=user, taken_until=clock.now() + URGENT_SNOOZE)
     return ended
 
 
 @transaction.atomic
 def disown(*, signal: Signal, user: User, case_id: int | None) -> None:
-    """Record that a signal is not about this case, but about somebody who is not identified yet."""
-    rows = queries.select_rows(lock_signal(signal, user)).filter(mentions.IS_MENTION)
-    for pk in list(rows.filter(Q(pk=case_id) | Q(merged_into=case_id or 0)).values_list("pk", flat=True)):
+    """Record that a signal is not about this case, but about somebody who is not identified yet.
+
+    A place that it only had from that case goes too.
+    """
+    locked = lock_signal(signal, user)
+    rows = queries.select_rows(locked).filter(mentions.IS_MENTION)
+    ids = list(rows.filter(Q(pk=case_id) | Q(merged_into=case_id or 0)).values_list("pk", flat=True))
+    is_borrowed = Case.objects.filter(pk=case_id or 0, address=locked.place).exclude(pk__in=ids).exists()
+    if ids and is_borrowed and not locked.messages.exclude(place="").exists():
+        Signal.objects.filter(pk=locked.pk).update(place="", lat=None, lon=None)
+    for pk in ids:
         mentions.disown(row=Case.objects.get(pk=pk))
 
 
@@ -77,7 +88,16 @@ def record_task_news(*, task: Task, news: Mapping[Case, Report]) -> None:
         has_unread = Message.objects.filter(cases_queries.match_group(case, "case__"), is_unread=True, is_urgent=True)
         saved = reports.record(case=case, report=replace(report, seen_at=None) if has_unread.exists() else report)
         if saved.status == report.status:
+            _read_own_notes(task)
             _settle(saved, report.user, ASKS_FOR_HELP | Q(tasks=task))
+
+
+def _read_own_notes(task: Task) -> None:
+    """A team's note waits for staff because "done" may mean that nobody was found. Its answers say otherwise."""
+    for signal in task.signals.all():
+        if not queries.select_cases(signal).exclude(status__in=SETTLED).exists():
+            signal.messages.filter(external_id__startswith="task:", is_urgent=False).update(is_unread=False)
+            attention.recompute_unread_since(signal)
 
 
 def follow_report(*, case: Case, former_status: str, report: Report, **kwargs: Any) -> None:
@@ -89,6 +109,8 @@ def follow_report(*, case: Case, former_status: str, report: Report, **kwargs: A
     is_newly_cared_for = case.status in TAKEN_CARE_OF and case.status != former_status
     if former_status in engine.GRAVE or is_newly_cared_for or is_check_in:
         _settle(case, report.user, ASKS_FOR_HELP)
+    elif report.seen_at is not None:  # a team had ended the emergency, and a member now confirms it
+        _settle(case, report.user, queue.URGENT)
 
 
 def _settle(case: Case, user: User | None, concerned: Q) -> None:
@@ -121,6 +143,13 @@ def _end_tasks(signal: Signal, user: User | None) -> None:
 def _close_requests(case: Case, user: User) -> None:
     """Only an emergency that staff have read ends: somebody who is safe may still need what they asked for."""
     urgent = select_open_needs().filter(cases_queries.match_group(case, "case__"), urgent_since__isnull=False)
-    for need in urgent.filter(attention_at=None):
+    for need in filter(_was_read, urgent.select_related("contribution")):
         mutual_aid_actions.lower_urgency(need=need, user=user)
         workflow.close_need(need, Stage.MET, user=user)
+
+
+def _was_read(need: Need) -> bool:
+    """A case's page shows its request's text, and its alarm ends only once seen. Later words must be read apart."""
+    alarms = StatusUpdate.objects.filter(case=need.case_id or 0, status__in=engine.EMERGENCIES)
+    has_only_its_text = need.danger_text.strip() in need.contribution.text
+    return need.attention_at is None or (has_only_its_text and alarms.filter(at__gte=need.urgent_since).exists())

@@ -91,6 +91,8 @@ def _end(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> 
 
 def _disown(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> None:
     outcomes.disown(signal=signal, user=ctx.user, case_id=data["other"])
+    if Signal.objects.filter(pk=signal.pk, place="").exists():
+        messages.warning(request, _("This signal has no place. Ask the caller where it is, and add it."))
 
 
 def _merge(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> Signal:
