@@ -109,11 +109,12 @@ def _advance(pending: PendingErasure) -> int:
         territories_actions.bump_revision(territory_id=pending.territory_id)
         log_access(territory=pending.territory, user=pending.user, operation=Operation.ERASE, count=len(ready))
     pending.keys = [key for key in pending.keys if key in holds]
-    if pending.keys:
-        pending.save(update_fields=["keys"])
-    else:
+    if not pending.keys:
         pending.delete()
-    return len(ready)
+        return len(ready)
+    pending.save(update_fields=["keys"])
+    # Erasing one record may release another, as a caller's message does their entry on the list of people.
+    return len(ready) + _advance(pending) if ready else 0
 
 
 def _erase(keys: Sequence[str], terms: engine.Terms) -> None:
