@@ -21,13 +21,12 @@ class CrisisConfig(AppConfig):
         from boucle.during.crisis.log import receivers
         from boucle.during.crisis.resources import uses
         from boucle.during.crisis.signals import injects
-        from boucle.during.crisis.signals.actions import dispatch, sms
-        from boucle.during.crisis.team.actions import evidence, tasks
+        from boucle.during.crisis.signals.actions import sms
+        from boucle.during.crisis.team.actions import evidence
         from boucle.during.mutual_aid import events
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.situations.events import action_recorded
         from boucle.foundation.sms.events import unsolicited_received
-        from boucle.foundation.tasks.events import danger_noted, task_changed
 
         registry.register_kind(_build_observation_kind())
         USE_FINDERS.append(uses.list_uses)
@@ -36,13 +35,9 @@ class CrisisConfig(AppConfig):
         inject_played.connect(injects.ingest_inject)
         events.danger_reported.connect(receivers.log_danger)
         events.everybody_called.connect(evidence.add_calls_evidence)
-        danger_noted.connect(dispatch.ingest_task_note)
-        task_changed.connect(dispatch.ingest_rescue_outcome)
         unsolicited_received.connect(sms.ingest_sms)
-        task_changed.connect(receivers.log_task_step)
-        task_changed.connect(tasks.cancel_unsent_if_refused)
-        task_changed.connect(tasks.notify_reopening)
         action_recorded.connect(receivers.log_action)
+        _connect_tasks()
         _connect_subjects()
         _register_overview_updates()
         _register_people()
@@ -55,6 +50,19 @@ class CrisisConfig(AppConfig):
         _register_source_tasks()
         _register_escalation_tasks()
         _register_alert_sending()
+
+
+def _connect_tasks() -> None:
+    from boucle.during.crisis.log import receivers
+    from boucle.during.crisis.signals.actions import dispatch
+    from boucle.during.crisis.team.actions import tasks
+    from boucle.foundation.tasks.events import danger_noted, task_changed
+
+    danger_noted.connect(dispatch.ingest_task_note)
+    task_changed.connect(dispatch.ingest_rescue_outcome)
+    task_changed.connect(receivers.log_task_step)
+    task_changed.connect(tasks.cancel_unsent_if_refused)
+    task_changed.connect(tasks.notify_reopening)
 
 
 def _connect_subjects() -> None:
