@@ -74,9 +74,13 @@ def select_known(situation: Situation) -> QuerySet[Case]:
 
 
 def select_findable(situation: Situation) -> QuerySet[Case]:
-    """Select what a relative may be told: also a closed crisis's casualties, and those found since it closed."""
-    is_lasting = IS_NAMED & (Q(status__in=engine.CASUALTIES) | Q(status_at__gt=F("situation__closed_at")))
-    earlier = Case.objects.filter(_match_left_open(situation, is_lasting)).values("pk")
+    """Select what a relative may be told: also the people of a crisis that closed during this one.
+
+    Of an earlier crisis, only the casualties and those found since it closed are still news.
+    """
+    is_news = Q(status__in=engine.CASUALTIES) | Q(status_at__gt=F("situation__closed_at"))
+    is_news |= Q(situation__closed_at__gte=situation.activated_at)
+    earlier = Case.objects.filter(_match_left_open(situation, IS_NAMED & is_news)).values("pk")
     return with_current(Case.objects.filter(_match_known(situation) | Q(pk__in=earlier)), situation)
 
 

@@ -22,7 +22,7 @@ class MutualAidConfig(AppConfig):
         from boucle.during.mutual_aid.board import facts
         from boucle.during.mutual_aid.board import queries as board_queries
         from boucle.during.mutual_aid.calls import actions as calls_actions
-        from boucle.during.mutual_aid.calls import in_crisis
+        from boucle.during.mutual_aid.calls.in_crisis import actions as in_crisis
         from boucle.during.mutual_aid.matching.actions import erasure, notifications, periodic, sms_replies, withdrawal
         from boucle.during.mutual_aid.register import exposure
         from boucle.foundation.core import recompute_registry

@@ -24,7 +24,7 @@ from boucle.before.town.records import types
 from boucle.during.cases.actions import status as cases_status
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Household, LogEntry, Message, PublicAlert, SituationReport, Strike
-from boucle.during.mutual_aid.calls import in_crisis
+from boucle.during.mutual_aid.calls.in_crisis import actions as in_crisis
 from boucle.during.mutual_aid.models import Callee, Match, Need
 from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, select_callees
 from boucle.foundation.lifecycle.models import Contribution, Delivery

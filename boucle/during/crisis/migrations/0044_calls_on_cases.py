@@ -11,7 +11,7 @@ def fill(apps, schema_editor):
     sent_at = select("watch.PublicAlert").filter(pk=OuterRef("alert")).values("sent_at")
     select("watch.AlertCall").filter(is_reached=False).update(due_since=Subquery(sent_at))
     # An ended campaign keeps its outcomes. `follow_crises` hands the others back, with what their case lacks.
-    is_worrying = Q(outcome__in=("visit", "emergency")) | Q(unanswered__gt=0)
+    is_worrying = Q(outcome__in=("again", "visit", "emergency")) | Q(unanswered__gt=0)
     is_over = Q(campaign__ended_at__isnull=False) | Q(case__situation__closed_at__isnull=False)
     callees = select("exchange.Callee").exclude(case__status__in=("help", "missing", "transport"))
     callees.filter(is_worrying | is_over).update(case=None)

@@ -15,7 +15,7 @@ from boucle.during.cases.engine.visits import MAX_UNANSWERED, VISIT_DELAY
 from boucle.during.cases.enums import StatusSource
 from boucle.during.mutual_aid import events
 from boucle.during.mutual_aid.actions import flag_callee_as_urgent
-from boucle.during.mutual_aid.calls import in_crisis
+from boucle.during.mutual_aid.calls.in_crisis import actions as in_crisis
 from boucle.during.mutual_aid.enums import OUTCOMES_TO_CALL, SAFE_OUTCOMES, Outcome
 from boucle.during.mutual_aid.models import CallAttempt, Callee, Campaign, RegisteredPerson
 from boucle.during.mutual_aid.queries.callees import (

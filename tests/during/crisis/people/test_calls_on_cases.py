@@ -9,7 +9,7 @@ from boucle.during.crisis import actions
 from boucle.during.crisis.open_items.queries import list_open_items, list_unattended
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.mutual_aid.calls import actions as calls_actions
-from boucle.during.mutual_aid.calls import in_crisis
+from boucle.during.mutual_aid.calls.in_crisis import actions as in_crisis
 from boucle.during.mutual_aid.models import Callee, Campaign, RegisteredPerson
 from boucle.foundation.core import clock
 from tests.during.crisis.people.test_evacuation import say

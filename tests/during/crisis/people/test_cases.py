@@ -207,6 +207,8 @@ def test_the_next_crisis_finds_the_missing_and_the_injured_of_a_closed_one(crew,
     missing, _injured = add(mayor, crew, "Eva Keller", "missing"), add(mayor, crew, "Tom Keller", "hospital")
     add(mayor, crew, "Zoé Keller", "well")
     close(crew)
+    assert queries.search(storm.room.situation, "keller").count() == 3
+    storm.room.situation.activated_at = clock.now()
     assert [each.name for each in queries.search(storm.room.situation, "keller")] == ["Eva Keller", "Tom Keller"]
     call(mayor, storm, "Elle a été vue au pont", missing.pk)
     assert (find(storm, "Eva").pk, tally(storm).total, tally(crew).total, tally(crew).count("missing")) == (

@@ -1,4 +1,4 @@
-"""Welfare calls to the people whom a crisis follows. Their case is then the only record of how they are.
+"""Record a crisis's welfare calls on cases, which are then the only record of how people are.
 
 A callee's state moves to the case when a crisis lists the person, and back when the crisis or the campaign ends.
 """
@@ -71,6 +71,8 @@ def hand_to_cases(callees: QuerySet[Callee]) -> int:
 
 def _add_worries(callee: Callee, case: Case) -> None:
     """Add what the case does not know yet. Good news stays behind, because a crisis asks again."""
+    status.refresh([case.pk])  # an upgrade from the first releases stored a number of tries without their history
+    case.refresh_from_db()
     last_at = callee.attempts.order_by("-at").values_list("at", flat=True).first() or callee.due_at
     known: dict[str, Any] = {"case": case, "source": StatusSource.CALL, "at": last_at}
     updates = [StatusUpdate(is_unanswered=True, **known) for _call in range(callee.unanswered - case.unanswered)]
@@ -78,6 +80,8 @@ def _add_worries(callee: Callee, case: Case) -> None:
         updates.append(StatusUpdate(status=CaseStatus.HELP, note=callee.heard, **known | {"at": clock.now()}))
     elif callee.outcome == Outcome.VISIT and callee.phones:
         updates.append(StatusUpdate(asks_visit=True, note=callee.heard, **known))
+    elif callee.outcome == Outcome.AGAIN and not callee.unanswered and case.status_at is None:
+        updates.append(StatusUpdate(status=CaseStatus.TO_WARN, **known))  # they asked to be called back
     elif not callee.phones and case.status_at is None:
         Case.objects.filter(pk=case.pk, since=None).update(since=callee.due_at)
     status.add_updates(updates)
@@ -145,6 +149,6 @@ def follow_report(*, case: Case, report: reports.Report, **kwargs: Any) -> None:
 def _announce_if_all_called(campaigns: QuerySet[Campaign]) -> None:
     is_unchecked = Q(case__source__in=(*engine.SELF_DECLARED, StatusSource.ORDER), case__tried_at=None)
     untried = Callee.objects.filter(queries.IS_UNTRIED | is_unchecked | Q(case=None), campaign__in=campaigns)
-    in_crisis = campaigns.filter(situation__isnull=False, situation__closed_at=None)
-    for campaign in in_crisis.exclude(pk__in=untried.values("campaign")):
+    running = campaigns.filter(situation__isnull=False, situation__closed_at=None)
+    for campaign in running.exclude(pk__in=untried.values("campaign")):
         events.everybody_called.send(sender=None, campaign=campaign)

@@ -1,0 +1,1 @@
+"""Welfare calls to the people whom a crisis follows."""
