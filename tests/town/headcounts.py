@@ -6,7 +6,6 @@ from django.urls import reverse
 from lxml import html
 
 from boucle.during.cases import engine, queries, tally
-from boucle.during.cases.models import Case
 from tests.town.night import Night
 from tests.town.world import Household
 
@@ -22,12 +21,11 @@ def check_found(night: Night, household: Household) -> None:
 
 def check_safe(night: Night) -> None:
     """Nobody counts as safe unless the latest news says so, and is newer than their order."""
-    doubtful = _list_doubtful()
     for crisis in night.crises:
         cases = list(queries.select_cases(crisis).filter(queries.IS_NAMED))
         for case in cases:
             household = night.owners[case.pk]
-            if case.current in engine.SAFE and case.pk not in doubtful:
+            if case.current in engine.SAFE and case.pk not in night.doubtful:
                 assert night.truths[household].may_be_safe, f"{household.name} (no. {case}) is wrongly safe."
         heard = {night.owners[case.pk] for case in cases if case.current in engine.SAFE or case.counts}
         limit, safe = sum(each.size for each in heard), tally.count_cases(crisis).safe
@@ -36,19 +34,14 @@ def check_safe(night: Night) -> None:
 
 def check_counted_once(night: Night) -> None:
     """Nobody counts twice without a visible doubt, and nobody leaves a list by themselves."""
-    doubtful = _list_doubtful()
     for crisis in night.crises:
         by_household = defaultdict(list)
         for row in queries.select_all(crisis).filter(queries.IS_NAMED):
             assert night.owners[row.pk] == night.owners[row.root_id], f"No. {row} is linked to another household."
             by_household[night.owners[row.pk]] += [row.pk] * (row.merged_into_id is None)
         for household, ids in by_household.items():
-            unquestioned = set(ids) - doubtful
+            unquestioned = set(ids) - night.doubtful
             assert len(unquestioned) < 2, f"{household.name} counts twice in {crisis}: no. {sorted(ids)}."
         gone = night.listed.get(crisis.pk, set()) - set(by_household)
         assert not gone, f"{[each.name for each in gone]} left the list of {crisis}."
         night.listed[crisis.pk] = set(by_household)
-
-
-def _list_doubtful() -> set[int]:
-    return {pk for pair in Case.objects.exclude(similar_to=None).values_list("pk", "similar_to") for pk in pair}

@@ -42,6 +42,7 @@ class Night:
     owners: dict[int, Household] = field(default_factory=dict)  # by the id of a case's row
     listed: dict[int, set[Household]] = field(default_factory=dict)  # by crisis, at the last check
     evacuated: set[tuple[Territory, str]] = field(default_factory=set)  # commune and street
+    doubtful: set[int] = field(default_factory=set)  # the rows of an unanswered question
     shelter: Shelter | None = None
 
     def get_secretary(self, crisis: Situation):
@@ -61,8 +62,11 @@ class Night:
 
     def attribute_rows(self, actor: Household | None) -> None:
         """A new row is that of whoever has just acted, or else of those who live at its address."""
-        for row in Case.objects.filter(queries.IS_NAMED).exclude(pk__in=self.owners):
-            self.owners[row.pk] = actor or self._find_residents(row)
+        rows = list(Case.objects.filter(queries.IS_NAMED, continued_as=None))
+        self.doubtful = {pk for row in rows if row.similar_to_id for pk in (row.pk, row.similar_to_id)}
+        for row in rows:
+            if row.pk not in self.owners:
+                self.owners[row.pk] = actor or self._find_residents(row)
 
     def _find_residents(self, row: Case) -> Household:
         neighbours = (each for each in self.households if each.commune == row.territory)
