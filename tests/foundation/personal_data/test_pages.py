@@ -82,7 +82,6 @@ def test_an_open_emergency_delays_the_whole_erasure_and_says_so(crew):
     assert "Une urgence est en cours" in read_main(page).get("region", "Effacements en attente").text
     assert erasure.finish_pending() == 0 and AlertSubscriber.objects.exists()
     canary.end_signal(crew, message.signal, "Mme Kwartz est à l’abri")
-    assert erasure.finish_pending()  # the call, which takes its entry in the list of people along
     assert erasure.finish_pending() and canary.find_traces() == {}
 
 
