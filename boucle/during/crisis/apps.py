@@ -171,7 +171,7 @@ def _connect_stays() -> None:
     events.case_picked.connect(identity.apply_pick)
     cases_events.linking.connect(identity.merge_stays)
     cases_events.separated.connect(identity.restore_stays)
-    post_save.connect(stays.tell_new_room, sender=Room)
+    post_save.connect(stays.pass_occupants_to_new_room, sender=Room)
     register_periodic(PeriodicTask("shelters of closed crises", MINUTE_SECONDS, stays.pass_on_occupants))
 
 

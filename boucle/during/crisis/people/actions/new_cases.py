@@ -59,7 +59,7 @@ def add_row(*, situation: Situation, draft: CaseDraft, key: str, place: Territor
     new.territory = place or find_commune(situation, draft.address)
     [case] = listing.add_cases(situation=situation, drafts=[new])
     if case is new:
-        _tell_other_crises(case, is_self_declared=case.origin == "self")
+        _share_with_other_crises(case, is_self_declared=case.origin == "self")
     return case, case is new
 
 
@@ -100,7 +100,7 @@ def find_commune(situation: Situation, address: str) -> Territory:
     return find_commune_in_address(address, inside=situation.territory) or situation.territory
 
 
-def _tell_other_crises(case: Case, *, is_self_declared: bool) -> None:
+def _share_with_other_crises(case: Case, *, is_self_declared: bool) -> None:
     """List a new case in each crisis that evacuates its address. Residents choose no crisis: tell those that may."""
     others = queries.select_overlapping(case.situation).filter(match_containing(case.territory_id))
     for other in others.order_by("pk"):

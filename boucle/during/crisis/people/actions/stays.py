@@ -107,7 +107,7 @@ def close_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
     status.add_updates([StatusUpdate(case=case, seen_at=case.status_at, **closed) for case in cases])
 
 
-def tell_new_room(*, created: bool, raw: bool = False, **kwargs: Any) -> None:
+def pass_occupants_to_new_room(*, created: bool, raw: bool = False, **kwargs: Any) -> None:
     if created and not raw:
         pass_on_occupants()
 
