@@ -166,9 +166,9 @@ declare_impersonal(
     MunicipalOrder="reference commune",
     Shelter="name address link_key",
     Reader="function",
-    PublicAlert="category event responses texts circle centre polygon streets exclusions override_reason",
+    PublicAlert="category event responses texts circle centre polygon streets exclusions override_reason proposal",
     AlertSubscriber="language",
-    Zone="title streets geometry",
+    Zone="title streets geometry hazard",
     DoorTeam="streets link_key",
     CaseAccess="team case_ids",
 )

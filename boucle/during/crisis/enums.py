@@ -84,7 +84,11 @@ class ZoneKind(models.TextChoices):
     ROAD = "road", _("closed road")
     FLOOD = "flood", _("flooded zone")
     EVACUATED = "evacuated", _("evacuated zone")
+    CONFINED = "confined", _("shelter-in-place zone")
     OUTAGE = "outage", _("service down")
+
+
+ORDER_KINDS = (ZoneKind.EVACUATED, ZoneKind.CONFINED)  # the zones that are orders to residents, gravest first
 
 
 class OrderKind(models.TextChoices):

@@ -6,6 +6,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.during.crisis.enums import OrderKind
 from boucle.during.crisis.models.room import Room
+from boucle.during.crisis.models.zones import Zone
 
 
 class MunicipalOrder(models.Model):
@@ -24,6 +25,7 @@ class MunicipalOrder(models.Model):
     signatory = models.CharField(max_length=200)
     ends_at = models.DateTimeField(null=True, blank=True)  # None: until it is repealed
     repeals = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="repealed_by")
+    zone = models.ForeignKey(Zone, models.SET_NULL, null=True, blank=True, related_name="municipal_orders")
     issued_by = models.ForeignKey(settings.AUTH_USER_MODEL, models.PROTECT, related_name="+")
     issued_at = models.DateTimeField()
 

@@ -14,6 +14,7 @@ from boucle.during.crisis.enums import (
     CapUrgency,
 )
 from boucle.during.crisis.models.room import Room
+from boucle.during.crisis.models.zones import Zone
 from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.models import Territory
@@ -98,6 +99,9 @@ class PublicAlert(models.Model):
     status = models.CharField(max_length=8, choices=CapStatus.choices)
     type = models.CharField(max_length=6, choices=CapMessageType.choices, default=CapMessageType.ALERT)
     follows = models.ForeignKey("self", models.PROTECT, null=True, blank=True, related_name="followed_by")
+    zone = models.ForeignKey(Zone, models.SET_NULL, null=True, blank=True, related_name="alerts")  # its order
+    # Of a draft: the order that approving it gives or widens. See `orders.drafts.OrderDraft`.
+    proposal = models.JSONField(null=True, blank=True)
     category = models.CharField(max_length=9, default="Safety")
     event = models.CharField(max_length=120)
     urgency = models.CharField(max_length=9, choices=CapUrgency.choices, default=CapUrgency.UNKNOWN)

@@ -1,15 +1,20 @@
-"""Closed roads, flooded or evacuated zones, and services that are down."""
+"""Orders to residents, closed roads, flooded zones, and services that are down."""
 
 from django.db import models
 
 from boucle.before.dominos.models import Service
-from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.enums import ORDER_KINDS, ZoneKind
 from boucle.during.crisis.models.room import Room
+from boucle.during.crisis.models.shelters import Shelter
 from boucle.during.crisis.models.signals import Notice
 
 
 class Zone(models.Model):
-    """A part of the territory that the crisis affects. `notice` is its public announcement."""
+    """A part of the territory that the crisis affects. `notice` is its public announcement.
+
+    An evacuated or shelter-in-place zone is an order. Its alerts, the public pages and the list of people derive from
+    it, and it holds until staff end it, whatever becomes of its alert or of its crisis.
+    """
 
     uid = models.UUIDField(unique=True)  # idempotency key
     room = models.ForeignKey(Room, models.CASCADE, related_name="zones")
@@ -19,6 +24,8 @@ class Zone(models.Model):
     # GeoJSON: the shape that staff drew, or the houses of the named streets.
     geometry = models.JSONField(null=True, blank=True)
     is_drawn = models.BooleanField(default=False)
+    hazard = models.CharField(max_length=40, blank=True, default="")  # of an order: an event in data/alert_words.json
+    shelter = models.ForeignKey(Shelter, models.SET_NULL, null=True, blank=True, related_name="+")  # of an evacuation
     service = models.ForeignKey(Service, models.SET_NULL, null=True, blank=True, related_name="+")
     notice = models.OneToOneField(Notice, models.SET_NULL, null=True, blank=True, related_name="zone")
     created_at = models.DateTimeField()
@@ -29,3 +36,18 @@ class Zone(models.Model):
 
     def __str__(self) -> str:
         return self.title
+
+    @property
+    def is_order(self) -> bool:
+        return self.kind in ORDER_KINDS
+
+    @property
+    def is_evacuation(self) -> bool:
+        return self.kind == ZoneKind.EVACUATED
+
+    @property
+    def where(self) -> str:
+        """The title without its kind. A list of streets is given whole, although the title may cut it."""
+        if self.streets and not self.is_drawn:
+            return ", ".join(self.streets)
+        return self.title.partition(":")[2].strip() or self.title

@@ -34,7 +34,9 @@ class ZoneForm(KeyedForm):
     kind = forms.TypedChoiceField(
         coerce=ZoneKind,
         label=gettext_lazy("What to record"),
-        choices=[(kind.value, capfirst(kind.label)) for kind in ZoneKind if kind != ZoneKind.OUTAGE],
+        choices=[
+            (kind.value, capfirst(kind.label)) for kind in ZoneKind if kind not in (ZoneKind.OUTAGE, ZoneKind.CONFINED)
+        ],
         initial=ZoneKind.ROAD.value,
         widget=forms.RadioSelect,
     )
