@@ -82,12 +82,12 @@ def _time(request: Callable[[], Any]) -> float:
 def _form_teams(crisis: Any) -> list[str]:
     """Share the streets between the teams, and return the URLs of some doors, each team's in turn."""
     from boucle.during.cases import queries
-    from boucle.during.crisis.people.actions import orders
+    from boucle.during.crisis.team.actions import teams
 
     streets, user = [each["street"] for each in queries.list_streets(crisis.situation)], crisis.situation.activated_by
     urls = []
     for number in range(TEAMS):
-        team = orders.assign_streets(room=crisis, user=user, name=f"Équipe {number}", streets=streets[number::TEAMS])
+        team = teams.assign_streets(room=crisis, user=user, name=f"Équipe {number}", streets=streets[number::TEAMS])
         doors = queries.select_doors(crisis.situation, team.streets)[:10]
         urls.append([f"/doors/{team.pk}/{team.link_key}/{door.pk}/" for door in doors])
     return [url for turn in zip(*urls, strict=True) for url in turn]

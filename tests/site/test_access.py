@@ -25,7 +25,7 @@ from boucle.commons.opendata.models import ApiKey
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.open_items.duty import load_duty
-from boucle.during.crisis.team.actions import field_staff
+from boucle.during.crisis.team.actions import members
 from boucle.foundation.accounts import actions, rules
 from boucle.foundation.accounts.enums import Access, Right
 from boucle.foundation.accounts.models import Invitation, User
@@ -86,7 +86,7 @@ def town() -> Town:
     activation = plan_active.activation(plan_active.scenario(plan), nature=Nature.REAL)
     room = crisis_actions.get_or_create_room(activation.situation)
     crisis_actions.take_seat(room=room, user=leaver, role="Standard")
-    field_staff.open_link(room=room, user=mayor, phone="0639980002")
+    members.open_link(room=room, user=mayor, phone="0639980002")
     room.refresh_from_db()
     task = tasks.task(place, by=mayor, owner=leaver, role="")
     need, _secret = mutual_aid.need(place)

@@ -12,7 +12,8 @@ from boucle.during.crisis.models import Room
 from boucle.during.crisis.orders import actions as orders_actions
 from boucle.during.crisis.orders import queries as orders_queries
 from boucle.during.crisis.orders import wording
-from boucle.during.crisis.people.actions import calls, new_cases, orders
+from boucle.during.crisis.people.actions import calls, new_cases
+from boucle.during.crisis.team.actions import teams
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.mutual_aid.register.actions import import_people
 from boucle.during.mutual_aid.register.parser import ListedPerson
@@ -31,7 +32,7 @@ def seed_evacuation(room: Room, mayor: User) -> None:
         zones_actions.create_zone(room=room, user=mayor, draft=draft, is_public=True)
         alerts.publish_alert(room, content["alert"])
         _issue_order(room, mayor)
-        orders.assign_streets(room=room, user=mayor, name=team, streets=[street])
+        teams.assign_streets(room=room, user=mayor, name=team, streets=[street])
         name, address, size, counts = content["site"]
         site = new_cases.add_case(
             situation=room.situation,

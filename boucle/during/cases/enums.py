@@ -30,7 +30,7 @@ class CaseStatus(models.TextChoices):
 class StatusSource(models.TextChoices):
     STAFF = "staff", pgettext_lazy("status source", "crisis team")
     CALL = "call", pgettext_lazy("status source", "phone call")
-    DOOR = "door", pgettext_lazy("status source", "door to door")
+    DOOR = "door", pgettext_lazy("status source", "visit on site")
     SHELTER = "shelter", pgettext_lazy("status source", "shelter register")
     SMS = "sms", pgettext_lazy("status source", "self-declared by SMS")
     SELF = "self", pgettext_lazy("status source", "self-declared")

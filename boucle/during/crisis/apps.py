@@ -56,8 +56,11 @@ def _connect_tasks() -> None:
     from boucle.during.crisis.log import receivers
     from boucle.during.crisis.signals.actions import dispatch
     from boucle.during.crisis.team.actions import tasks
+    from boucle.during.crisis.team.queries import find_team_path
     from boucle.foundation.tasks.events import danger_noted, task_changed
+    from boucle.foundation.tasks.registry import TEAM_PATH_FINDERS
 
+    TEAM_PATH_FINDERS.append(find_team_path)
     danger_noted.connect(dispatch.ingest_task_note)
     task_changed.connect(dispatch.ingest_rescue_outcome)
     task_changed.connect(receivers.log_task_step)

@@ -78,13 +78,13 @@ declare(
 )
 declare(
     PLANS,
-    Role("field", _("Member of a field team"), "watch.FieldMember", ROOM, contact="contact"),
+    Role("field", _("Member of a field team"), "watch.TeamMember", "team__situation__territory", contact="contact"),
     Role("reader", _("Recipient of situation reports"), "watch.Reader", "territory", contact="contact"),
 )
 declare(
     PEOPLE,
     Table("watch.Household", "name name_key phone address needs", "needs", f"shelter__{ROOM}"),
-    Table("watch.DoorTeam", text="name", territory="situation__territory"),
+    Table("watch.Team", text="name", territory="situation__territory"),
     Role(
         "sheltered",
         _("Stay in a shelter"),
@@ -150,7 +150,6 @@ declare_impersonal(
     Escalation="key",
     Room="roles join_key field_phone",
     Seat="role",
-    FieldMember="role",
     Source="name address query api_key etag modified cursor error_type rivers footprint_digest",
     ExternalAlert="identifier sender status type texts area shape address codes phenomena periods version subject",
     Proposal="cause reason decline_reason",
@@ -169,6 +168,6 @@ declare_impersonal(
     PublicAlert="category event responses texts circle centre polygon streets exclusions override_reason proposal",
     AlertSubscriber="language",
     Zone="title streets geometry hazard",
-    DoorTeam="streets link_key",
+    Team="streets link_key",
     CaseAccess="team case_ids",
 )

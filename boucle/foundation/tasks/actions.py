@@ -48,7 +48,7 @@ class TaskDraft:
 def create_task(*, territory: Territory, draft: TaskDraft, by: User | None, situation: Situation | None = None) -> Task:
     """Create a task. A repeated `form_key` in the draft returns the task that it first created.
 
-    `by` must coordinate the territory, or be None for the system.
+    `by` must coordinate the territory, or operate in it for a situation's task. None is the system.
     """
     created = _find_by_form_key(draft.form_key)
     if created is not None:
@@ -72,7 +72,7 @@ def create_tasks(
     *, territory: Territory, drafts: Sequence[TaskDraft], by: User | None, situation: Situation | None = None
 ) -> list[Task]:
     if by is not None:
-        rules.check_create(territory.pk, by)
+        rules.check_create(territory.pk, by, is_in_crisis=situation is not None)
     now = clock.now()
     tasks = [_build_task(draft, territory, situation, by, now) for draft in drafts]
     created = Task.objects.bulk_create(tasks)
@@ -262,8 +262,8 @@ def assign_to_contact(*, tasks: Sequence[Task], contact: Contact) -> None:
 
 
 @transaction.atomic
-def update_status_as_contact(*, task: Task, contact: Contact, target: TaskStatus, evidence: str = "") -> Task:
-    """Start or finish a task on behalf of an assigned contact.
+def update_status_as_contact(*, task: Task, contact: Contact | None, target: TaskStatus, evidence: str = "") -> Task:
+    """Start or finish a task on behalf of an assigned contact, or of its team if `contact` is None.
 
     If the task is done or already has the status `target`, only add `evidence` to the task's history.
     """
@@ -281,7 +281,7 @@ def update_status_as_contact(*, task: Task, contact: Contact, target: TaskStatus
 
 
 @transaction.atomic
-def report_failure(*, task: Task, contact: Contact, note: str) -> Task:
+def report_failure(*, task: Task, contact: Contact | None, note: str) -> Task:
     """Record that a contact cannot do a task, and reset it to "to do". In a crisis, also alert the crisis room."""
     locked = _lock_task(task)
     rules.check_assigned_contact(locked, contact)

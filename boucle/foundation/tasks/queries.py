@@ -15,7 +15,7 @@ from boucle.foundation.core import clock, text, tokens
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.tasks import engine
+from boucle.foundation.tasks import engine, registry
 from boucle.foundation.tasks.models import Task, TaskQuerySet
 
 SIGNER = tokens.TokenSigner("boucle.tasks.entrusted")
@@ -85,8 +85,12 @@ def list_possible_owners(task: Task) -> QuerySet[User]:
 
 
 def build_contact_path(contact: Contact) -> str:
-    """Return the signed path of a contact's task list. It works until the contact is purged."""
-    return reverse("tasks:entrusted", args=[SIGNER.sign(contact.pk)])
+    """Return the path of a contact's team, or else a signed one, which works until the contact is purged."""
+    return find_team_path(contact) or reverse("tasks:entrusted", args=[SIGNER.sign(contact.pk)])
+
+
+def find_team_path(contact: Contact) -> str:
+    return next(filter(None, (find(contact) for find in registry.TEAM_PATH_FINDERS)), "")
 
 
 def find_contact_by_token(token: str) -> Contact | None:

@@ -21,7 +21,10 @@ class TaskChangedError(NotAllowedError):
     """Somebody else changed the task's status or owner after the user's page was loaded."""
 
 
-def check_create(territory_id: int, user: AnyUser) -> None:
+def check_create(territory_id: int, user: AnyUser, *, is_in_crisis: bool = False) -> None:
+    """Whoever takes the calls of a crisis must be able to send help, without waiting for a coordinator."""
+    if is_in_crisis and accounts_rules.can(user, Right.OPERATE, territory_id=territory_id, theme_id=None):
+        return
     if not accounts_rules.can_coordinate(user, territory_id):
         raise ForbiddenError(_("Tasks are assigned by this territory’s coordinators."))
 
@@ -51,7 +54,8 @@ def can_manage(task: Task, user: AnyUser) -> bool:
 
 
 def can_drop(task: Task, user: AnyUser) -> bool:
-    return is_owner(task, user) or can_manage(task, user)
+    is_author = task.situation_id is not None and task.created_by_id == user.pk and can_act_for_role(task, user)
+    return is_owner(task, user) or is_author or can_manage(task, user)
 
 
 def check_drop(task: Task, user: AnyUser) -> None:
@@ -73,8 +77,9 @@ def check_see(task: Task, user: AnyUser) -> None:
         raise ForbiddenError(_("This task is not assigned to you."))
 
 
-def check_assigned_contact(task: Task, contact: Contact) -> None:
-    if not task.entrusted.filter(contact=contact).exists():
+def check_assigned_contact(task: Task, contact: Contact | None) -> None:
+    """`contact` is None for a team's link, whose view selects only that team's tasks."""
+    if contact is not None and not task.entrusted.filter(contact=contact).exists():
         raise ForbiddenError(_("This task is assigned to somebody else: ask the territory’s coordinator."))
 
 

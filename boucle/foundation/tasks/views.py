@@ -7,6 +7,7 @@ from uuid import UUID
 
 from django.contrib import messages
 from django.db import transaction
+from django.db.models import QuerySet
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -125,7 +126,9 @@ def contact_task_list(request: HttpRequest, token: str) -> HttpResponseBase:
     if contact is None:
         return page_cache.mark_private(layout.render_page(request, "tasks/unknown.html", {}, status=404))
     if request.method == "POST":
-        return _update_as_contact(request, contact)
+        return answer_task(request, queries.list_contact_tasks(contact), contact)
+    if team_path := queries.find_team_path(contact):
+        return redirect(team_path)
     tasks = list(queries.list_contact_tasks(contact)[:MAX_LISTED_TASKS])
     if tasks:
         # Prefer a real task's situation for the layout. An exercise's layout has a banner saying that nothing is real.
@@ -138,9 +141,10 @@ def contact_task_list(request: HttpRequest, token: str) -> HttpResponseBase:
     return page_cache.mark_private(layout.render_page(request, "tasks/entrusted.html", context))
 
 
-def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
+def answer_task(request: HttpRequest, tasks: QuerySet[Task], contact: Contact | None) -> HttpResponse:
+    """Start, finish or decline one of `tasks` through a private link: a contact's, or a team's if `contact` is None."""
     command = CommandForm.parse(request)
-    task = queries.list_contact_tasks(contact).filter(pk=command["task"]).first()
+    task = tasks.filter(pk=command["task"]).first()
     action, note = command["do"], command["evidence"]
     target = TaskStatus.DONE if action == "finish" else TaskStatus.UNDER_WAY
     error = ""

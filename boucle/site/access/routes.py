@@ -91,7 +91,7 @@ DECLARED = {
         "crisis": (
             "confirm_subscription door doors erase_report follow join neighbour_inbox read_report read_report_file"
             " restore_report revise_report shelter_link subscription unsubscribe_reports withdraw_report"
-            " shelter_offers"
+            " shelter_offers join_team"
         ),
         "workshops": (
             "answer calendar choose dates dots draft lab_own leave place rapporteur screen "

@@ -9,6 +9,8 @@ from boucle.before.town.models import Person
 from boucle.before.town.records import types
 from boucle.before.town.records.actions import contacts, editing
 from boucle.before.town.records.sets import TownEntries
+from boucle.during.crisis.models import Team
+from boucle.during.crisis.team.actions import teams
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Scope, User
@@ -39,6 +41,8 @@ def end_access(
     for row, column in queries.list_shared_links(places) if renews_links else ():
         setattr(row, column, ids.generate_secret())
         row.save(update_fields=[column])
+        if isinstance(row, Team):
+            teams.text_new_link(team=row)
     if by.is_staff:
         accounts_actions.set_administrator(user=user, is_administrator=False)
     _revoke(user, places, by)

@@ -11,7 +11,7 @@ from boucle.before.plans.models import Recipient, Section
 from boucle.before.town.models import Person
 from boucle.commons.opendata.models import ApiKey
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import DoorTeam, Reader, Room, Seat, Shelter, Signal
+from boucle.during.crisis.models import Reader, Room, Seat, Shelter, Signal, Team
 from boucle.during.mutual_aid.models import Callee, Need
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import Invitation, Scope, User
@@ -152,7 +152,7 @@ def select_role_tasks(user: User, places: Places) -> QuerySet[Task]:
 def list_shared_links(places: Places) -> list[tuple[Any, str]]:
     """List the rows and columns that hold the links which field teams share in running crises."""
     rooms = Room.objects.filter(situation__territory__in=places, situation__closed_at=None)
-    teams = DoorTeam.objects.filter(situation__in=rooms.values("situation"))
+    teams = Team.objects.filter(situation__in=rooms.values("situation"))
     return [
         *((room, "join_key") for room in rooms.exclude(join_key="")),
         *((shelter, "link_key") for shelter in Shelter.objects.filter(room__in=rooms).exclude(link_key="")),

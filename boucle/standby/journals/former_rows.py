@@ -1,4 +1,4 @@
-"""Read the rows that journals and conflicts of earlier releases hold, from before the list of people became cases."""
+"""Read the rows that journals and conflicts of earlier releases hold, from before cases and from before teams."""
 
 from typing import Any
 
@@ -8,17 +8,21 @@ MOVED_MODELS = {
     "watch.Party": "cases.Case",
     "watch.StatusUpdate": "cases.StatusUpdate",
     "watch.PartyAccess": "watch.CaseAccess",
+    "watch.DoorTeam": "watch.Team",
+    "watch.FieldMember": "watch.TeamMember",
 }
 # A case's key still names its stay or subscriber, and its history has the calls.
 DROPPED_COLUMNS = {
     "watch.Party": ("stay_id", "subscriber_id"),
     "watch.StatusUpdate": ("need_id",),
     "watch.Household": ("similar_to_id",),
+    "watch.FieldMember": ("room_id", "role"),
     "watch.AlertCall": ("unanswered", "called_at", "called_by_id", "is_reached"),
 }
 ADDED_COLUMNS: dict[str, dict[str, Any]] = {
     "watch.Party": {"lent": "", **dict.fromkeys(("distinct_ids", "split_from_id", "continued_as_id", "visit_at"))},
     "watch.StatusUpdate": {"asks_visit": False},
+    "watch.DoorTeam": {"merged_into_id": None},
     "watch.Household": {"case_id": None, "replaced_by_id": None},
     "watch.AlertCall": {"case_id": None, "due_since": None},
     **{label: {"case_id": None} for label in ("watch.Message", "exchange.Need", "exchange.Callee")},
@@ -33,3 +37,16 @@ def upgrade(label: str, row: dict[str, Any]) -> dict[str, Any]:
         crises = Situation.objects.filter(pk=row["situation_id"])
         kept["territory_id"] = crises.values_list("territory", flat=True).first()
     return ADDED_COLUMNS.get(label, {}) | kept
+
+
+def add_teams(stored: list[Any]) -> list[Any]:
+    """A new member only named their team. Add a row for it, under a negative id that no other team can have."""
+    changes = []
+    for label, old, new in stored:
+        if label == "watch.FieldMember" and old is None:
+            team = {"id": -new["id"], "situation_id": new["room_id"], "name": new["role"], "streets": "[]"}
+            changes.append(["watch.DoorTeam", None, team | {"link_key": ""}])
+            changes.append([label, None, new | {"team_id": team["id"]}])
+        else:
+            changes.append([label, old, new])
+    return changes

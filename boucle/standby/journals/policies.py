@@ -161,7 +161,7 @@ POLICIES = {
         is_duplicate_same=True,
     ),
     "cases.Listing": Policy({"is_ordered": _greatest}, is_duplicate_same=True),
-    "watch.DoorTeam": Policy({"streets": _union, "link_key": keep_site}),
+    "watch.Team": Policy({"streets": _union} | _site_wins("link_key merged_into_id")),
     "watch.AlertSubscriber": PERSONAL,
     "personal_data.Suppression": BOOKKEEPING,
     "watch.AlertDispatch": Policy(

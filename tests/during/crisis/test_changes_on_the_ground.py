@@ -17,7 +17,7 @@ from boucle.during.crisis.models import Notice, PublicAlert, Shelter
 from boucle.during.crisis.reports import citations, people
 from boucle.during.crisis.shelters.actions import opening, register
 from boucle.during.crisis.signals.actions import triage
-from boucle.during.crisis.team.actions import field_staff
+from boucle.during.crisis.team.actions import members
 from boucle.during.crisis.verification import actions as verification
 from boucle.during.crisis.zones import actions as zones
 from boucle.foundation.core import clock
@@ -163,7 +163,7 @@ def test_an_empty_shelter_counts_zero_and_closes_with_the_crisis(crew, mayor):
 
 def test_a_refused_task_is_given_again_rather_than_twice(crew, mayor):
     first, second = (
-        field_staff.join(room=crew.room, name=role, phone="", role=role, form_key=uuid4()).contact for role in "AB"
+        members.join(room=crew.room, name=role, phone="", role=role, form_key=uuid4()).contact for role in "AB"
     )
     signal = receive(crew, "Au secours, ma mère ne respire plus", Origin.RESIDENT)
     triage.assign_task(signal=signal, user=crew.mayor, title="Passer par le jardin", to="A")

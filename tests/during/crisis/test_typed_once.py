@@ -15,7 +15,7 @@ from boucle.during.crisis.reports.actions import drafts
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.shelters.queries import list_unopened_refuges
 from boucle.during.crisis.signals.actions import ingest, triage
-from boucle.during.crisis.team.actions import field_staff
+from boucle.during.crisis.team.actions import members
 from boucle.during.crisis.team.engine import Act, matches
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.enums import Outcome
@@ -167,7 +167,7 @@ def test_a_member_fills_an_entry_of_the_plan_s_directory(crew, mayor):
 
 
 def test_a_team_reads_the_whole_message_and_its_refusal_leaves_the_emergency_unassigned(crew, client):
-    member = field_staff.join(room=crew.room, name="Luc", phone="0639980001", role="Équipe A", form_key=uuid4())
+    member = members.join(room=crew.room, name="Luc", phone="0639980001", role="Équipe A", form_key=uuid4())
     signal = receive(crew, f"{'Bonsoir, pardon de vous déranger. ' * 6}Il y a une fuite de gaz.", is_urgent=True)
     assert signal.title.endswith("…")
     triage.assign_task(signal=signal, user=crew.mayor, title=signal.title, to="Équipe A")

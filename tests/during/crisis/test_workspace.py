@@ -10,7 +10,7 @@ from django.urls import reverse
 
 from boucle.before.plans.models import Activation
 from boucle.during.crisis.alerts import initial_data
-from boucle.during.crisis.models import FieldMember, LogEntry, Room
+from boucle.during.crisis.models import LogEntry, Room, TeamMember
 from boucle.foundation.core import clock
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Situation
@@ -161,7 +161,7 @@ def test_field_staff_join_by_link_and_see_only_their_team_s_tasks(crew, monkeypa
     assert "Barrer le quai" in page and "gymnase" not in page and "tel:0465710000" in page
     assert "Sami" not in read_log(crew.room.pk) and "Voirie" in read_log(crew.room.pk)
     add_task(crew, title="Pomper la cave", place="3 rue Basse")
-    assert "3 rue Basse" in phone.get(link, follow=True).text and FieldMember.objects.count() == 1
+    assert "3 rue Basse" in phone.get(link, follow=True).text and TeamMember.objects.count() == 1
     task = Task.objects.get(title="Pomper la cave")
     assert "Pomper la cave" in OutgoingSms.objects.get().text
     assert "tel:0639980001" in client_for(crew.mayor).get(f"/tasks/{task.uid}/").text
@@ -176,7 +176,7 @@ def test_a_disabled_link_and_a_removed_member_give_nothing(crew):
     assert join(f"/join/{crew.room.pk}/guess/").status_code == 404
     client_for(crew.mayor).post(url, {"close": "1", "phone": "04 65 71 00 00"})
     assert (join(link).status_code, Client().get(own_page).status_code) == (404, 200)
-    client_for(crew.mayor).post(url, {"remove": FieldMember.objects.get().pk})
+    client_for(crew.mayor).post(url, {"remove": TeamMember.objects.get().pk})
     assert Client().get(own_page).status_code == 404
 
 

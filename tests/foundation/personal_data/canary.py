@@ -22,7 +22,7 @@ from boucle.during.crisis.signals.actions import calls, outcomes, triage
 from boucle.during.crisis.signals.queries import select_cases
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
 from boucle.during.crisis.subscribers.actions import subscriptions
-from boucle.during.crisis.team.actions import field_staff
+from boucle.during.crisis.team.actions import members
 from boucle.during.initiatives.actions import visitors
 from boucle.during.initiatives.models import PendingProposal
 from boucle.during.mutual_aid.calls import actions as calls_actions
@@ -121,8 +121,8 @@ def live_through_a_crisis(crew):
     calls_actions.end_campaign(campaign=campaign)
     shelter(crew)
     report(crew)
-    field_staff.open_link(room=room, user=user, phone="")
-    field_staff.join(room=room, name=NAME, phone=PHONE, role="Voirie", form_key=uuid4())
+    members.open_link(room=room, user=user, phone="")
+    members.join(room=room, name=NAME, phone=PHONE, role="Voirie", form_key=uuid4())
     signal = call(crew).signal
     triage.assign_task(signal=signal, user=user, title=signal.title, to="Voirie")
     tasks_actions.finish_task(task=signal.tasks.get(), by=user, evidence="Mme Kwartz est partie")

@@ -45,7 +45,6 @@ class Board:
     lanes: list[Lane]  # the requested role, or all
     roles: list[str]
     tally: engine.TaskCounts  # counts for all roles together
-    by_role: list[tuple[str, engine.TaskCounts]]  # counts for each role
     played: list[Played]  # injects played to these roles, newest first
     now: datetime
 
@@ -66,7 +65,6 @@ def build_board(situation: Situation, user: User, *, is_staff: bool, role: str =
         lanes=[Lane(group.role, _build_rows(group.tasks, user, is_staff, unsent), group.tally) for group in shown],
         roles=[group.role for group in groups if group.role],
         tally=engine.count_tasks((task for group in groups for task in group.tasks), now),
-        by_role=[(group.role, group.tally) for group in groups],
         played=list_played(situation, role),
         now=now,
     )

@@ -5,20 +5,13 @@ from collections.abc import Sequence
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from boucle.before.plans.activation.board import ActivationStats, Board
+from boucle.before.plans.activation.board import ActivationStats
 from boucle.foundation.figures.engine.figure import Figure, Table
 from boucle.foundation.figures.engine.stacks import Stack, StackedBarChart
 from boucle.foundation.tasks.engine import TaskCounts
 
 STYLES = ("f-loop", "f-blue", "f-clay", "f-line")
 Roles = Sequence[tuple[str, TaskCounts]]
-
-
-def build_progress_chart(board: Board) -> Figure:
-    tally = board.tally
-    headline = _("%(done)s done, %(open)s still to do") % {"done": tally.done, "open": tally.open}
-    reading = _("One bar per role. A task still open after its deadline is late.")
-    return _build_role_chart("progress", headline, reading, board.by_role)
 
 
 def build_outcome_chart(stats: ActivationStats) -> Figure:

@@ -4,10 +4,10 @@ from boucle.during.crisis.models.escalation import Escalation
 from boucle.during.crisis.models.log import LogEntry, LogFile, Strike, Tick
 from boucle.during.crisis.models.neighbour_sites import NeighbourSite, RequestStep, ResourceRequest
 from boucle.during.crisis.models.orders import MunicipalOrder
-from boucle.during.crisis.models.people import CaseAccess, Declaration, DoorTeam
+from boucle.during.crisis.models.people import CaseAccess, Declaration
 from boucle.during.crisis.models.publications import PublicAlert, Reader, SituationReport
 from boucle.during.crisis.models.resources import Commitment, Resource
-from boucle.during.crisis.models.room import FieldMember, Room, Seat
+from boucle.during.crisis.models.room import Room, Seat
 from boucle.during.crisis.models.shelters import Household, RegisterAccess, Shelter
 from boucle.during.crisis.models.signals import Check, Message, Notice, Observation, Reply, Signal, SimilarityKey
 from boucle.during.crisis.models.sources import ExternalAlert, GaugeReading, Proposal, ServiceQuota, Source, Worsening
@@ -18,6 +18,7 @@ from boucle.during.crisis.models.subscribers import (
     AlertSubscriber,
     ReplacedSubscriber,
 )
+from boucle.during.crisis.models.teams import Team, TeamMember
 from boucle.during.crisis.models.transfers import Transfer
 from boucle.during.crisis.models.zones import Zone
 
@@ -30,10 +31,8 @@ __all__ = [
     "Check",
     "Commitment",
     "Declaration",
-    "DoorTeam",
     "Escalation",
     "ExternalAlert",
-    "FieldMember",
     "GaugeReading",
     "Household",
     "LogEntry",
@@ -61,6 +60,8 @@ __all__ = [
     "SituationReport",
     "Source",
     "Strike",
+    "Team",
+    "TeamMember",
     "Tick",
     "Transfer",
     "Worsening",

@@ -1,4 +1,4 @@
-"""Answers to an evacuation that wait for a list, door-to-door teams, and who read the list of people."""
+"""Answers to an evacuation that wait for a list, and who read the list of people."""
 
 from django.conf import settings
 from django.db import models
@@ -19,19 +19,6 @@ class Declaration(models.Model):
 
     def __str__(self) -> str:
         return str(self.pk)
-
-
-class DoorTeam(models.Model):
-    situation = models.ForeignKey(Situation, models.CASCADE, related_name="door_teams")
-    name = models.CharField(max_length=60)
-    streets = models.JSONField(default=list)
-    link_key = models.CharField(max_length=64, blank=True)  # the secret in its link; empty once disabled
-
-    class Meta:
-        ordering = ["name", "id"]
-
-    def __str__(self) -> str:
-        return self.name
 
 
 class CaseAccess(models.Model):

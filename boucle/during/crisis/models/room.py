@@ -1,10 +1,9 @@
-"""Crisis rooms, who holds which role in them, and their field staff."""
+"""Crisis rooms, and who holds which role in them."""
 
 from django.conf import settings
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
 
 USER = settings.AUTH_USER_MODEL
@@ -53,22 +52,6 @@ class Seat(models.Model):
                 violation_error_message=_("Somebody fills one role at a time."),
             )
         ]
-
-    def __str__(self) -> str:
-        return self.role
-
-
-class FieldMember(models.Model):
-    """A field worker who has no account and joined through the room's link. Deleting `contact` deletes this row."""
-
-    room = models.ForeignKey(Room, models.CASCADE, related_name="field_members")
-    contact = models.OneToOneField(Contact, models.CASCADE, related_name="field_member")
-    role = models.CharField(max_length=60)
-    joined_at = models.DateTimeField()
-    form_key = models.UUIDField(unique=True)  # idempotency key
-
-    class Meta:
-        ordering = ["role", "id"]
 
     def __str__(self) -> str:
         return self.role

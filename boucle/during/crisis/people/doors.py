@@ -1,25 +1,28 @@
-"""A team's doors, each with the emergencies that were reported at its address."""
+"""A team's doors, each with the people who live there and the emergencies that were reported at its address."""
 
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from typing import Any
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.utils.text import Truncator
 
-from boucle.during.cases import engine
+from boucle.during.cases import engine, queries
 from boucle.during.cases.engine import mentions
-from boucle.during.cases.enums import CaseKind, StatusSource
+from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Message
 from boucle.during.crisis.people.display import Row
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.personal_data.engine import MASK
+from boucle.foundation.situations.models import Situation
 
 MAX_TEXTS, MAX_TEXT_LENGTH = 3, 300
+RESIDENT_KINDS = (CaseKind.PERSON, CaseKind.HOUSEHOLD)
 
 
 @dataclass
@@ -34,6 +37,39 @@ class Door:
         return [each for each in self.residents if not (each.name or each.phones)]
 
     @property
+    def people(self) -> list[Case]:
+        """The named households of exactly this address. They are shown on the door's line."""
+        named = (each for each in self.residents if each.name or each.phones)
+        return [each for each in named if mentions.has_same_address(self.row.case.address, each.address)]
+
+    @property
+    def household(self) -> Case | None:
+        """The door's only named household, which gets the door's mark. In a block of flats, each has its own."""
+        people = self.people
+        return people[0] if len(people) == 1 else None
+
+    @property
+    def flats(self) -> list["Door"]:
+        return [] if self.household else [Door(Row(each)) for each in self.people]
+
+    @property
+    def cases(self) -> list[Case]:
+        """The rows of the list of people that this line stands for."""
+        return [self.row.case, *self.unnamed, *self.people]
+
+    @property
+    def title(self) -> str:
+        case = self.row.case
+        name = self.household.name if self.household else case.name
+        return ", ".join(filter(None, [case.address or case.street, name]))
+
+    @property
+    def settled_household(self) -> Row | None:
+        """The household, if it is accounted for while its door is not: somebody else may still be inside."""
+        row = Row(self.household) if self.household else None
+        return row if row and self.is_open and not row.is_open else None
+
+    @property
     def emergencies(self) -> list[Row]:
         """The emergencies that somebody reported, as opposed to those that the order presumes."""
         cases = (self.row.case, *self.residents)
@@ -43,7 +79,8 @@ class Door:
     @property
     def shown(self) -> Row:
         """The row whose status is the door's."""
-        waiting = [row for row in map(Row, self.unnamed) if row.is_open]
+        waiting = [row for row in map(Row, self.cases) if row.is_open]
+        waiting.sort(key=lambda row: CaseStatus.values.index(row.case.current))
         return (self.emergencies or waiting or [self.row])[0]
 
     @property
@@ -53,19 +90,49 @@ class Door:
 
 def list_doors(cases: Sequence[Case]) -> list[Door]:
     """Build the doors of these rows of `queries.select_doors`, in order."""
+    doors = _group(cases)
+    words = _load_words({row.case.pk for door in doors for row in door.emergencies})
+    for door in doors:
+        door.words = sorted(each for row in door.emergencies for each in words[row.case.pk])[-MAX_TEXTS:]
+    return doors
+
+
+def list_emergencies(situation: Situation, streets: list[str]) -> list[Door]:
+    """Return the doors of these streets at which an emergency was reported."""
+    cases = queries.select_doors(situation, streets)
+    return [door for door in list_doors(_list_neighbours(cases, queries.IN_EMERGENCY)) if door.emergencies]
+
+
+def list_streets(situation: Situation, names: list[str] | None = None) -> list[dict[str, Any]]:
+    """As `queries.list_streets`, but a door and its people count once."""
+    streets = {each["street"]: each for each in queries.list_streets(situation, names)}
+    cases = queries.select_doors(situation, list(streets))
+    for door in _group(_list_neighbours(cases, Q(kind__in=RESIDENT_KINDS))):
+        street, rows = streets[door.row.case.street], list(map(Row, door.cases))
+        street["doors"] -= len(rows) - 1
+        street["remaining"] -= max(sum(row.is_open for row in rows) - 1, 0)
+    return list(streets.values())
+
+
+def _list_neighbours(cases: QuerySet[Case], condition: Q) -> list[Case]:
+    """Return the cases that have the street and number of one that meets `condition`. Most doors have none."""
+    houses = set(cases.filter(condition).values_list("street", "number"))
+    near = cases.filter(street__in={street for street, _ in houses}, number__in={number for _, number in houses})
+    ids = [pk for pk, street, number in near.values_list("pk", "street", "number") if (street, number) in houses]
+    return list(cases.filter(pk__in=ids))
+
+
+def _group(cases: Sequence[Case]) -> list[Door]:
     doors = [Door(Row(case)) for case in cases]
     houses = defaultdict(list)
     for door in doors:
         if door.row.is_address and door.row.case.number and not door.row.case.name:
             houses[door.row.case.street, door.row.case.number].append(door)
     for case in cases:
-        if case.kind in (CaseKind.PERSON, CaseKind.HOUSEHOLD) and (found := houses.get((case.street, case.number))):
+        if case.kind in RESIDENT_KINDS and (found := houses.get((case.street, case.number))):
             exact = (each for each in found if mentions.has_same_address(each.row.case.address, case.address))
             next(exact, found[0]).residents.append(case)  # "9" and "9 bis" have one number
-    words = _load_words({row.case.pk for door in doors for row in door.emergencies})
-    for door in doors:
-        door.words = sorted(each for row in door.emergencies for each in words[row.case.pk])[-MAX_TEXTS:]
-    folded = {case.pk for door in doors for case in door.unnamed}
+    folded = {case.pk for door in doors for case in door.cases[1:]}
     return [door for door in doors if door.row.case.pk not in folded]
 
 

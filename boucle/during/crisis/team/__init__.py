@@ -1,1 +1,1 @@
-"""The crisis team: its tasks, and the field staff who work without an account."""
+"""A crisis's tasks and field teams. A team has members without an account, streets, tasks and one private link."""

@@ -58,17 +58,30 @@ class SendTeamForm(forms.Form):
     to = LineField(label=gettext_lazy("Team or role"), max_length=60, widget=forms.TextInput(attrs={"list": "teams"}))
 
 
-class FieldStaffCommandForm(ButtonForm):
+class SendToPlaceForm(SendTeamForm):
+    """For a signal that has no place yet."""
+
+    place = LineField(
+        label=gettext_lazy("Where"),
+        help_text=gettext_lazy(
+            "No message gives a place. Look in the sender’s contact details or ask them: the team needs it."
+        ),
+        max_length=200,
+        required=False,
+    )
+
+
+class TeamsCommandForm(ButtonForm):
     close = FlagField()
     remove = IdField()
-    phone = FlagField()  # posted by `LinkForm`
+    replace = FlagField()
 
 
 class LinkForm(CountryPhoneForm):
     phone = PhoneField(label=gettext_lazy("Number for field staff to reach the crisis team"), allows_short=True)
 
 
-class JoinForm(CountryPhoneForm, KeyedForm):
+class MemberForm(CountryPhoneForm, KeyedForm):
     name = LineField(
         label=gettext_lazy("Your name"), max_length=80, widget=forms.TextInput(attrs={"autocomplete": "name"})
     )
@@ -78,4 +91,7 @@ class JoinForm(CountryPhoneForm, KeyedForm):
             "The crisis team and your team see your name and number. They are deleted after about three months."
         ),
     )
+
+
+class JoinForm(MemberForm):
     role = LineField(label=gettext_lazy("Your team"), max_length=60, widget=forms.TextInput(attrs={"list": "roles"}))

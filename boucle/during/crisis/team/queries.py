@@ -1,31 +1,40 @@
-"""Queries on the roles of a crisis, their holders and their tasks."""
+"""Queries on the teams and roles of a crisis, their members and their tasks."""
 
 from collections import defaultdict
 from dataclasses import dataclass
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 
 from boucle.before.plans.activation import duties, recipients
 from boucle.during.crisis.enums import Origin
-from boucle.during.crisis.models import FieldMember, Message, Room, Seat
+from boucle.during.crisis.models import Message, Room, Seat, Team
 from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.live.summaries import Reader
-from boucle.foundation.tasks.models import Task
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.tasks import queries as tasks_queries
+from boucle.foundation.tasks.models import Task, TaskQuerySet
 
 MAX_TASK_MESSAGES = 20
 
 
 def list_roles(room: Room) -> list[str]:
-    """Return the roles known in this crisis: those of its tasks, its field staff, its room and the town."""
+    """Return the roles known in this crisis: those of its teams, its tasks, its room and the town."""
     roles = [
+        *select_teams(room.situation).values_list("name", flat=True),
         *room.situation.tasks.order_by("id").values_list("role", flat=True),
-        *room.field_members.values_list("role", flat=True),
         *room.roles,
         *(person.function[:60] for person in recipients.list_town_people(room.situation.territory)),
     ]
     return sorted({text.fold(role): role for role in reversed(roles) if role}.values(), key=text.fold)
+
+
+def match_role(room: Room, typed: str) -> str:
+    """Return the known team or role that differs from `typed` only by capitals and accents, or else `typed`."""
+    typed = text.clean_line(typed)
+    return next((known for known in list_roles(room) if text.fold(known) == text.fold(typed)), typed)
 
 
 def list_own_role_cards(reader: Reader, room: Room, user: User, seat: Seat | None) -> list[duties.RoleCard]:
@@ -55,9 +64,33 @@ def list_task_messages(task: Task) -> list[str]:
     return [each for each in dict.fromkeys(texts) if text.clean_line(each) != task.title]
 
 
-def list_field_members(room: Room, role: str) -> list[FieldMember]:
-    members = room.field_members.select_related("contact")
-    return [member for member in members if text.fold(member.role) == text.fold(role)]
+def select_teams(situation: Situation) -> QuerySet[Team]:
+    return situation.teams.filter(merged_into=None)
+
+
+def find_team(situation: Situation, name: str) -> Team | None:
+    return next((each for each in select_teams(situation) if text.fold(each.name) == text.fold(name)), None)
+
+
+def find_team_path(contact: Contact) -> str:
+    """A closed crisis's team has no page once its tasks have ended. Its members' own links still show these."""
+    team = Team.objects.filter(members__contact=contact, situation__closed_at=None).first()
+    return team.path if team else ""
+
+
+def select_contacts(team: Team) -> QuerySet[Contact]:
+    return Contact.objects.filter(team_member__team=team).order_by("pk")
+
+
+def build_sms_prefix(team: Team) -> str:
+    """Return the start of the batch of each SMS about a team's streets or link."""
+    return f"team:{team.pk}:"
+
+
+def select_team_tasks(team: Team) -> TaskQuerySet:
+    roles = set(team.situation.tasks.values_list("role", flat=True))
+    spellings = [role for role in roles if text.fold(role) == text.fold(team.name)]
+    return tasks_queries.list_situation_tasks(team.situation).filter(role__in=spellings)
 
 
 @dataclass(frozen=True)

@@ -30,7 +30,6 @@ class Person:
     room_id: int
     candidates: list[Row]  # who they may be
     may_disown: bool
-    offers_team: bool
 
 
 @register.simple_tag(takes_context=True)
@@ -44,7 +43,6 @@ def list_people(context: template.Context, item: Signal | Need) -> list[Person]:
     if not accounts_rules.can(user, Right.OPERATE, territory_id=situation.territory_id, theme_id=None):
         return []
     roots = Case.objects.filter(pk__in=[row.root_id for row in rows])
-    offers_team = isinstance(item, Need) and accounts_rules.can_coordinate(user, situation.territory_id)
     own = {row.root_id for row in rows if row.origin in (MESSAGE, REQUEST)}
     people = [
         Person(
@@ -52,7 +50,6 @@ def list_people(context: template.Context, item: Signal | Need) -> list[Person]:
             room_id=situation.pk,
             candidates=list(map(Row, _list_candidates(case, situation))),
             may_disown=case.pk in own and bool(case.name or case.phones),
-            offers_team=offers_team,
         )
         for case in queries.with_current(roots, situation)[:MAX_PEOPLE]
     ]

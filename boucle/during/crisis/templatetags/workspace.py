@@ -1,6 +1,5 @@
 """Template tags that show parts of the crisis workspace on the pages of other apps."""
 
-from collections.abc import Iterable
 from typing import Any
 
 from django import template
@@ -9,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts import approvers
-from boucle.during.crisis.models import FieldMember, PublicAlert, Room
+from boucle.during.crisis.models import PublicAlert, Room
 from boucle.during.crisis.team import queries as team_queries
 from boucle.during.crisis.team.forms import TaskForm
 from boucle.foundation.accounts import queries as accounts_queries
@@ -49,17 +48,6 @@ def start_buttons(user: User, has_menu: bool = False) -> dict[str, Any]:
     return {"territories": list(dict.fromkeys(scope.territory for scope in scopes)), "has_menu": has_menu}
 
 
-@register.inclusion_tag("crisis/team/field_contacts.html")
-def field_contacts(contact: Contact) -> dict[str, Any]:
-    member = FieldMember.objects.filter(contact=contact).select_related("room__situation__territory").first()
-    if member is None:
-        return {}
-    return {
-        "member": member,
-        "team": [each for each in team_queries.list_field_members(member.room, member.role) if each != member],
-    }
-
-
 @register.inclusion_tag("crisis/team/task_messages.html")
 def signal_messages(task: Task) -> dict[str, list[str]]:
     return {"texts": team_queries.list_task_messages(task) if task.situation_id and task.is_open else []}
@@ -91,8 +79,3 @@ def last_override_reason(room: Room, user: User) -> str:
     alerts = PublicAlert.objects.filter(room=room, approved_by=user).exclude(override_reason="").order_by("-sent_at")
     last = alerts.values_list("override_reason", flat=True).first()
     return last or ("" if approvers.select_approvers(room, user.pk).exists() else _("No other member can approve"))
-
-
-@register.simple_tag
-def find_refused(tasks: Iterable[Task]) -> Task | None:
-    return next((task for task in tasks if task.is_open and task.is_refused), None)

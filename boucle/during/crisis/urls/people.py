@@ -1,4 +1,4 @@
-"""URLs of the list of people, of door-to-door teams, and of residents' news during an evacuation."""
+"""URLs of the list of people, of teams, and of residents' news during an evacuation."""
 
 from django.urls import URLPattern, path
 
@@ -21,9 +21,10 @@ patterns: list[URLPattern] = [
         for verb in ("claim", "outside", "link", "unlink", "request")
     ),
     path("room/<int:number>/people/<int:pk>/team/", teams.send_team, name="party_team"),
-    path("room/<int:number>/doors/", doors.street_list, name="door_streets"),
-    path("room/<int:number>/doors/<int:pk>/", doors.team_sheet, name="team_sheet"),
-    path("doors/<int:pk>/<str:key>/", doors.door_list, name="doors"),
+    path("room/<int:number>/field/", teams.team_list, name="field_staff"),
+    path("room/<int:number>/doors/", teams.team_list, name="door_streets"),  # released as a page of its own
+    path("room/<int:number>/doors/<int:pk>/", teams.team_sheet, name="team_sheet"),
+    path("doors/<int:pk>/<str:key>/", doors.team_page, name="doors"),
     path("doors/<int:pk>/<str:key>/<int:door>/", doors.door_detail, name="door"),
 ]
 public_patterns: list[URLPattern] = [path("t/<slug:slug>/evacuation/", public.declare, name="declare")]

@@ -100,7 +100,7 @@ SECTIONS = (
                     f"{ACTIVATION_VIEWS}.control",
                 ),
             ),
-            Page(_("Field staff"), "crisis:field_staff", (f"{CRISIS}.team.views.field_staff.field_staff_list",)),
+            Page(_("Teams"), "crisis:field_staff", (f"{CRISIS}.people.views.teams.team_",)),
         ),
     ),
     Section(_("Map"), "map", (Page(_("Map"), "crisis:map", (f"{CRISIS}.zones",)),)),

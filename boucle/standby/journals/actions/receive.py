@@ -21,7 +21,7 @@ from boucle.during.crisis.models import Room
 from boucle.foundation.core import clock, ids
 from boucle.foundation.situations.models import Situation
 from boucle.standby.copies import tables
-from boucle.standby.journals import changes, envelope, queries
+from boucle.standby.journals import changes, envelope, former_rows, queries
 from boucle.standby.journals.actions import reconcile, repair, rows
 from boucle.standby.journals.changes import Change, Key
 from boucle.standby.models import Conflict, Laptop, Receipt, RestorePoint, StandbyError
@@ -120,7 +120,7 @@ def _parse_changes(journal: dict[str, Any]) -> list[Change]:
     """
     if set(journal["migrations"]) <= set(tables.list_migrations()):
         with suppress(LookupError):
-            return [changes.parse_change(each) for each in journal["changes"]]
+            return [changes.parse_change(each) for each in former_rows.add_teams(journal["changes"])]
     raise StandbyError(envelope.format_version_error())
 
 

@@ -7,18 +7,39 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis.closure.actions.merge import move_late_rows
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import Commitment, Household
+from boucle.during.crisis.models import Commitment, Household, Team, TeamMember
 from boucle.during.crisis.people.actions import stays as stays_actions
+from boucle.during.crisis.team.actions import teams
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.tasks.models import Task
 from boucle.standby.journals.actions.rows import Merge
 
 
 def reconcile(merge: Merge, apart_since: datetime | None = None) -> None:
+    _replace_added_teams()
     move_late_rows()
+    _merge_teams(merge)
     stays = [pk for label, pk in merge.contested if label == "watch.Household"]
     for stay in Household.objects.filter(pk__in=stays).exclude(name="").select_related("shelter__room__situation"):
         stays_actions.record_stays(situation=stay.shelter.room.situation, stays=[stay])
     if apart_since:
         _keep_crossed_releases(merge, apart_since)
+
+
+def _replace_added_teams() -> None:
+    """A link cannot hold the negative ids of `former_rows.add_teams`."""
+    placeholders = list(Team.objects.filter(pk__lt=0))
+    Team.objects.filter(pk__lt=0).update(name="")  # so that none is found in the place of a real team
+    for added in placeholders:
+        added.members.update(team=teams.get_or_create_team(situation=added.situation, name=added.name))
+        added.delete()
+
+
+def _merge_teams(merge: Merge) -> None:
+    """Each side may have created a team of one name, or given it a task while the other gave it a member."""
+    if any(each.model in (Team, TeamMember, Task) for each in merge.applied):
+        for situation in Situation.objects.running().filter(pk__in=Team.objects.values("situation")):
+            teams.merge_namesakes(situation=situation)
 
 
 def _keep_crossed_releases(merge: Merge, apart_since: datetime) -> None:

@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from boucle.during.crisis.people.actions import orders
+from boucle.during.crisis.team.actions import teams
 from tests.during.crisis.people import town
 from tests.foundation.offline.test_journey import restore, wait_for, wait_until_saved
 from tests.site import axe
@@ -12,7 +12,7 @@ def test_marks_made_without_a_network_show_at_once_and_arrive_later(page_with_wo
     crew, phone = town.build(), page_with_worker
     town.evacuate(crew)
     streets = ["Chemin de la Court", "Route de Grimaud"]
-    team = orders.assign_streets(room=crew.room, user=crew.mayor, name="Équipe 1", streets=streets)
+    team = teams.assign_streets(room=crew.room, user=crew.mayor, name="Équipe 1", streets=streets)
     link = f"/doors/{team.pk}/{team.link_key}/"
     phone.goto(link)
     axe.assert_accessible(phone)

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.board import debrief
-from boucle.during.crisis.models import CaseAccess, DoorTeam
+from boucle.during.crisis.models import CaseAccess, Team
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.reports import figures
 from boucle.foundation.core import clock
@@ -30,7 +30,7 @@ def say(client, case, status, **fields):
 def give_streets(mayor, crew, name="Équipe 1"):
     page = reverse("crisis:door_streets", args=[crew.room.pk])
     mayor.post(page, {"name": name, "streets": ["Chemin de la Court"]})
-    team = DoorTeam.objects.get(name=name)
+    team = Team.objects.get(name=name)
     return reverse("crisis:doors", args=[team.pk, team.link_key])
 
 
@@ -87,7 +87,7 @@ def test_a_team_marks_doors_without_an_account_and_corrects_itself_from_an_old_p
     assert CaseAccess.objects.filter(team="Équipe 1").exists()
     streets = mayor.get(reverse("crisis:door_streets", args=[crew.room.pk]))
     assert "5 sur 6" in read_main(streets).get("region", "Rues").text and 'class="dots is-success" d="M' in streets.text
-    sheet = reverse("crisis:team_sheet", args=[crew.room.pk, DoorTeam.objects.get().pk])
+    sheet = reverse("crisis:team_sheet", args=[crew.room.pk, Team.objects.get().pk])
     assert len(read_main(mayor.get(sheet)).all("row")) == 5
     mayor.post(sheet)
     assert phone.get(link).status_code == phone.post(door, {"status": "help"}).status_code == 404

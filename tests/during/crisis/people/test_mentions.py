@@ -12,12 +12,12 @@ from boucle.during.cases.engine import mentions as rules
 from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
-from boucle.during.crisis.models import DoorTeam, Message, Signal, Transfer
+from boucle.during.crisis.models import Message, Signal, Team, Transfer
 from boucle.during.crisis.open_items.queries import count_emergencies, list_open_items, list_unattended
 from boucle.during.crisis.people.actions import mentions
 from boucle.during.crisis.signals.actions import calls
 from boucle.during.crisis.signals.reporting.actions import finish_withdrawals
-from boucle.during.crisis.team.actions import field_staff
+from boucle.during.crisis.team.actions import members
 from boucle.during.crisis.transfers import actions as transfers_actions
 from boucle.during.mutual_aid.matching.actions import erasure
 from boucle.during.mutual_aid.models import Need
@@ -172,7 +172,7 @@ def test_a_status_ends_no_signal_that_is_unread_or_about_somebody_else(crew, may
 def test_a_team_sent_to_a_case_ends_only_the_emergency_that_it_has_seen(crew, mayor, has_seen):
     evacuate(crew)
     felix, before = find(crew, "Félix"), count_urgent(crew)
-    member = field_staff.join(room=crew.room, name="Zoé", phone="0639980060", role="Navette", form_key=ids.uuid7())
+    member = members.join(room=crew.room, name="Zoé", phone="0639980060", role="Navette", form_key=ids.uuid7())
     assert "Envoyer une équipe" in mayor.get(url(felix, "party_team")).text
     mayor.post(url(felix, "party_team"), {"title": "Aller le chercher", "to": "Navette"})
     task, path = Task.objects.get(is_rescue=True), tasks_queries.build_contact_path(member.contact)
@@ -192,7 +192,7 @@ def test_an_emergency_shows_on_its_door_and_an_older_page_cannot_clear_it(crew, 
     if is_before_order:
         evacuate(crew, STREET)
     mayor.post(reverse("crisis:door_streets", args=[crew.room.pk]), {"name": "A", "streets": ["Rue des Tilleuls"]})
-    team, man = DoorTeam.objects.get(), Case.objects.get(status="help")
+    team, man = Team.objects.get(), Case.objects.get(status="help")
     door = reverse("crisis:door", args=[team.pk, team.link_key, Case.objects.get(kind="address").pk])
     doors = reverse("crisis:doors", args=[team.pk, team.link_key])
     for path in (doors, door, reverse("crisis:team_sheet", args=[crew.room.pk, team.pk])):

@@ -53,6 +53,7 @@ def render_board(
     scenario = activation.scenario if activation else None
     context |= {
         "can_run": accounts_rules.can_coordinate(request.user, situation.territory_id),
+        "can_add": accounts_rules.can(request.user, Right.OPERATE, territory_id=situation.territory_id, theme_id=None),
         "can_play_injects": scenario is not None
         and activation is not None
         and activation_rules.is_playable(activation),
@@ -92,7 +93,6 @@ def _build_live_board_context(
         "here": request.get_full_path(),
         "now": shown.now,
         "lede": _format_board_summary(shown),
-        "figure": charts.build_progress_chart(shown) if shown.tally.total else None,
         "unreached": board.find_unreached_roles(shown, people) if shows_calls else [],
         "to_call": [each for each in people if each.needs_call and (not role or role in each.roles)],
         "others": [] if role else [each for each in people if not each.needs_call],

@@ -7,7 +7,7 @@ from django.db.models import Q, QuerySet
 
 from boucle.during.cases.rules import NAME_RETENTION, UNRESOLVED_RETENTION
 from boucle.during.crisis.enums import Origin
-from boucle.during.crisis.models import CaseAccess, DoorTeam, Household, Message, RegisterAccess, Signal
+from boucle.during.crisis.models import CaseAccess, Household, Message, RegisterAccess, Signal, Team
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals import queue
@@ -77,6 +77,7 @@ def purge_withdrawn_reports() -> int:
 
 def purge_access_logs() -> int:
     limit = clock.now() - ACCESS_LOG_RETENTION
-    teams = DoorTeam.objects.filter(situation__closed_at__lt=clock.now() - NAME_RETENTION)
+    # A member is found through their team, for as long as their contact details are kept.
+    teams = Team.objects.filter(situation__closed_at__lt=clock.now() - NAME_RETENTION, members=None)
     old = (teams, CaseAccess.objects.filter(at__lt=limit), RegisterAccess.objects.filter(at__lt=limit))
     return sum(rows.delete()[0] for rows in old)

@@ -14,6 +14,7 @@ from boucle.during.crisis import actions, models
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import LogEntry, LogFile, Room
 from boucle.during.crisis.open_items.duplicate_crises import select_mergeable
+from boucle.during.crisis.team.actions import teams
 from boucle.during.initiatives.models import PendingProposal
 from boucle.during.mutual_aid.models import Campaign
 from boucle.foundation.accounts import rules as accounts_rules
@@ -29,10 +30,10 @@ from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
 OF_ROOM: tuple[Any, ...] = (
-    *(models.FieldMember, models.Signal, models.Message, models.SimilarityKey, models.ResourceRequest),
+    *(models.Signal, models.Message, models.SimilarityKey, models.ResourceRequest),
     *(models.Shelter, models.PublicAlert, models.Zone, models.Resource, models.Commitment, models.Transfer),
 )
-OF_SITUATION: tuple[Any, ...] = (Task, Campaign, PendingProposal, models.Proposal, models.DoorTeam, models.CaseAccess)
+OF_SITUATION: tuple[Any, ...] = (Task, Campaign, PendingProposal, models.Proposal, models.Team, models.CaseAccess)
 
 
 @transaction.atomic
@@ -82,6 +83,7 @@ def move_late_reports() -> bool:
 
 def _move_everything(old: Room, kept: Room, user: User | None) -> None:
     _move_rows(old, kept, user)
+    teams.merge_namesakes(situation=kept.situation)
     _copy_log(old, kept)
     crises.merge_lists(duplicate=old.situation, into=kept.situation)
     close.move_fiches(situation=old.situation, into=kept.situation)

@@ -1,6 +1,5 @@
-"""Order an evacuation or the return home, start a round, and give streets to teams."""
+"""Order an evacuation or the return home, and start a round."""
 
-from collections.abc import Sequence
 from typing import Any
 
 from django.db import connection, transaction
@@ -14,7 +13,7 @@ from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import DoorTeam, Room, Shelter, Zone
+from boucle.during.crisis.models import Room, Shelter, Zone
 from boucle.during.crisis.people import addresses
 from boucle.during.crisis.people.actions import occupants, residents
 from boucle.during.crisis.queries import is_exercise
@@ -23,7 +22,7 @@ from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.models import Callee, RegisteredPerson
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, ids, text
+from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_update, insert_rows
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -250,28 +249,6 @@ def start_round(
         entries.create_entry(
             room=room, draft=entries.EntryDraft(site_gettext("New round of calls and visits.")), user=user
         )
-
-
-@transaction.atomic
-def assign_streets(*, room: Room, user: User, name: str, streets: Sequence[str]) -> DoorTeam:
-    """Give the streets to the team of that name, which is created if needed, and take them from other teams."""
-    rules.check_operate(room, user)
-    teams = list(_lock_open_room(room).situation.door_teams.all())
-    team = next((each for each in teams if text.fold(each.name) == text.fold(name)), None)
-    team = team or DoorTeam(situation=room.situation, name=name)
-    for each in teams:
-        each.streets = [street for street in each.streets if street not in streets]
-        each.save(update_fields=["streets"])
-    team.streets, team.link_key = sorted([*team.streets, *streets]), team.link_key or ids.generate_secret()
-    team.save()
-    entry = site_gettext("Door to door, %(team)s: %(streets)s.") % {"team": team.name, "streets": ", ".join(streets)}
-    entries.create_entry(room=room, draft=entries.EntryDraft(entry[:2000], is_follow_up=True), user=user)
-    return team
-
-
-def dismiss_team(*, team: DoorTeam) -> None:
-    """Disable the team's link and free its streets."""
-    DoorTeam.objects.filter(pk=team.pk).update(link_key="", streets=[])
 
 
 def _lock_open_room(room: Room) -> Room:

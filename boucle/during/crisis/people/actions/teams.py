@@ -15,13 +15,14 @@ from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.tasks.models import Task
 
 
 @transaction.atomic
 def send_team(
     *, case: Case, room: Room, user: User, title: str, to: str, read_request: Need | None = None, last_read: int = 0
-) -> Signal:
-    """Give a task to the team or role `to`, and return its signal.
+) -> Task:
+    """Give a task to the team or role `to`.
 
     `last_read` is the id of the newest message that the member's page showed: later ones stay unread.
     `read_request` is the request for help from whose page the team is sent. The team then gets its text.
@@ -37,8 +38,7 @@ def send_team(
     if not signal.place:
         Signal.objects.filter(pk=signal.pk).update(place=case.address)
     signal.last_seen_message = last_read
-    triage.assign_task(signal=signal, user=user, title=title, to=to)
-    return signal
+    return triage.assign_task(signal=signal, user=user, title=title, to=to)
 
 
 def _create_signal(case: Case, room: Room, user: User) -> Signal:

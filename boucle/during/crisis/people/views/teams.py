@@ -1,10 +1,11 @@
-"""Send a team to a case, and take its news when the task is finished."""
+"""Staff's pages about teams: list them, give them streets, print their sheets, and send one to a case."""
 
 from collections.abc import Mapping
 from typing import Any
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
@@ -13,21 +14,93 @@ from boucle.during.cases import queries
 from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.forms import bind_outcomes
 from boucle.during.cases.models import Case
-from boucle.during.crisis.people.actions import teams
+from boucle.during.crisis.models import TeamMember
+from boucle.during.crisis.people import addresses, doors, maps
+from boucle.during.crisis.people.actions import access, teams
+from boucle.during.crisis.people.forms import TeamForm
+from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals.actions import outcomes
-from boucle.during.crisis.team.forms import SendTeamForm
-from boucle.during.crisis.team.queries import list_roles
-from boucle.during.crisis.views import build_page_context, get_room_context, room_view
+from boucle.during.crisis.team import rosters
+from boucle.during.crisis.team.actions import members
+from boucle.during.crisis.team.actions import teams as team_actions
+from boucle.during.crisis.team.forms import LinkForm, SendTeamForm, TeamsCommandForm
+from boucle.during.crisis.team.views import feedback
+from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, render_room, room_view
 from boucle.during.mutual_aid.models import Need
+from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import params
-from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.core.shortcuts import build_shared_url, or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.tasks.models import Task
 
+FORM_METHODS = ["GET", "HEAD", "POST"]
 
-@require_http_methods(["GET", "HEAD", "POST"])
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def team_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List the teams with their members, streets and tasks. A POST gives streets, or manages who may join."""
+    ctx = get_room_context(request, number)
+    room, territory = ctx.room, ctx.room.situation.territory
+    if _run_command(request, ctx):
+        return redirect("crisis:field_staff", number)
+    streets = doors.list_streets(room.situation)
+    form = TeamForm(request.POST if "name" in request.POST else None, streets=[each["street"] for each in streets])
+    link_form = LinkForm(
+        request.POST if "phone" in request.POST else None,
+        country=territory.country,
+        initial={"phone": room.field_phone or find_help_phone(territory) or ctx.user.phone},
+    )
+
+    def give_streets() -> None:
+        team = team_actions.assign_streets(room=room, user=ctx.user, **form.cleaned_data)
+        messages.success(request, _("Streets given."))
+        feedback.flash_team_reach(request, team)
+
+    def open_link() -> None:
+        members.open_link(room=room, user=ctx.user, phone=link_form.cleaned_data["phone"])
+
+    if form_actions.run_form_action(form, give_streets) or form_actions.run_form_action(link_form, open_link):
+        return redirect("crisis:field_staff", number)
+    context = _build_list_context(request, ctx, streets) | {"form": form, "link_form": link_form}
+    status = form_actions.get_form_status(form if form.is_bound else link_form)
+    return render_room(request, ctx, "crisis/team/teams.html", context, status=status)
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def team_sheet(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
+    """Show a team's link, members, tasks and doors, to print. A POST disables or replaces the link."""
+    ctx = get_room_context(request, number)
+    situation = ctx.room.situation
+    found = get_object_or_404(situation.teams, pk=pk)
+    team = found.merged_into or found
+    if request.method == "POST" and TeamsCommandForm.parse(request)["replace"]:
+        team_actions.replace_link(team=team, user=ctx.user)
+        feedback.flash_team_reach(request, team)
+        return redirect(request.path)
+    if request.method == "POST":
+        team_actions.dismiss_team(team=team, user=ctx.user)
+        return redirect("crisis:field_staff", number)
+    roster = or_404(rosters.find_roster(team))
+    members.log_reading(contacts=[line.member.contact for line in roster.lines], user=ctx.user)
+    waiting = [door for door in doors.list_doors(list(queries.select_doors(situation, team.streets))) if door.is_open]
+    cases = [case for door in waiting for case in door.cases]
+    access.log_access(situation=situation, cases=cases, user=ctx.user)
+    context = {
+        "team": team,
+        "roster": roster,
+        "link": build_shared_url(request, team.path) if team.path else "",
+        "doors": sorted(waiting, key=lambda door: not door.emergencies),
+        "is_evacuating": any(case.is_evacuating for case in cases),
+        "shelters": list_available(ctx.room),
+    }
+    return render_room(request, ctx, "crisis/team/sheet.html", context)
+
+
+@require_http_methods(FORM_METHODS)
 @room_view
 def send_team(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
     """Send a team to a person, a household or an address of the list of people."""
@@ -37,10 +110,11 @@ def send_team(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
     def save(data: dict[str, Any]) -> None:
         read_request = _find_read_request(request, case)
         last_read = params.parse_int(request.GET.get("read"), 0)
-        signal = teams.send_team(
+        task = teams.send_team(
             case=case, room=ctx.room, user=ctx.user, read_request=read_request, last_read=last_read, **data
         )
-        if not (signal.place or case.address):
+        feedback.flash_task_reach(request, task)
+        if not (task.detail or case.address):
             messages.warning(request, _("This task has no place. Add one to the signal: the team will be sent it."))
 
     return form_actions.form_page(
@@ -51,8 +125,33 @@ def send_team(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
         success=_("Your changes are saved."),
         next_url=reverse("crisis:party", args=[number, case.pk]),
         template="crisis/people/team.html",
-        get_context=lambda: {**build_page_context(ctx), "case": case, "team_names": list_roles(ctx.room)},
+        get_context=lambda: {**build_page_context(ctx), "case": case},
     )
+
+
+def _run_command(request: HttpRequest, ctx: RoomContext) -> bool:
+    """Disable the link for joining, or remove a member. Return whether the request asked for either."""
+    command = TeamsCommandForm.parse(request)
+    if command["close"]:
+        members.close_link(room=ctx.room, user=ctx.user)
+    elif member := TeamMember.objects.filter(team__situation=ctx.room.situation, pk=command["remove"]).first():
+        members.remove_member(member=member, user=ctx.user)
+        messages.warning(request, _("Removed. They still know the team’s link: replace it if they should not."))
+    return bool(command["close"] or command["remove"])
+
+
+def _build_list_context(request: HttpRequest, ctx: RoomContext, streets: list[dict[str, Any]]) -> dict[str, Any]:
+    room, listed = ctx.room, rosters.list_rosters(ctx.room.situation)
+    members.log_reading(contacts=[line.member.contact for each in listed for line in each.lines], user=ctx.user)
+    owners = {street: each.team.name for each in listed for street in each.team.streets}
+    remaining = {each["street"]: each["remaining"] for each in streets}
+    can_join = room.join_key and not room.situation.is_closed
+    return {
+        "rosters": [(each, sum(remaining.get(street, 0) for street in each.team.streets)) for each in listed],
+        "streets": [each | {"team": owners.get(each["street"], "")} for each in streets],
+        "maps": list(filter(None, map(maps.build_door_map, addresses.select_evacuated_zones(room.situation)))),
+        "link": build_shared_url(request, reverse("crisis:join", args=[room.pk, room.join_key])) if can_join else "",
+    }
 
 
 def _find_read_request(request: HttpRequest, case: Case) -> Need | None:

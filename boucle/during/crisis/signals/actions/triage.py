@@ -17,11 +17,13 @@ from boucle.during.crisis.signals import queries
 from boucle.during.crisis.signals.actions import attention, dispatch
 from boucle.during.crisis.signals.locks import lock_signal
 from boucle.during.crisis.team.actions import tasks
+from boucle.during.crisis.team.queries import match_role
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
+from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.engine import points
 
 CHOICE_FIELDS = {
@@ -102,26 +104,26 @@ def format_coordinates(signal: Signal) -> str:
 
 
 @transaction.atomic
-def assign_task(*, signal: Signal, user: User, role: str = "", title: str, to: str) -> None:
+def assign_task(*, signal: Signal, user: User, role: str = "", title: str, to: str) -> Task:
     """Create a task for the team or role `to`, at the signal's place. `role` is the user's own role, for the log.
 
     Does nothing if an identical task is open. If a team has declined one of the signal's tasks, that task is reassigned
-    instead. Only the territory's coordinators may assign tasks.
+    instead.
     """
     locked = lock_signal(signal, user)
-    title, to = core_text.clean_line(title), core_text.clean_line(to)
-    if locked.tasks.filter(title=title, role=to, ended_at=None, is_refused=False).exists():
-        return
+    title, to = core_text.clean_line(title), match_role(locked.room, to)
+    if same := locked.tasks.filter(title=title, role=to, ended_at=None, is_refused=False).first():
+        return same
     attention.mark_read(locked)  # do this before creating the task, because the team gets only the read messages
     if refused := locked.tasks.open().filter(is_refused=True).first():
         draft = dispatch.build_task_draft(locked, title, to)
-        tasks.reassign_task(room=locked.room, task=refused, draft=draft, user=user)
-        return
+        return tasks.reassign_task(room=locked.room, task=refused, draft=draft, user=user)
     task = dispatch.create_task(signal=locked, user=user, title=title, role=to)
     text = _("Task assigned: %(title)s") % {"title": task.title}
     entries.create_entry(
         room=locked.room, draft=EntryDraft(text, recipient=task.role, signal=locked), user=user, role=role
     )
+    return task
 
 
 @transaction.atomic

@@ -28,7 +28,6 @@ from boucle.during.crisis.signals import queue, suggestions
 from boucle.during.crisis.signals.actions import calls, sms, triage
 from boucle.during.crisis.signals.forms import CallForm
 from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, render_room, room_view
-from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.params import get_seen, parse_int
@@ -207,7 +206,6 @@ def _build_signal_context(
         "lines": lines,
         "point": triage.format_coordinates(found),
         "tasks": list(found.tasks.all()),
-        "can_assign": accounts_rules.can_coordinate(ctx.user, ctx.room.situation.territory_id),
         "category_labels": SHORT_CATEGORY_LABELS.items(),
         "topics": Topic.choices,
         "urgencies": list(Urgency.choices)[::-1],

@@ -19,6 +19,7 @@ from boucle.during.crisis.signals.actions import calls, membership, outcomes, sm
 from boucle.during.crisis.signals.forms import CommandForm, TriageForm
 from boucle.during.crisis.signals.queue import parse_filters
 from boucle.during.crisis.signals.views.pages import get_signal_or_404, parse_page_number, render_signal
+from boucle.during.crisis.team.views.feedback import flash_task_reach
 from boucle.during.crisis.views import RoomContext, get_room_context, room_view
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -117,7 +118,8 @@ def _reply(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -
 def _assign_task(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> None:
     if data["place"]:
         signal = triage.triage_signal(signal=signal, user=ctx.user, changes={"place": data["place"]})
-    triage.assign_task(signal=signal, user=ctx.user, role=ctx.role, title=data["title"], to=data["to"])
+    task = triage.assign_task(signal=signal, user=ctx.user, role=ctx.role, title=data["title"], to=data["to"])
+    flash_task_reach(request, task)
     if not signal.place:
         messages.warning(request, _("This task has no place. Add one to the signal: the team will be sent it."))
 

@@ -1,5 +1,6 @@
 """Add or reassign a crisis's tasks, and notify the assignees by email or SMS."""
 
+from dataclasses import replace
 from typing import Any
 
 from django.db import transaction
@@ -10,6 +11,7 @@ from boucle.during.crisis import actions
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.team import queries
+from boucle.during.crisis.team.actions import teams
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.core.text import fold
@@ -32,6 +34,7 @@ def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: st
         return replay
     if situation.is_closed:
         raise NotAllowedError(_("This situation is closed."))
+    draft = replace(draft, role=queries.match_role(room, draft.role))
     refused = (each for each in situation.tasks.open().filter(is_refused=True) if fold(each.title) == fold(draft.title))
     if same := next((each for each in refused if draft.place in ("", each.place)), None):
         return reassign_task(room=room, task=same, draft=draft, user=user)
@@ -52,9 +55,15 @@ def reassign_task(*, room: Room, task: Task, draft: tasks_actions.TaskDraft, use
 
 
 def notify_role(*, room: Room, task: Task, update: str = "") -> None:
-    """Assign the task to the plan contacts and field staff who hold its role, and notify them."""
-    in_the_field = [member.contact for member in queries.list_field_members(room, task.role)]
-    for contact in [*find_role_contacts(task.role, room.situation.territory), *in_the_field]:
+    """Assign the task to the town's contacts who hold its role and to the team of that name, and notify them.
+
+    A name that nobody in the town or the room holds is a new team, which can be handed its link.
+    """
+    contacts = find_role_contacts(task.role, room.situation.territory)
+    is_held = contacts or fold(task.role) in map(fold, room.roles)
+    if task.role and (not is_held or queries.find_team(room.situation, task.role)):
+        contacts += queries.select_contacts(teams.get_or_create_team(situation=room.situation, name=task.role))
+    for contact in contacts:
         tasks_actions.assign_to_contact(tasks=[task], contact=contact)
     place = task.place or task.signals.values_list("place", flat=True).first() or ""
     notify_assignees(task=task, text=messages_actions.format_assignment(task, place), update=update)

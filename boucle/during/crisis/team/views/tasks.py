@@ -9,10 +9,10 @@ from django.views.decorators.http import require_http_methods
 from boucle.before.plans.activation.views.activations import render_board
 from boucle.during.crisis.team.actions import tasks
 from boucle.during.crisis.team.forms import TaskForm
+from boucle.during.crisis.team.views import feedback
 from boucle.during.crisis.views import get_room_context, room_view
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.foundation.sms import queries as sms_queries
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
@@ -27,10 +27,7 @@ def task_board(request: HttpRequest, number: int) -> HttpResponseBase:
     def add() -> None:
         task = tasks.add_task(room=ctx.room, user=ctx.user, draft=form.build_draft(situation.territory), role=ctx.role)
         messages.success(request, _("Task assigned: %(title)s") % {"title": task.title})
-        if not task.entrusted.exists():
-            messages.warning(request, _("Nobody in this role was emailed: contact them yourself."))
-        elif not (sms_queries.has_gateway() or task.entrusted.exclude(contact__email="").exists()):
-            messages.warning(request, _("No message was sent: call the team. Its numbers are on the task’s page."))
+        feedback.flash_task_reach(request, task)
 
     if form_actions.run_form_action(form, add):
         return redirect("crisis:tasks", number)

@@ -1,5 +1,6 @@
-"""Let field workers without an account join a crisis team through a secret link."""
+"""Let field workers without an account join a team through a secret link."""
 
+from collections.abc import Sequence
 from datetime import timedelta
 from uuid import UUID
 
@@ -8,17 +9,20 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import FieldMember, Room
+from boucle.during.crisis.models import Room, TeamMember
 from boucle.during.crisis.team import queries
+from boucle.during.crisis.team.actions import teams
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, ids, text
+from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Purpose
+from boucle.foundation.lifecycle.models import Contact, ContactReading
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.tasks import actions as tasks_actions
 
 CONTACT_RETENTION = timedelta(days=90)
 MAX_MEMBERS = 1000
+SAME_READING = timedelta(minutes=10)  # a page that refreshes itself is logged once in this time
 
 
 @transaction.atomic
@@ -43,37 +47,39 @@ def close_link(*, room: Room, user: User) -> None:
 
 
 @transaction.atomic
-def join(*, room: Room, name: str, phone: str, role: str, form_key: UUID) -> FieldMember:
-    """Add a field worker to a role and assign them its open tasks. Idempotent on `form_key`."""
+def join(*, room: Room, name: str, phone: str, role: str, form_key: UUID) -> TeamMember:
+    """Add a field worker to the team named `role`, and assign them its open tasks. Idempotent on `form_key`."""
     locked = actions.lock_room(room)
-    if replay := locked.field_members.filter(form_key=form_key).first():
+    members = TeamMember.objects.filter(team__situation=locked.situation)
+    if replay := members.filter(form_key=form_key).first():
         return replay
-    if locked.field_members.count() >= MAX_MEMBERS:
+    if members.count() >= MAX_MEMBERS:
         raise NotAllowedError(_("Too many people have joined: call the crisis team."))
-    role = next((known for known in queries.list_roles(locked) if text.fold(known) == text.fold(role)), role)
+    team = teams.get_or_create_team(situation=locked.situation, name=queries.match_role(locked, role))
     contact = lifecycle_actions.save_contact(
         contribution=None, purpose=Purpose.DIRECTORY, details=lifecycle_actions.ContactDetails(name=name, phone=phone)
     )
     assert contact is not None, "the form requires a name"
     contact.keep_until = max(locked.situation.end_review_on, clock.today()) + CONTACT_RETENTION
     contact.save(update_fields=["keep_until"])
-    member = FieldMember.objects.create(
-        room=locked, contact=contact, role=role, joined_at=clock.now(), form_key=form_key
-    )
-    tasks = [task for task in locked.situation.tasks.open() if text.fold(task.role) == text.fold(role)]
-    tasks_actions.assign_to_contact(tasks=tasks, contact=contact)
-    entries.create_entry(
-        room=locked, draft=entries.build_internal_draft(_("One person joined the team “%(role)s”.") % {"role": role})
-    )
+    member = team.members.create(contact=contact, joined_at=clock.now(), form_key=form_key)
+    tasks_actions.assign_to_contact(tasks=list(queries.select_team_tasks(team).open()), contact=contact)
+    text = _("One person joined the team “%(role)s”.") % {"role": team.name}
+    entries.create_entry(room=locked, draft=entries.build_internal_draft(text))
     return member
 
 
 @transaction.atomic
-def remove_member(*, member: FieldMember, user: User) -> None:
-    """Remove a field worker by deleting their contact details, which also disables their private tasks page."""
-    rules.check_publish(member.room, user)
-    draft = entries.build_internal_draft(
-        _("One person left the team “%(role)s”.") % {"role": member.role}, is_follow_up=True
-    )
-    entries.create_entry(room=member.room, draft=draft, user=user)
+def remove_member(*, member: TeamMember, user: User) -> None:
+    """Delete a member's contact details. They still know the team's link, until it is replaced."""
+    room = member.team.situation.room
+    rules.check_publish(room, user)
+    text = _("One person left the team “%(role)s”.") % {"role": member.team.name}
+    entries.create_entry(room=room, draft=entries.build_internal_draft(text, is_follow_up=True), user=user)
     member.contact.delete()
+
+
+def log_reading(*, contacts: Sequence[Contact], user: User) -> None:
+    recent = ContactReading.objects.filter(contact__in=contacts, reader=user, at__gt=clock.now() - SAME_READING)
+    logged = set(recent.values_list("contact", flat=True))
+    lifecycle_actions.log_contact_access(contacts=[each for each in contacts if each.pk not in logged], reader=user)
