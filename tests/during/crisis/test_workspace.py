@@ -137,7 +137,7 @@ def test_a_task_is_added_placed_and_logged_once(crew):
     key = uuid4()
     pages = [add_task(crew, place="45.7312, 4.9103", form_key=key) for _ in range(2)]
     assert (Task.objects.get().lat, read_log(crew.room.pk).count("Barrer le quai")) == (45.7312, 1)
-    assert pages[0].context["board"].roles == ["Voirie"] and "vous-même" in pages[0].text
+    assert pages[0].context["board"].roles == ["Voirie"] and "Appelez l’équipe" in pages[0].text
     refused = add_task(crew, title="Pomper", role="")
     assert refused.status_code == 422 and 'value="Pomper"' in refused.text
 

@@ -23,7 +23,7 @@ from boucle.before.town.models import HELD_MODELS, Holder, Person
 from boucle.before.town.records import types
 from boucle.during.cases.actions import status as cases_status
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Household, LogEntry, Message, PublicAlert, SituationReport, Strike
+from boucle.during.crisis.models import Household, LogEntry, Message, PublicAlert, SituationReport, Strike, Team
 from boucle.during.mutual_aid.calls.in_crisis import actions as in_crisis
 from boucle.during.mutual_aid.models import Callee, Match, Need
 from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, select_callees
@@ -48,6 +48,8 @@ MOVED_TABLES = {
     "watch_party": "cases_case",
     "watch_statusupdate": "cases_statusupdate",
     "watch_partyaccess": "watch_caseaccess",
+    "watch_doorteam": "watch_team",
+    "watch_fieldmember": "watch_teammember",
 }
 ADDED = {"django_migrations", "django_content_type", "auth_permission"}  # to, by every version
 MIGRATING_CODE = (*databases.MIGRATIONS, "boucle/foundation/server/backups/staging.py")
@@ -90,6 +92,8 @@ def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
     found |= count_before_merging(found)
     if not has_card_measures:  # a migration derives them from the action cards
         found["plans_measure"] -= Measure.objects.exclude(card=None).count()
+    if "watch_doorteam" in found:  # a migration adds the teams that only members or tasks named
+        found["watch_doorteam"] -= Team.objects.filter(streets=[]).count()
     if "lifecycle_delivery" in found:
         found["lifecycle_delivery"] -= len(list_queued_by_migration())
     return found

@@ -1,8 +1,10 @@
-"""A door-to-door team loses its network, in a real browser."""
+"""A team loses its network, in a real browser."""
 
 from playwright.sync_api import expect
 
-from boucle.during.crisis.team.actions import teams
+from boucle.during.crisis.team.actions import tasks, teams
+from boucle.foundation.tasks.actions import TaskDraft
+from boucle.foundation.tasks.models import Task
 from tests.during.crisis.people import town
 from tests.foundation.offline.test_journey import restore, wait_for, wait_until_saved
 from tests.site import axe
@@ -13,12 +15,15 @@ def test_marks_made_without_a_network_show_at_once_and_arrive_later(page_with_wo
     town.evacuate(crew)
     streets = ["Chemin de la Court", "Route de Grimaud"]
     team = teams.assign_streets(room=crew.room, user=crew.mayor, name="Équipe 1", streets=streets)
+    draft = TaskDraft(title="Barrer le quai", role=team.name)
+    task = tasks.add_task(room=crew.room, user=crew.mayor, draft=draft)
     link = f"/doors/{team.pk}/{team.link_key}/"
     phone.goto(link)
     axe.assert_accessible(phone)
     wait_until_saved(phone, link, f"{link}?street=Route+de+Grimaud")
     proxy.fault = "502"
-    phone.get_by_role("form", name="1 Chemin de la Court", exact=True).get_by_role("button", name="Évacué").click()
+    phone.get_by_role("form", name="1 Chemin de la Court").get_by_role("button", name="Évacué").click()
+    phone.get_by_role("button", name="Fait").click()
     phone.get_by_role("link", name="Route de Grimaud").click()
     door = phone.get_by_role("form", name="2 Route de Grimaud", exact=True)
     door.get_by_label("Autres actions").click()
@@ -27,3 +32,4 @@ def test_marks_made_without_a_network_show_at_once_and_arrive_later(page_with_wo
     assert town.tally(crew).done_addresses == 0
     restore(phone, proxy)
     wait_for(phone, lambda: [town.find(crew, each).status for each in ("1 Chemin", "2 Route")] == ["left", "refuses"])
+    wait_for(phone, lambda: Task.objects.get(pk=task.pk).status == "done")

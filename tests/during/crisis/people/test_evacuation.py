@@ -81,14 +81,15 @@ def test_a_team_marks_doors_without_an_account_and_corrects_itself_from_an_old_p
     page = read_main(phone.get(link))
     assert "Grimaud" not in page.get("region", "Portes").text and "Gymnase" in page.text
     door = page.get("region", "1 Chemin de la Court")["action"]
+    shown = {"seen_at": "", "household": find(crew, "Aimé").pk}
     for mark in ("unanswered", "refuses", "left"):
-        assert phone.post(door, {"status": mark, "seen_at": ""}).status_code == 302
+        assert phone.post(door, {"status": mark, **shown}).status_code == 302
     assert find(crew, "1 Chemin").status == "left" and tally(crew).open_addresses == 3
     assert CaseAccess.objects.filter(team="Équipe 1").exists()
     streets = mayor.get(reverse("crisis:door_streets", args=[crew.room.pk]))
-    assert "5 sur 6" in read_main(streets).get("region", "Rues").text and 'class="dots is-success" d="M' in streets.text
+    assert "3 sur 4" in read_main(streets).get("region", "Rues").text and 'class="dots is-success" d="M' in streets.text
     sheet = reverse("crisis:team_sheet", args=[crew.room.pk, Team.objects.get().pk])
-    assert len(read_main(mayor.get(sheet)).all("row")) == 5
+    assert len(read_main(mayor.get(sheet)).all("row")) == 3
     mayor.post(sheet)
     assert phone.get(link).status_code == phone.post(door, {"status": "help"}).status_code == 404
 

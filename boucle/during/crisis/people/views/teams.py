@@ -136,7 +136,8 @@ def _run_command(request: HttpRequest, ctx: RoomContext) -> bool:
         members.close_link(room=ctx.room, user=ctx.user)
     elif member := TeamMember.objects.filter(team__situation=ctx.room.situation, pk=command["remove"]).first():
         members.remove_member(member=member, user=ctx.user)
-        messages.warning(request, _("Removed. They still know the team’s link: replace it if they should not."))
+        messages.success(request, _("Removed. The team’s former link and QR code no longer work."))
+        feedback.flash_team_reach(request, member.team)
     return bool(command["close"] or command["remove"])
 
 

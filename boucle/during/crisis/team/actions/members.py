@@ -71,12 +71,14 @@ def join(*, room: Room, name: str, phone: str, role: str, form_key: UUID) -> Tea
 
 @transaction.atomic
 def remove_member(*, member: TeamMember, user: User) -> None:
-    """Delete a member's contact details. They still know the team's link, until it is replaced."""
+    """Delete a member's contact details, and replace the team's link, which they know."""
     room = member.team.situation.room
     rules.check_publish(room, user)
     text = _("One person left the team “%(role)s”.") % {"role": member.team.name}
     entries.create_entry(room=room, draft=entries.build_internal_draft(text, is_follow_up=True), user=user)
     member.contact.delete()
+    if member.team.link_key:
+        teams.replace_link(team=member.team, user=user)
 
 
 def log_reading(*, contacts: Sequence[Contact], user: User) -> None:
