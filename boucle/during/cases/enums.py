@@ -44,4 +44,10 @@ class Instruction(models.TextChoices):
     """What the order in force asks of the people at an address."""
 
     LEAVE = "leave", pgettext_lazy("party", "Must evacuate")
+    # The order is lifted, but they were not accounted for by then, and stay open until somebody has news of them.
+    CHECK = "check", pgettext_lazy("party", "Evacuation lifted")
     RETURN = "return", pgettext_lazy("party", "May go home")
+
+
+MUST_BE_FOUND = (Instruction.LEAVE, Instruction.CHECK)
+LIFTED = (Instruction.CHECK, Instruction.RETURN)

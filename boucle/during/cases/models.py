@@ -5,15 +5,16 @@ from typing import Any
 from django.conf import settings
 from django.db import models
 
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import LIFTED, CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
 COMPUTED = (
-    "status status_at source place expires_at rival headcount counts evacuated unanswered tried_at visit_at".split()
-)
+    "status status_at source place expires_at rival headcount counts evacuated unanswered tried_at visit_at "
+    "is_displaced"
+).split()
 RARE_LINKS = ("contact", "similar_to", "merged_into", "split_from", "continued_as", "taken_by")
 RARE: dict[str, Any] = {"null": True, "blank": True, "db_index": False}  # see the partial indexes
 
@@ -72,12 +73,13 @@ class Case(models.Model):
     unanswered = models.PositiveIntegerField(default=0)  # tries since the last answer
     tried_at = models.DateTimeField(null=True, blank=True)
     visit_at = models.DateTimeField(null=True, blank=True)  # when a visit is due: see `engine.visits`
+    is_displaced = models.BooleanField(default=False)  # cannot return: their home is destroyed or unsafe
 
     class Meta:
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["situation", "key", "territory"], name="case_once")]
         indexes = [
-            models.Index(fields=["situation", "kind", "status", "instruction"], name="case_tally"),
+            models.Index(fields=["situation", "kind", "status", "instruction", "is_displaced"], name="case_tally"),
             models.Index(fields=["status"], name="case_status"),
             models.Index(fields=["expires_at"], condition=models.Q(expires_at__isnull=False), name="case_expiry"),
             # Partial, because an order inserts up to 20,000 doors that have none of these.
@@ -93,6 +95,10 @@ class Case(models.Model):
     @property
     def is_evacuating(self) -> bool:
         return self.instruction == Instruction.LEAVE
+
+    @property
+    def is_lifted(self) -> bool:
+        return self.instruction in LIFTED
 
     @property
     def needs_visit(self) -> bool:
@@ -138,6 +144,7 @@ class StatusUpdate(models.Model):
     counts = models.JSONField(null=True, blank=True)
     is_unanswered = models.BooleanField(default=False)
     asks_visit = models.BooleanField(default=False)
+    is_displaced = models.BooleanField(null=True, blank=True)  # None: the update does not say
 
     class Meta:
         ordering = ["at", "id"]

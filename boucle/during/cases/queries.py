@@ -8,7 +8,7 @@ from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine
 from boucle.during.cases.engine import matching, visits
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import LIFTED, MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -17,18 +17,27 @@ from boucle.foundation.territories.queries import match_containing, match_within
 
 # Somebody who was told to evacuate is not accounted for until they have left.
 IS_OPEN = Q(current__in=(*engine.GRAVE, CaseStatus.TO_WARN)) | Q(
-    current=CaseStatus.WARNED, instruction=Instruction.LEAVE
+    current=CaseStatus.WARNED, instruction__in=MUST_BE_FOUND
 )
 IN_EMERGENCY = Q(status__in=engine.EMERGENCIES)
 IS_ADDRESS = Q(kind=CaseKind.ADDRESS)
 IS_NAMED = Q(kind__in=(CaseKind.PERSON, CaseKind.HOUSEHOLD, CaseKind.SITE))  # not negated, so that it uses the index
 # Nobody can tell an empty house that it may come back: the alert does that. Its row stays, for marks sent late.
-IS_RELEASED = IS_ADDRESS & Q(instruction=Instruction.RETURN) & ~Q(status__in=(*engine.EMERGENCIES, *engine.CASUALTIES))
+IS_RELEASED = (
+    IS_ADDRESS
+    & Q(instruction=Instruction.RETURN, is_displaced=False)
+    & ~Q(status__in=(*engine.EMERGENCIES, *engine.CASUALTIES))
+)
+# They had all left when a round asked for news again, or when their shelter was evacuated in its turn.
+HAS_LEFT = Q(status=CaseStatus.TO_WARN, evacuated__gt=0, evacuated__gte=F("headcount"))
+IS_NOT_OUT = Q(status__in=(*engine.GRAVE, CaseStatus.TO_WARN, CaseStatus.WARNED)) & ~HAS_LEFT
+IS_AWAY = IS_NAMED & Q(instruction__in=LIFTED, is_displaced=False) & ~Q(IS_NOT_OUT, instruction=Instruction.CHECK)
 TABS = {
     "open": IS_OPEN,
     "known": ~IS_OPEN & ~Q(current__in=engine.CASUALTIES),
     "casualties": Q(current__in=engine.CASUALTIES),
-    "return": IS_NAMED & Q(instruction=Instruction.RETURN) & ~Q(current__in=(CaseStatus.WELL, *engine.CASUALTIES)),
+    "return": IS_AWAY & ~Q(current__in=(CaseStatus.WELL, *engine.CASUALTIES)),
+    "displaced": Q(is_displaced=True),
     "similar": Q(similar_to__isnull=False),
 }
 
@@ -100,10 +109,21 @@ def select_cases(situation: Situation) -> QuerySet[Case]:
     return select_all(situation).filter(merged_into=None).exclude(IS_RELEASED)
 
 
+def select_unaccounted(situation: Situation) -> QuerySet[Case]:
+    """Select the emergencies, and the people and doors that an order to leave, even a lifted one, has not cleared."""
+    return select_cases(situation).filter(IN_EMERGENCY | Q(IS_NOT_OUT, instruction__in=MUST_BE_FOUND))
+
+
+def select_unchecked_doors(situation: Situation) -> QuerySet[Case]:
+    """Select the doors that no team had cleared when their order was lifted, unless they hold an emergency."""
+    is_unchecked = Q(instruction=Instruction.CHECK, status__in=(CaseStatus.TO_WARN, CaseStatus.WARNED))
+    return select_cases(situation).filter(IS_ADDRESS, is_unchecked)
+
+
 def rank(cases: QuerySet[Case]) -> QuerySet[Case]:
     by_status = Switch(*(When(current=status, then=at) for at, status in enumerate(CaseStatus.values)))
     is_plain_address = Switch(When(IS_ADDRESS & ~Q(status__in=engine.GRAVE), then=1), default=0)
-    is_elsewhere = Switch(When(instruction=Instruction.LEAVE, then=0), default=1)
+    is_elsewhere = Switch(When(instruction__in=MUST_BE_FOUND, then=0), default=1)
     return cases.order_by(is_plain_address, by_status, is_elsewhere, "-is_fragile", "street", "number", "id")
 
 
@@ -116,7 +136,7 @@ def list_ranked(situation: Situation, cases: QuerySet[Case], start: int, stop: i
 
 
 def is_open(status: str, instruction: str) -> bool:
-    is_still_inside = status == CaseStatus.WARNED and instruction == Instruction.LEAVE
+    is_still_inside = status == CaseStatus.WARNED and instruction in MUST_BE_FOUND
     return is_still_inside or status in (*engine.GRAVE, CaseStatus.TO_WARN)
 
 
@@ -173,7 +193,7 @@ def select_overlapping(situation: Situation) -> QuerySet[Situation]:
 def list_streets(situation: Situation, names: list[str] | None = None) -> list[dict[str, Any]]:
     """Return each street's `street`, `doors`, `remaining` and `grave`, those with the most to do first."""
     doors = select_cases(situation).exclude(street="").order_by().values("street")
-    doors = doors.filter(instruction=Instruction.LEAVE, **({} if names is None else {"street__in": names}))
+    doors = doors.filter(instruction__in=MUST_BE_FOUND, **({} if names is None else {"street__in": names}))
     counts = doors.annotate(
         doors=Count("id"), remaining=Count("id", filter=IS_OPEN), grave=Count("id", filter=Q(status__in=engine.GRAVE))
     )
@@ -181,7 +201,7 @@ def list_streets(situation: Situation, names: list[str] | None = None) -> list[d
 
 
 def select_doors(situation: Situation, streets: list[str]) -> QuerySet[Case]:
-    doors = select_cases(situation).filter(street__in=streets, instruction=Instruction.LEAVE)
+    doors = select_cases(situation).filter(street__in=streets, instruction__in=MUST_BE_FOUND)
     return doors.order_by("street", "number", "address", "name", "id")
 
 

@@ -11,10 +11,11 @@ from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine
 from boucle.during.cases.engine import doubts
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.during.cases.queries import (
     IS_ADDRESS,
+    IS_AWAY,
     IS_NAMED,
     IS_RELEASED,
     is_open,
@@ -64,20 +65,23 @@ class Tally:
 def count_cases(situation: Situation) -> Tally:
     tally, cases = Tally(), select_cases(situation).filter(IS_NAMED).order_by()
     # Addresses are many, but never expire or merge, so the index alone counts them.
-    doors = Case.objects.filter(IS_ADDRESS, ~IS_RELEASED).order_by().values_list("status", "instruction")
+    doors = Case.objects.filter(IS_ADDRESS, ~IS_RELEASED).order_by()
+    doors = doors.values_list("status", "instruction", "is_displaced")
     shared = doors.filter(listings__situation=situation).exclude(situation=situation)
     held = doors.filter(situation=situation)
-    for status, instruction, count in held.annotate(count=Count("*")).union(
+    for status, instruction, is_displaced, count in held.annotate(count=Count("*")).union(
         shared.annotate(count=Count("*")), all=True
     ):
         tally.rows[_get_tab(status, instruction)] += count
+        tally.rows["displaced"] += count * is_displaced
         tally.addresses += count
         tally.open_addresses += count * is_open(status, instruction)
         tally.grave_addresses[status] += count * (status in engine.GRAVITY)
-    columns = ("current", "instruction", "source")
+    columns = ("current", "instruction", "source", "is_displaced")
     evacuated = Sum("evacuated", filter=_match_evacuated_by(situation), default=0)
     totals = {"rows": Count("id"), "people": Sum("headcount"), "evacuated": evacuated, "at": Min("status_at")}
-    groups = cases.values(*columns, is_by_head=ExpressionWrapper(IS_BY_HEAD, BooleanField()))
+    flags = {"is_by_head": IS_BY_HEAD, "is_away": IS_AWAY}
+    groups = cases.values(*columns, **{name: ExpressionWrapper(each, BooleanField()) for name, each in flags.items()})
     for group in groups.annotate(similar=Count("similar_to"), **totals):
         _add_group(tally, group)
     for case in cases.filter(IS_BY_HEAD) if tally.has_head_counts else ():
@@ -123,7 +127,8 @@ def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
     opens = is_open(status, group["instruction"])
     tally.rows[_get_tab(status, group["instruction"])] += rows
     tally.rows["similar"] += group["similar"]
-    if group["instruction"] == Instruction.RETURN and status not in (CaseStatus.WELL, *engine.CASUALTIES):
+    tally.rows["displaced"] += rows * group["is_displaced"]
+    if group["is_away"] and status not in (CaseStatus.WELL, *engine.CASUALTIES):
         tally.rows["return"] += rows
         if (status, group["source"]) == (CaseStatus.TO_WARN, StatusSource.ORDER):
             tally.to_tell += group["evacuated"]

@@ -67,7 +67,7 @@ def _connect_tasks() -> None:
 
 def _connect_subjects() -> None:
     from boucle.during.crisis import events
-    from boucle.during.crisis.alerts.actions import outdated
+    from boucle.during.crisis.alerts.actions import outdated, publication
     from boucle.during.crisis.people.actions import calls, orders, stays
     from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
     from boucle.during.crisis.verification import actions as verification_actions
@@ -81,6 +81,7 @@ def _connect_subjects() -> None:
     events.shelter_closed.connect(stays.close_shelter)
     events.stays_changed.connect(stays.record_stays)
     events.zone_ended.connect(outdated.review_after_zone_end)
+    events.order_ended.connect(publication.cancel_alerts_of_order)
     events.alert_approved.connect(dispatch.start_dispatch)
     events.alert_text_changed.connect(dispatch.rewrite_unsent)
     events.alert_calls_added.connect(calls.add_alert_calls)

@@ -19,7 +19,8 @@ shelter_closed = Signal()  # shelter, user
 stays_changed = Signal()  # situation, stays, user
 case_picked = Signal()  # household, user, pick: once the new stay has its own case
 
-zone_ended = Signal()  # zone
+zone_ended = Signal()  # zone: no other zone holds any of it
+order_ended = Signal()  # zone, user
 
 alert_approved = Signal()  # alert
 alert_text_changed = Signal()  # alert: a shelter that it names has closed or reopened

@@ -17,8 +17,12 @@ DROPPED_COLUMNS = {
     "watch.AlertCall": ("unanswered", "called_at", "called_by_id", "is_reached"),
 }
 ADDED_COLUMNS: dict[str, dict[str, Any]] = {
-    "watch.Party": {"lent": "", **dict.fromkeys(("distinct_ids", "split_from_id", "continued_as_id", "visit_at"))},
-    "watch.StatusUpdate": {"asks_visit": False},
+    "watch.Party": {"lent": "", "is_displaced": False}
+    | dict.fromkeys(("distinct_ids", "split_from_id", "continued_as_id", "visit_at")),
+    "watch.StatusUpdate": {"asks_visit": False, "is_displaced": None},
+    "watch.Zone": {"hazard": "", "shelter_id": None},
+    "watch.PublicAlert": {"zone_id": None, "proposal": None},
+    "watch.MunicipalOrder": {"zone_id": None},
     "watch.Household": {"case_id": None, "replaced_by_id": None},
     "watch.AlertCall": {"case_id": None, "due_since": None},
     **{label: {"case_id": None} for label in ("watch.Message", "exchange.Need", "exchange.Callee")},

@@ -10,7 +10,7 @@ from typing import Any
 
 from django.apps import apps
 
-from boucle.during.cases.enums import Instruction
+from boucle.during.cases.enums import MUST_BE_FOUND
 from boucle.during.cases.models import COMPUTED
 from boucle.during.mutual_aid.enums import Outcome
 from boucle.standby.copies import tables
@@ -42,7 +42,7 @@ def _union(site: Any, laptop: Any) -> Any:
 
 
 def _prefer_leaving(site: Any, laptop: Any) -> Any:
-    return Instruction.LEAVE if Instruction.LEAVE in (site, laptop) else site or laptop
+    return next((each for each in MUST_BE_FOUND if each in (site, laptop)), site or laptop)
 
 
 def _is_call_more_serious(site: Mapping[str, Any], laptop: Mapping[str, Any]) -> bool:

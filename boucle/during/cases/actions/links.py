@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.during.cases import events, queries
 from boucle.during.cases.actions import sharing, status
 from boucle.during.cases.engine import lookalikes
-from boucle.during.cases.enums import CaseKind
+from boucle.during.cases.enums import CaseKind, Instruction
 from boucle.during.cases.models import Case, Listing
 from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -20,6 +20,7 @@ FEW_CASES = 20
 # The words of `Case.lent`.
 ORDER, ALREADY_ORDERED, ADDRESS, FRAGILE, PHONE = "order", "ordered", "address", "fragile", "phone"
 KIND_PRECEDENCE = (CaseKind.SITE, CaseKind.PERSON, CaseKind.HOUSEHOLD)  # for the row that stands for a group
+ORDER_PRECEDENCE = ("", Instruction.RETURN, Instruction.CHECK, Instruction.LEAVE)
 ORDER_FIELDS = ("zone_id", "instruction", "is_unlocated", "street", "number", "lat", "lon")
 BORROWED = ("zone", *ORDER_FIELDS, "phones", "address", "is_fragile")
 MAX_LENT_PHONES = 20
@@ -106,7 +107,7 @@ def absorb(kept: Case, merged: Case) -> None:
 
 def _borrow(kept: Case, merged: Case) -> Iterator[str]:
     """Complete the row that stands for a case with what the other knows, and name each thing taken."""
-    if merged.instruction and not kept.is_evacuating:
+    if ORDER_PRECEDENCE.index(merged.instruction) > ORDER_PRECEDENCE.index(kept.instruction):
         copy_order(merged, kept)
         yield ORDER
     elif kept.instruction:

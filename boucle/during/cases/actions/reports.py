@@ -29,6 +29,7 @@ class Report:
     is_unanswered: bool = False
     asks_visit: bool = False
     counts: dict[str, int] | None = None
+    is_displaced: bool | None = None
 
 
 @transaction.atomic
@@ -40,9 +41,10 @@ def record(*, case: Case, report: Report) -> Case:
     """
     row = Case.objects.get(pk=case.continued_as_id or case.pk)
     root = Case.objects.get(pk=row.merged_into_id) if row.merged_into_id else row
-    if report.status == CaseStatus.WELL and root.instruction == Instruction.RETURN:
+    if report.status == CaseStatus.WELL and root.is_lifted and not root.is_displaced:
         events.returning_home.send(Case, case=root, user=report.user)
     report = _keep_site_counts(root, replace(report, seen_at=_find_seen_at(root, report)))
+    report = _settle_return(root, report)
     values, now = dict(vars(report)), clock.acted_at()
     values["note"] = f"{report.note} {values.pop('details')}".strip()
     updates = [StatusUpdate(case=row, at=now, **values)]
@@ -70,12 +72,25 @@ def _find_seen_at(case: Case, report: Report) -> datetime | None:
 
 
 def _keep_site_counts(case: Case, report: Report) -> Report:
-    """A team that finds a site empty does not know where its people are."""
-    is_found_empty = case.kind == CaseKind.SITE and report.team and report.status in engine.OUT
-    if not (is_found_empty and case.counts and case.counts["left"] < case.headcount):
+    """Neither a team that finds a site empty, nor its reopening, says where the people who never left it are."""
+    is_short = case.kind == CaseKind.SITE and case.counts and case.counts["left"] < case.headcount
+    if not is_short or report.counts is not None:
         return report
-    note = _("The team found the site empty: check its counts.")
-    return replace(report, status="", note=f"{note} {report.note}".strip())
+    if report.team and report.status in engine.OUT:
+        note = _("The team found the site empty: check its counts.")
+    elif case.instruction == Instruction.CHECK and report.status in engine.SAFE:
+        note = _("Some of this site’s people are still not accounted for: correct its counts.")
+    else:
+        return report
+    return replace(report, status="", details=f"{report.details} {note}".strip())
+
+
+def _settle_return(case: Case, report: Report) -> Report:
+    """Those who had left and cannot return are no longer to be told that they may: they stay where they went."""
+    is_to_notify = case.instruction == Instruction.RETURN and case.status in (CaseStatus.TO_WARN, CaseStatus.WARNED)
+    if not (report.is_displaced and is_to_notify and case.evacuated) or report.status:
+        return report
+    return replace(report, status=CaseStatus.LEFT, place=report.place or case.place)
 
 
 def _is_alarming(case: Case, report: Report) -> bool:

@@ -7,9 +7,9 @@ from itertools import islice, product
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
-from boucle.during.cases import events, registry
+from boucle.during.cases import engine, events, registry
 from boucle.during.cases.engine import standing
-from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
+from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import COMPUTED, Case, Listing, StatusUpdate
 from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_insert, bulk_update
@@ -99,7 +99,10 @@ def ask_again(*, cases: QuerySet[Case], source: StatusSource) -> list[Case]:
     """Put the cases back to "to warn". Grave statuses and presence in a shelter stay."""
     now, rows = clock.now(), list(cases.values_list("pk", "status", "status_at"))
     for ids in iter_chunks(row[0] for row in rows):
-        Case.objects.filter(pk__in=ids).update(since=now)
+        asked = Case.objects.filter(pk__in=ids)
+        # Those who were found after the return are not lost again by being asked for news.
+        asked.filter(instruction=Instruction.CHECK, status__in=engine.SAFE).update(instruction=Instruction.RETURN)
+        asked.update(since=now)
     return add_updates(
         [
             StatusUpdate(case_id=pk, status=CaseStatus.TO_WARN, source=source, at=now)

@@ -20,6 +20,7 @@ class Update(Protocol):
     counts: Any
     is_unanswered: Any
     asks_visit: Any
+    is_displaced: Any
 
 
 @dataclass

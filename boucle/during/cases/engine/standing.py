@@ -21,7 +21,7 @@ class Facts:
     """What is known of a case and of the entries linked to it, besides its history."""
 
     kind: str
-    instruction: str = ""  # "leave", "return" or none
+    instruction: str = ""  # "leave", "check", "return" or none
     since: datetime | None = None  # the last order or round
     is_fragile: bool = False
     has_phone: bool = True
@@ -63,6 +63,7 @@ class Standing:
     unanswered: int = 0
     tried_at: datetime | None = None
     visit_at: datetime | None = None
+    is_displaced: bool = False
 
 
 def compute_standing(facts: Facts, updates: Sequence[Update], now: datetime) -> Standing:
@@ -71,11 +72,13 @@ def compute_standing(facts: Facts, updates: Sequence[Update], now: datetime) -> 
     standing = _start_from(state, facts)
     standing = keep_last_place(standing, facts, updates)
     standing = treat_well_as_warned(standing, facts)
+    standing = keep_departures(standing, facts)
     standing = add_sheltered_by_head(standing, facts, now)
     if not state.is_lasting:
         standing = let_good_news_expire(standing, facts)
     standing = count_evacuated(standing, facts)
     standing = ask_for_visit(standing, facts, state)
+    standing = replace(standing, is_displaced=is_displaced(updates))
     return distrust_unsafe_shelter(standing, facts)
 
 
@@ -104,7 +107,7 @@ def count_heads(facts: Facts) -> int:
 
 def is_asked_again(standing: Standing, facts: Facts) -> bool:
     """Return whether the status was only reset: by a round during an evacuation, or by the order to return."""
-    return standing.source == ("round" if facts.must_leave else "order")
+    return standing.source == ("order" if facts.instruction == "return" else "round")
 
 
 def keep_last_place(standing: Standing, facts: Facts, updates: Sequence[Update]) -> Standing:
@@ -120,6 +123,21 @@ def treat_well_as_warned(standing: Standing, facts: Facts) -> Standing:
     if standing.status == "well" and facts.must_leave:
         return replace(standing, status="warned")
     return standing
+
+
+def keep_departures(standing: Standing, facts: Facts) -> Standing:
+    """After the return, only those of a group who never left are looked for, even once the others have gone home."""
+    if facts.instruction != "check" or standing.counts or standing.status not in ("to_warn", "warned"):
+        return standing
+    if not 0 < facts.evacuated < standing.headcount:
+        return standing
+    return replace(standing, counts={"left": facts.evacuated, "arrived": 0, "missing": 0})
+
+
+def is_displaced(updates: Sequence[Update]) -> bool:
+    """A home stays unfit until somebody says otherwise, whatever the news of its people."""
+    answers = [each.is_displaced for each in updates if each.is_displaced is not None]
+    return bool(answers and answers[-1])
 
 
 def add_sheltered_by_head(standing: Standing, facts: Facts, now: datetime) -> Standing:
@@ -150,9 +168,10 @@ def count_evacuated(standing: Standing, facts: Facts) -> Standing:
     if facts.instruction == "return" or (facts.must_leave and is_asked_again(standing, facts)):
         return replace(standing, evacuated=facts.evacuated)
     shares = history.split_site(standing.headcount, standing.status, standing.counts)
-    gone = sum(shares[status] for status in (*OUT, "hospital")) if facts.must_leave else 0
+    gone = sum(shares[status] for status in (*OUT, "hospital")) if facts.instruction else 0
     whole_household = standing.headcount if facts.stays and not facts.is_counted_by_head else 0
-    return replace(standing, evacuated=max(gone, facts.sheltered, whole_household))
+    earlier = facts.evacuated if facts.instruction == "check" else 0
+    return replace(standing, evacuated=max(gone, facts.sheltered, whole_household, earlier))
 
 
 def is_accounted_for(standing: Standing) -> bool:

@@ -12,10 +12,13 @@ from boucle.during.crisis.models import LogEntry, Room
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.core import phones
 from boucle.foundation.core import text as core_text
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.sms.enums import Status
+from boucle.foundation.sms.models import OutgoingSms
 
 MAX_REASON_LENGTH = 300
 
@@ -24,6 +27,7 @@ MAX_REASON_LENGTH = 300
 class Approver:
     user: User
     email: OutgoingEmail | None  # None if the user was off duty, or not yet an approver, when the request was emailed
+    is_texted: bool = False  # the gateway has taken the request
 
 
 def list_approvers(room: Room, *, uid: UUID, writer_id: int) -> list[Approver]:
@@ -33,11 +37,18 @@ def list_approvers(room: Room, *, uid: UUID, writer_id: int) -> list[Approver]:
         email.user_id: email
         for email in OutgoingEmail.objects.filter(dedupe__in=[_build_dedupe_key(uid, user) for user in users])
     }
-    return [Approver(user, emails.get(user.pk)) for user in users]
+    sent = OutgoingSms.objects.filter(batch=f"approval:{uid}", status__in=(Status.SENT, Status.DELIVERED))
+    numbers, country = set(sent.values_list("number", flat=True)), room.situation.territory.country
+    return [
+        Approver(user, emails.get(user.pk), not numbers.isdisjoint(phones.list_numbers(user.phone, country)))
+        for user in users
+    ]
 
 
-def notify_approvers(*, room: Room, uid: UUID, writer_id: int, subject: str, path: str) -> None:
-    """Email the approvers on duty, or else every approver, once per draft, however often it is edited."""
+def notify_approvers(
+    *, room: Room, uid: UUID, writer_id: int, subject: str, path: str, is_urgent: bool = False
+) -> None:
+    """Email the approvers on duty, or else every approver, once per draft. An urgent request also texts them."""
     approvers = select_approvers(room, writer_id)
     seated = approvers.filter(pk__in=room.seats.filter(until=None).values("user"))
     situation = f"{room.situation.territory.name}, {room.situation.name}"
@@ -49,11 +60,12 @@ def notify_approvers(*, room: Room, uid: UUID, writer_id: int, subject: str, pat
         text="\n".join([subject, situation, "", _("Please read it now:")]),
         path=path,
         email=messages_actions.Email(subject),
+        is_urgent=is_urgent,
     )
 
 
-def cancel_approval_emails(uid: UUID) -> None:
-    messages_actions.cancel_unsent(prefix=f"approval:{uid}:")
+def cancel_approval_requests(uid: UUID) -> None:
+    messages_actions.cancel_notifications(prefix=f"approval:{uid}")
 
 
 def clean_reason(reason: str) -> str:

@@ -136,8 +136,9 @@ class AlertForm(forms.Form):
         self.main, *self.others = phrases.list_languages(place.country)
         language = initial_data.get_preset_language()
         self.set_choices("event", [("", "—"), *phrases.list_presets("events", language)])
-        is_end = phrases.ALL_CLEAR in (self.initial.get("ready") or ())
-        steps = [step for step in phrases.list_presets("steps", language) if is_end or step[0] != phrases.ALL_CLEAR]
+        ends = {phrases.ALL_CLEAR, phrases.GO_HOME}
+        is_end = not ends.isdisjoint(self.initial.get("ready") or ())
+        steps = [step for step in phrases.list_presets("steps", language) if is_end or step[0] not in ends]
         self.set_choices("ready", steps)
         self.set_choices("languages", self.others)
         for code, name in self.others:
@@ -378,7 +379,7 @@ class AlertForm(forms.Form):
     def build_text(self, language: str, headline: str, steps: str, description: str) -> dict[str, Any]:
         data = self.cleaned_data
         event = phrases.get_event_label(data["event"], language)
-        places = [self.name_area()] if data.get("hazard_zone") else data["streets"]
+        places = [self.name_area()] if data["polygon"] and self.name_area() else data["streets"]
         default = initial_data.build_default_headline(event, places, data["covered_communes"], self.place, language)
         return {
             "language": language,

@@ -16,7 +16,7 @@ from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.enums import CapCertainty, CapMessageType, CapSeverity, CapUrgency
 from boucle.during.crisis.maps import queries as maps_queries
 from boucle.during.crisis.maps.engine import areas, shapes
-from boucle.during.crisis.models import PublicAlert, Room
+from boucle.during.crisis.models import PublicAlert, Room, Zone
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.page_cache import cache_control
@@ -75,12 +75,23 @@ def with_open_shelters(room: Room, initial: dict[str, Any]) -> dict[str, Any]:
     names = [", ".join(filter(None, [each.name, address])) for each, address in addresses.items()]
     main = phrases.list_languages(room.situation.territory.country)[0][0]
     fields = {"steps": main} | {f"steps_{code}": code for code in initial.get("languages", ()) if code != main}
-    result = dict(initial)
+    result = without_shelters(initial)
     for name, language in fields.items():
-        prefix = phrases.join_with_colon(phrases.get_phrase("shelter", language), "", language).rstrip()
-        steps = [step for step in initial.get(name, "").splitlines() if not fold(step).startswith(fold(prefix))]
-        result[name] = "\n".join([*steps, *(f"{prefix} {each}" for each in names)])
+        added = [phrases.join_with_colon(phrases.get_phrase("shelter", language), each, language) for each in names]
+        result[name] = "\n".join([*result.get(name, "").splitlines(), *added])
     return result
+
+
+def without_shelters(initial: dict[str, Any]) -> dict[str, Any]:
+    languages = phrases.load_phrases()["languages"]
+    prefixes = tuple(
+        fold(phrases.join_with_colon(phrases.get_phrase("shelter", each), "", each)).rstrip() for each in languages
+    )
+    return initial | {
+        name: "\n".join(step for step in steps.splitlines() if not fold(step).startswith(prefixes))
+        for name, steps in initial.items()
+        if name.startswith("steps")
+    }
 
 
 def list_preset_messages(room: Room) -> list[tuple[str, PresetMessage]]:
@@ -135,7 +146,7 @@ def list_stale_translations(initial: Mapping[str, Any], data: Mapping[str, Any])
     return [name for name in names if tokenize(data.get(name, "")) == tokenize(initial[name])]
 
 
-def _find_hazard_zone(alert: PublicAlert) -> int | None:
+def find_hazard_zone(alert: PublicAlert) -> int | None:
     """Find the zone that an alert was written for, unless it has been redrawn or deleted since."""
     if not (alert.polygon and alert.centre):
         return None
@@ -161,7 +172,7 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
         "languages": [text["language"] for text in others],
         "communes": communes,
         "polygon": alert.polygon,
-        "hazard_zone": _find_hazard_zone(alert),
+        "hazard_zone": find_hazard_zone(alert),
         "streets": "\n".join(alert.streets),
         "exclusions": alert.exclusions,
         "is_silent": alert.is_silent,
@@ -210,27 +221,34 @@ def build_update_initial(alert: PublicAlert) -> dict[str, Any]:
     }
 
 
-def build_all_clear_texts(alert: PublicAlert) -> list[dict[str, Any]]:
+def build_all_clear_texts(alert: PublicAlert, streets: Sequence[str] = ()) -> list[dict[str, Any]]:
     """Build the texts of the message that ends an alert, one per language.
 
     Each text names the alert's event and place, because the original headline may say "Evacuate". That headline is
     quoted only if another alert is in force for the same event, so that readers can tell which one has ended.
+    An order's end names its area instead, or the `streets` for which it ends.
     """
     place, communes = alert.room.situation.territory, list(alert.communes.all())
     others = (
         each for each in queries.list_current(place) if each.pk != alert.pk and each.type != CapMessageType.CANCEL
     )
-    is_ambiguous = any(each.event == alert.event for each in others)
+    order = queries.find_order(alert) or alert.zone
+    is_ambiguous = not order and any(each.event == alert.event for each in others)
+    named = streets or ([alert.centre] if order and alert.centre else alert.streets)
     texts = []
     for text in alert.texts:
         language = text["language"]
-        subject = f"{text['event']} ({_format_place(alert.streets, communes, place)})"
+        subject = f"{text['event']} ({_format_place(named, communes, place)})"
         subject = f'"{text["headline"]}"' if is_ambiguous else subject
         headline = phrases.join_with_colon(phrases.get_phrase("over", language), subject, language)
-        steps = phrases.list_step_labels([phrases.ALL_CLEAR], language)
+        steps = phrases.list_step_labels([get_end_step(order)], language)
         changes = {"headline": headline[:MAX_HEADLINE_LENGTH], "description": "", "steps": steps}
         texts.append({key: value for key, value in text.items() if key != "lacks_headline"} | changes)
     return texts
+
+
+def get_end_step(order: Zone | None) -> str:
+    return phrases.GO_HOME if order and order.is_evacuation else phrases.ALL_CLEAR
 
 
 def build_cancel_initial(alert: PublicAlert) -> dict[str, Any]:
@@ -241,7 +259,7 @@ def build_cancel_initial(alert: PublicAlert) -> dict[str, Any]:
     return fields | {
         "uid": ids.uuid7(),
         "seen": "",
-        "ready": [phrases.ALL_CLEAR],
+        "ready": [get_end_step(queries.find_order(alert))],
         "urgency": CapUrgency.PAST,
         "begins_at": None,
         "expires_at": compute_expiry(ALL_CLEAR_HOURS),

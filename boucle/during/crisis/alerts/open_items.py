@@ -27,7 +27,7 @@ SIGNATURE_DELAY = timedelta(minutes=30)
 def list_item_sources() -> list[ItemSource]:
     now = clock.now()
     # After closing, a draft can be approved only if it updates or cancels an alert that is still in force.
-    is_live = Q(room__situation__closed_at=None) | Q(follows__expires_at__gt=now)
+    is_live = Q(room__situation__closed_at=None) | Q(follows__expires_at__gt=now) | Q(zone__isnull=False)
     is_superseded = Exists(PublicAlert.objects.filter(follows=OuterRef("follows"), sent_at__isnull=False))
     alerts = PublicAlert.objects.filter(is_live, ~is_superseded, sent_at=None)
     reports = SituationReport.objects.filter(signed_at=None, ready_at__isnull=False, room__situation__closed_at=None)

@@ -9,8 +9,8 @@ from uuid import UUID, uuid5
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
 from boucle.during.crisis.alerts.engine import phrases, responses
-from boucle.during.crisis.enums import CapMessageType, CapSeverity, CapStatus, Topic, ZoneKind
-from boucle.during.crisis.maps.engine import areas
+from boucle.during.crisis.enums import ORDER_KINDS, CapMessageType, CapSeverity, CapStatus, Topic, ZoneKind
+from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.models import LogEntry, Notice, PublicAlert, Room, Shelter, Zone
 from boucle.during.crisis.shelters.queries import match_evacuated
 from boucle.during.crisis.sources.queries import list_warnings
@@ -214,6 +214,40 @@ def list_predecessors(alert: PublicAlert) -> Sequence[PublicAlert]:
         found.append(previous)
         previous = previous.follows
     return found
+
+
+def has_area_of(alert: PublicAlert, zone: Zone) -> bool:
+    if zone.is_drawn and zone.geometry:
+        return alert.polygon == shapes.format_alert_polygon(shapes.load_shape(zone.geometry))
+    return {fold(name) for name in alert.streets} == {fold(shapes.extract_street_name(name)) for name in zone.streets}
+
+
+def find_order(alert: PublicAlert) -> Zone | None:
+    """Return the order in force that an alert announces. An earlier release's alert is matched by its area."""
+    orders = alert.room.zones.filter(ended_at=None)
+    if alert.zone_id:
+        return orders.filter(pk=alert.zone_id).first()
+    evacuations = orders.filter(kind=ZoneKind.EVACUATED) if is_evacuation(alert) else ()
+    return next((zone for zone in evacuations if has_area_of(alert, zone)), None)
+
+
+def list_order_alerts(zone: Zone) -> list[PublicAlert]:
+    """Return the latest version of each alert that announces an order, even an expired one."""
+    latest = zone.room.alerts.filter(~Exists(SENT_SUCCESSORS), Q(zone=zone) | Q(zone=None), sent_at__isnull=False)
+    return [
+        each
+        for each in latest.exclude(type=CapMessageType.CANCEL)
+        if each.zone_id or (zone.is_evacuation and is_evacuation(each) and has_area_of(each, zone))
+    ]
+
+
+def find_order_alert(zone: Zone) -> PublicAlert | None:
+    return next(iter(list_order_alerts(zone)), None)
+
+
+def list_orders_without_alert(room: Room, alerts: Sequence[PublicAlert]) -> list[Zone]:
+    orders = room.zones.filter(kind__in=ORDER_KINDS, ended_at=None, notice=None)
+    return [zone for zone in orders if not any(each.zone_id == zone.pk for each in alerts)]
 
 
 def is_in_force(alert: PublicAlert) -> bool:

@@ -6,9 +6,11 @@ from django.db.models import Q
 
 from boucle.before.plans.models import Activation
 from boucle.during.crisis.alerts import queries as alerts_queries
-from boucle.during.crisis.models import MunicipalOrder, Notice, PublicAlert, Room, Shelter
+from boucle.during.crisis.enums import ORDER_KINDS
+from boucle.during.crisis.models import MunicipalOrder, Notice, PublicAlert, Room, Shelter, Zone
 from boucle.during.crisis.open_items.queries import ItemGroup, list_open_items
 from boucle.during.crisis.orders import queries as orders_queries
+from boucle.during.crisis.people.unaccounted import Unaccounted, load_unaccounted
 from boucle.during.crisis.verification.notices import queries as notices_queries
 from boucle.during.mutual_aid.models import Match
 from boucle.foundation.situations.models import Situation
@@ -29,6 +31,8 @@ class Inventory:
     notices: list[Notice]
     shelters: list[Shelter]
     orders: list[MunicipalOrder]  # in force
+    zones: list[Zone]  # the orders to residents, which only their own page ends
+    unaccounted: Unaccounted
     transfer_count: int  # closing declines them
     activation: Activation | None  # still running
 
@@ -51,22 +55,26 @@ class Inventory:
 
     @property
     def needs_warning(self) -> bool:
-        return bool(self.urgent_count or self.frozen or self.orders)
+        return bool(self.urgent_count or self.frozen or self.orders or self.zones or self.unaccounted)
 
 
 def load_open_inventory(room: Room) -> Inventory:
     situation = room.situation
     groups = list_open_items(situation=situation)
+    alerts = filter(alerts_queries.is_shown, alerts_queries.list_room_alerts(room))
+    notices = notices_queries.select_in_force().filter(Q(signal__room=room) | Q(zone__room=room))
     return Inventory(
         staying=[group for group in groups if group.kind not in (*FROZEN_KINDS, "task", "transfer")],
         transfer_count=sum(group.count for group in groups if group.kind == "transfer"),
         frozen=[group for group in groups if group.kind in FROZEN_KINDS],
         task_groups=[group for group in groups if group.kind == "task"],
         tasks=list(tasks_queries.list_situation_tasks(situation).open()),
-        alerts=[alert for alert in alerts_queries.list_room_alerts(room) if alerts_queries.is_shown(alert)],
-        notices=list(notices_queries.select_in_force().filter(Q(signal__room=room) | Q(zone__room=room))),
+        alerts=[alert for alert in alerts if alert.zone_id is None],
+        notices=list(notices.exclude(zone__kind__in=ORDER_KINDS)),
         shelters=list(room.shelters.filter(closed_at=None)),
         orders=list(orders_queries.select_in_force(room)),
+        zones=list(room.zones.filter(kind__in=ORDER_KINDS, ended_at=None)),
+        unaccounted=load_unaccounted(situation),
         activation=Activation.objects.filter(situation=situation, ended_at=None).first(),
     )
 

@@ -107,6 +107,7 @@ def reopen_situation(request: HttpRequest, slug: str, name: str) -> HttpResponse
         # Notices are listed separately, with their own buttons.
         "groups": [group for group in inventory.groups if group.kind != "notice"],
         "alerts": inventory.alerts,
+        "zones": inventory.zones,
         "notices": inventory.notices,
         "can_reopen": accounts_rules.can_coordinate(ctx.user, situation.territory_id),
     }

@@ -61,6 +61,8 @@ def load_briefing(room: Room, handover: Handover) -> Briefing:
 def _list_in_force(room: Room, handover: Handover) -> list[Line]:
     alerts = [each for each in handover.alerts if each.type != CapMessageType.CANCEL]
     lines = [_describe_alert(each) for each in sorted(alerts, key=alerts_queries.rank)]
+    for zone in alerts_queries.list_orders_without_alert(room, alerts):
+        lines.append(Line(zone.title, "", reverse("crisis:zone", args=[room.pk, zone.pk]), "log-out"))
     for order in orders_queries.select_in_force(room):
         until = (
             _("until %(when)s") % {"when": formatting.format_compact_datetime(order.ends_at)} if order.ends_at else ""

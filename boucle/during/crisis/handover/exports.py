@@ -10,6 +10,7 @@ from boucle.during.crisis.handover.briefing import Briefing, Line
 from boucle.during.crisis.models import LogEntry, Room
 from boucle.during.crisis.open_items import ranking
 from boucle.during.crisis.open_items.actions import readings
+from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.team import queries as team_queries
 from boucle.foundation.accounts.models import User
@@ -55,6 +56,7 @@ def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing, r
     entries += [each.line for each in handover.asked if each.line not in entries]
     seats = [f"{seat.user} ({each.role})" for each in team_queries.list_role_seats(room) for seat in each.seats]
     return [
+        _build_unaccounted(room, reader),
         _build_section(_("Emergencies"), urgent, urgent_count, weight=3),
         _build_section(_("Alerts, orders and notices in force"), briefing.in_force, weight=2),
         _build_section(_("Shelters and last report"), [briefing.report, *briefing.shelters]),
@@ -66,6 +68,13 @@ def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing, r
         ),
         _build_section(_("Who is here"), [Line("", ", ".join(seats))] if seats else []),
     ]
+
+
+def _build_unaccounted(room: Room, reader: User) -> Part:
+    found = access.read_unaccounted(situation=room.situation, user=reader, limit=MAX_LINES)
+    streets = ", ".join(f"{street} ({count})" for street, count in found.streets)
+    lines = [Line(found.summary, streets), *(Line(row.heading, row.status) for row in found.rows)] if found else []
+    return _build_section(_("Not accounted for"), lines, len(lines) + found.hidden_count, weight=3)
 
 
 def _build_section(title: str, lines: Sequence[Line], total: int = 0, *, weight: int = 1) -> Part:

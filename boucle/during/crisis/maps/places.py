@@ -58,6 +58,7 @@ SYMBOLS = {
     for symbol in (
         Symbol("danger", gettext_lazy("Possible danger"), "triangle-alert"),
         Symbol("evacuated", gettext_lazy("evacuated zone"), "log-out"),
+        Symbol("confined", gettext_lazy("shelter-in-place zone"), "door-closed"),
         Symbol("flood", gettext_lazy("flooded zone"), "waves-horizontal"),
         Symbol("outage", gettext_lazy("service down"), "zap-off"),
         Symbol("road", gettext_lazy("closed road"), "ban"),

@@ -12,7 +12,7 @@ from boucle.during.crisis import actions, rules
 from boucle.during.crisis.enums import EntryKind, OrderKind
 from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import MunicipalOrder, Room
+from boucle.during.crisis.models import MunicipalOrder, Room, Zone
 from boucle.during.crisis.orders import wording
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting
@@ -32,6 +32,7 @@ class OrderDraft:
     reference: str = ""  # "": the year, the crisis's number and the order's
     ends_at: datetime | None = None
     repeals: MunicipalOrder | None = None
+    zone: Zone | None = None
 
 
 @transaction.atomic
@@ -60,7 +61,7 @@ def issue_order(*, room: Room, user: User, role: str, draft: OrderDraft) -> Muni
         issued_at=now,
         **{
             name: getattr(draft, name)
-            for name in ("kind", "commune", "subject", "text", "signatory", "ends_at", "repeals")
+            for name in ("kind", "commune", "subject", "text", "signatory", "ends_at", "repeals", "zone")
         },
     )
     _log_order(order, user, role, draft.reason)

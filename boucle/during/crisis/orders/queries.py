@@ -1,29 +1,76 @@
 """Query a room's orders, and what its plan and its map suggest for the next one."""
 
 import re
+from dataclasses import dataclass
 from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.utils.text import Truncator
 
 from boucle.before.plans.entries import presets
 from boucle.before.plans.models import Section
 from boucle.before.town.enums import Ownership
 from boucle.before.town.models import Means
 from boucle.during.crisis.alerts import evacuations
-from boucle.during.crisis.enums import OrderKind, ZoneKind
-from boucle.during.crisis.models import MunicipalOrder, Room
+from boucle.during.crisis.alerts.orders.proposals import is_widening
+from boucle.during.crisis.enums import CapMessageType, OrderKind, ZoneKind
+from boucle.during.crisis.models import MunicipalOrder, Room, Zone
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import clock
 from boucle.foundation.core.text import fold
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
+MAX_SUBJECT_LENGTH = 500
 ORDER_TITLE = re.compile(r"\b(?:arrete|ordonnance)\b")
 
 
 def select_in_force(room: Room) -> QuerySet[MunicipalOrder]:
     is_repealed = Exists(MunicipalOrder.objects.filter(repeals=OuterRef("pk")))
     return room.orders.filter(Q(ends_at=None) | Q(ends_at__gt=clock.now()), ~is_repealed, repeals=None)
+
+
+@dataclass(frozen=True)
+class Draft:
+    """A municipal order that an evacuation or a return calls for. Its text is written when it is opened."""
+
+    kind: OrderKind
+    subject: str
+    query: str  # of its form
+
+
+def list_drafts(room: Room) -> list[Draft]:
+    zones = list(room.zones.filter(kind=ZoneKind.EVACUATED))
+    issued = list(select_in_force(room).filter(kind=OrderKind.EVACUATION)) if zones else []
+    lifted = [order for order in issued if any(_lifts(zone, order) for zone in zones)]
+    missing = [zone for zone in zones if zone.ended_at is None and not any(_covers(each, zone) for each in issued)]
+    return [
+        *(Draft(OrderKind.EVACUATION, zone.where, f"zone={zone.pk}") for zone in missing),
+        *(Draft(OrderKind.RETURN, order.subject, f"lifts={order.pk}") for order in lifted),
+    ]
+
+
+def _lifts(zone: Zone, order: MunicipalOrder) -> bool:
+    """Once some of its streets have returned, an order is lifted, and issued again for the others."""
+    if zone.ended_at is None or zone.ended_at < order.issued_at:
+        return False
+    return order.zone_id == zone.pk or any(fold(name) in fold(order.subject) for name in zone.streets or [zone.where])
+
+
+def _covers(order: MunicipalOrder, zone: Zone) -> bool:
+    """Staff may reword an order's subject, so its zone is trusted until the zone is widened."""
+    if order.zone_id != zone.pk:
+        return all(fold(name) in fold(order.subject) for name in zone.streets or [zone.where])
+    later = zone.alerts.filter(sent_at__gt=order.issued_at).exclude(type=CapMessageType.CANCEL)
+    return not any(map(is_widening, later.select_related("follows", "zone")))
+
+
+def build_zone_initial(zone: Zone) -> dict[str, Any]:
+    room, shelter = zone.room, zone.shelter
+    initial = build_initial(room, OrderKind.EVACUATION)
+    if shelter is not None and shelter.closed_at is None:
+        initial["shelter"] = ", ".join(filter(None, [shelter.name, shelter.address]))
+    return initial | {"subject": Truncator(zone.where).chars(MAX_SUBJECT_LENGTH)}
 
 
 def select_requisitionable(room: Room) -> QuerySet[Means]:

@@ -1,5 +1,6 @@
 """List, write and print a room's municipal orders."""
 
+from collections.abc import Mapping
 from typing import Any
 
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
@@ -7,11 +8,12 @@ from django.shortcuts import get_object_or_404, redirect
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.crisis import rules
-from boucle.during.crisis.enums import OrderKind
+from boucle.during.crisis.enums import OrderKind, ZoneKind
 from boucle.during.crisis.models import MunicipalOrder, Room
 from boucle.during.crisis.orders import actions, exports, queries, wording
 from boucle.during.crisis.orders.forms import OrderForm, OrderTextForm
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.foundation.core import ids
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
 
@@ -23,6 +25,7 @@ def order_list(request: HttpRequest, number: int) -> HttpResponse:
     ctx = get_room_context(request, number)
     in_force = list(queries.select_in_force(ctx.room))
     context = {
+        "drafts": queries.list_drafts(ctx.room),
         "in_force": in_force,
         "earlier": [each for each in ctx.room.orders.all() if each not in in_force],
         "can_issue": rules.can_publish(ctx.room, ctx.user),
@@ -52,17 +55,28 @@ def order_detail(request: HttpRequest, number: int, pk: int) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def create_order(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Write a municipal order: `?kind=` gives its kind, `?means=` what it requisitions, `?lifts=` what it lifts."""
+    """Write a municipal order: `?kind=` gives its kind, `?means=` what it requisitions, `?lifts=` what it lifts.
+
+    `?zone=` opens the draft for an evacuation, with its text already written.
+    """
     ctx = get_room_context(request, number)
     rules.check_publish(ctx.room, ctx.user)
     kind, repeals = _parse_kind(request, ctx.room)
-    initial = _build_initial(request, ctx.room, kind, repeals)
-    form = OrderForm(form_actions.get_post_data(request), kind=kind, initial=initial)
+    zone = ctx.room.zones.filter(pk=parse_int(request.GET.get("zone"), 0), kind=ZoneKind.EVACUATED).first()
+    initial = queries.build_zone_initial(zone) if zone else _build_initial(request, ctx.room, kind, repeals)
+    posted: Mapping[str, Any] | None = form_actions.get_post_data(request)
+    if posted is None and zone is not None and initial["commune"]:
+        posted = {
+            "form_key": ids.uuid7(),
+            "signatory": wording.format_authority(ctx.room.situation.territory),
+            **initial,
+        }
+    form = OrderForm(posted, kind=kind, initial=initial)
     review, status = None, form_actions.get_form_status(form) if form.errors else 200
     if form.is_valid() and "back" not in request.POST:
         text = wording.build_text(ctx.room.situation.territory, kind, form.cleaned_data, repeals)
         review = OrderTextForm(request.POST if "text" in request.POST else None, initial={"text": text})
-        data = form.cleaned_data
+        data = form.cleaned_data | {"zone": zone if kind == OrderKind.EVACUATION else None}
         if saved := form_actions.run_form_action(review, lambda: _issue(ctx, kind, repeals, data, review)):
             return redirect("crisis:order", number, saved.result.pk)
         status = form_actions.get_form_status(review)
@@ -97,6 +111,6 @@ def _issue(
         repeals=repeals,
         text=review.cleaned_data["text"],
         ends_at=data.get("ends_at"),
-        **{name: data[name] for name in ("form_key", "commune", "subject", "reason", "signatory", "reference")},
+        **{name: data[name] for name in ("form_key", "commune", "subject", "reason", "signatory", "reference", "zone")},
     )
     return actions.issue_order(room=ctx.room, user=ctx.user, role=ctx.role, draft=draft)

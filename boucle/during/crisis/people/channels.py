@@ -4,13 +4,17 @@ from typing import Any
 
 from boucle.during.cases import engine
 from boucle.during.cases.engine import matching
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction
+from boucle.during.cases.enums import CaseKind, CaseStatus
 from boucle.during.cases.models import Case
 from boucle.during.cases.queries import match_group, select_history
 from boucle.during.crisis.alerts.display import build_alert_texts
-from boucle.during.crisis.alerts.queries import select_to_pass_on
+from boucle.during.crisis.alerts.queries import find_order_alert, select_to_pass_on
+from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.models import PublicAlert
+from boucle.during.crisis.people import addresses
 from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.subscribers.queries import select_waiting_calls
+from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.callees import read_case, select_callees
 from boucle.during.mutual_aid.queries.needs import select_open_needs
@@ -25,16 +29,24 @@ def describe_calls(case: Case) -> dict[str, Any]:
     running = select_callees().filter(match_group(case, "case__"), campaign__ended_at=None)
     callee = running.order_by("-pk").first()
     alerts = select_to_pass_on().filter(calls__in=select_waiting_calls().filter(match_group(case, "case__")))
+    to_read = [*_list_confinement_alerts(case), *alerts.distinct().order_by("-pk")]
     has_left = case.kind == CaseKind.PERSON and case.evacuated > 0
     order = case.zone if case.is_evacuating and not has_left else None
     return {
         "callee": read_case(callee) if callee else None,
-        "alerts": [build_alert_texts(alert)[0] for alert in alerts.distinct().order_by("-pk")],
+        "alerts": [build_alert_texts(alert)[0] for alert in dict.fromkeys(to_read)],
         "order": order,
-        "order_shelters": list_available(order.room) if order else [],
-        "is_return_to_tell": case.instruction == Instruction.RETURN and not _is_back_home(case),
+        "order_shelters": sorted(list_available(order.room), key=lambda each: each != order.shelter) if order else [],
+        "is_return_to_tell": case.is_lifted and not case.is_displaced and not _is_back_home(case),
         "is_unchecked": case.contact_id is not None and case.source in engine.SELF_DECLARED,
     }
+
+
+def _list_confinement_alerts(case: Case) -> list[PublicAlert]:
+    """Return the alerts of the orders to stay in that may cover the case's address."""
+    zones = addresses.select_orders_in_force(case.situation, ZoneKind.CONFINED)
+    covering = (zone for zone in zones if Impact(zone).contains_address(case.address, case.territory) is not False)
+    return list(filter(None, map(find_order_alert, covering)))
 
 
 def _is_back_home(case: Case) -> bool:

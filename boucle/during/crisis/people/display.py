@@ -12,7 +12,7 @@ from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusS
 from boucle.during.cases.models import Case
 from boucle.foundation.core import clock
 
-UNANSWERED = "unanswered"  # a button's value that is not a status
+UNANSWERED, DISPLACED, HABITABLE = "unanswered", "displaced", "habitable"  # buttons' values that are not statuses
 ICONS = {"person": "user-round", "household": "users", "site": "building-2", "address": "door-closed"}
 ORIGINS = {
     "register": gettext_lazy("in the register"),
@@ -21,9 +21,15 @@ ORIGINS = {
     "self": gettext_lazy("their own form"),
 }
 EVACUATION_BUTTONS = ("warned", "left", "arrived", "transport", "refuses", "help", UNANSWERED)
-RETURN_BUTTONS = ("warned", "well", "transport", "help", UNANSWERED)
+CHECK_BUTTONS = ("well", "left", "missing", "help", UNANSWERED)
+RETURN_BUTTONS = ("warned", "well", DISPLACED, "transport", "help", UNANSWERED)
 ROUND_BUTTONS = ("well", "arrived", "help", UNANSWERED)
 ALERT_BUTTONS = ("warned", "well", "help", UNANSWERED)
+OTHER_LABELS = {
+    UNANSWERED: gettext_lazy("No answer"),
+    DISPLACED: gettext_lazy("Cannot return"),
+    HABITABLE: gettext_lazy("Can return after all"),
+}
 
 
 @dataclass(frozen=True)
@@ -68,12 +74,25 @@ class Row:
         if self.is_in_evacuated_shelter:
             return _("In a shelter to evacuate")
         case = self.case
+        if case.instruction == Instruction.CHECK and case.status in (CaseStatus.TO_WARN, CaseStatus.WARNED):
+            return self._unchecked_label
+        if case.is_displaced and case.current == CaseStatus.WELL:
+            return str(CaseStatus.WELL.label)
         if case.needs_visit and case.current == CaseStatus.TO_WARN and not case.is_evacuating:
             return _("Visit needed")
         is_order = case.instruction and case.source in ("", StatusSource.ORDER)
         if case.current == CaseStatus.TO_WARN and (case.since or case.status_at) and not is_order:
             return _("News needed")
         return get_label(case.current, case.instruction)
+
+    @property
+    def _unchecked_label(self) -> str:
+        case = self.case
+        if case.kind == CaseKind.SITE and case.counts:
+            return _("Not found: %(count)d") % {"count": case.headcount - self.counts["left"]}
+        if case.status == CaseStatus.WARNED:
+            return _("Stayed, to check")
+        return _("Door to check") if self.is_address else _("Never reached")
 
     @property
     def age(self) -> str:
@@ -113,8 +132,10 @@ class Row:
 
 
 def get_label(status: str, instruction: str) -> str:
-    if status == UNANSWERED:
-        return _("No answer")
+    if status in OTHER_LABELS:
+        return str(OTHER_LABELS[status])
+    if instruction == Instruction.CHECK and status == CaseStatus.WELL:
+        return _("At home, safe and well")
     if instruction == Instruction.RETURN and status in (CaseStatus.WARNED, CaseStatus.WELL):
         return _("Told they may go home") if status == CaseStatus.WARNED else _("Back home")
     if instruction == Instruction.RETURN and status == CaseStatus.TO_WARN:
@@ -126,11 +147,19 @@ def get_label(status: str, instruction: str) -> str:
 
 def list_buttons(case: Case) -> tuple[list[tuple[str, str]], list[tuple[str, str]]]:
     """Return the (value, label) of the usual outcomes, then those of the other statuses."""
-    by_order = {Instruction.LEAVE.value: EVACUATION_BUTTONS, Instruction.RETURN.value: RETURN_BUTTONS}
+    by_order: dict[str, tuple[str, ...]] = {
+        Instruction.LEAVE: EVACUATION_BUTTONS,
+        Instruction.CHECK: CHECK_BUTTONS,
+        Instruction.RETURN: RETURN_BUTTONS,
+    }
     usual = by_order.get(case.instruction, ALERT_BUTTONS if case.origin == "subscriber" else ROUND_BUTTONS)
+    instruction = case.instruction
+    if case.is_displaced and case.is_lifted:  # nothing about them may say "home"
+        usual, instruction = ROUND_BUTTONS, ""
     unfit = CaseStatus.WELL if case.is_evacuating else CaseStatus.REFUSES
-    rare = [each for each in CaseStatus.values if each not in (*usual, unfit)]
+    others = [*CaseStatus.values, HABITABLE if case.is_displaced else DISPLACED]
+    rare = [each for each in others if each not in (*usual, unfit)]
     return (
-        [(each, get_label(each, case.instruction)) for each in usual],
-        [(each, get_label(each, case.instruction)) for each in rare],
+        [(each, get_label(each, instruction)) for each in usual],
+        [(each, get_label(each, instruction)) for each in rare],
     )

@@ -15,7 +15,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis.forms import KeyedForm, PickForm, SeenField
 from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.people.actions.new_cases import CaseDraft
-from boucle.during.crisis.people.display import UNANSWERED
+from boucle.during.crisis.people.display import DISPLACED, HABITABLE, OTHER_LABELS, UNANSWERED
 from boucle.during.crisis.shelters.head_counts import parse_head_count
 from boucle.during.mutual_aid.calls.views import CampaignForm
 from boucle.foundation.core.fields import LineField, TextField, UncheckedPhoneField, textarea
@@ -36,7 +36,7 @@ STAFF_SOURCES = (StatusSource.CALL, StatusSource.DOOR, StatusSource.STAFF)
 class StatusForm(forms.Form):
     """Long texts are cut, not refused, so that they never stop an emergency from being recorded."""
 
-    status = forms.ChoiceField(choices=[*CaseStatus.choices, (UNANSWERED, "")], required=False)
+    status = forms.ChoiceField(choices=[*CaseStatus.choices, *OTHER_LABELS.items()], required=False)
     seen_at = SeenField(required=False)
     place = LineField(
         label=gettext_lazy("Where they are, or are going"),
@@ -61,10 +61,10 @@ class StatusForm(forms.Form):
 
     def build_report(self, **author: Any) -> Report:
         data = self.cleaned_data
-        is_unanswered = data["status"] == UNANSWERED
         return Report(
-            status="" if is_unanswered else data["status"],
-            is_unanswered=is_unanswered,
+            status="" if data["status"] in OTHER_LABELS else data["status"],
+            is_unanswered=data["status"] == UNANSWERED,
+            is_displaced={DISPLACED: True, HABITABLE: False}.get(data["status"]),
             seen_at=data["seen_at"],
             # The field is prefilled with the last known place, which says nothing of somebody who is missing.
             place=data["place"][:200] if "place" in self.changed_data or data["status"] in engine.OUT else "",
@@ -288,3 +288,19 @@ class CorrectionForm(forms.Form):
         self.initial = {"name": case.name, "address": case.address, "size": case.headcount}
         if case.origin in new_cases.RECORDS:  # its name and address are corrected in its own register
             del self.fields["name"], self.fields["address"]
+
+
+class ReleaseForm(forms.Form):
+    streets = forms.MultipleChoiceField(label=gettext_lazy("Streets"), widget=forms.CheckboxSelectMultiple)
+    reason = LineField(
+        label=gettext_lazy("Reason"),
+        help_text=gettext_lazy("For example: checked by the fire brigade. This goes in the log: name nobody."),
+        max_length=300,
+    )
+
+    def __init__(self, *args: Any, streets: list[str], **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.has_streets = bool(streets)
+        field = self.fields["streets"]
+        assert isinstance(field, forms.MultipleChoiceField)
+        field.choices = [(name, name) for name in streets]

@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.engine.mentions import MESSAGE
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case, Listing
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Message, Signal, Zone
@@ -25,7 +25,7 @@ from boucle.foundation.core.open_items import ItemSource, OpenItem, Person, if_p
 MAX_IDLE = timedelta(minutes=30)  # of an evacuation in which nobody is marked
 REFUSAL_DELAY = timedelta(hours=2)  # before somebody must go back
 IS_WAITING = Q(merged_into=None) & (
-    Q(instruction=Instruction.LEAVE, status__in=(CaseStatus.TO_WARN, CaseStatus.WARNED))
+    Q(instruction__in=MUST_BE_FOUND, status__in=(CaseStatus.TO_WARN, CaseStatus.WARNED))
     | (Q(instruction=Instruction.RETURN, status=CaseStatus.TO_WARN) & queries.IS_NAMED & ~Q(source=StatusSource.ROUND))
 )
 IS_URGENT = Q(status__in=engine.EMERGENCIES)
@@ -142,7 +142,9 @@ def _build_evacuation_item(zone: Zone) -> OpenItem:
     due_at = max(filter(None, [zone.created_at, found["marked"], found["tried"]])) + MAX_IDLE
     status = ngettext("%(count)d door not cleared", "%(count)d doors not cleared", found["count"])
     if zone.ended_at:
-        status = _("to tell of the return: %(count)d")
+        unfound = cases.filter(IS_WAITING, instruction=Instruction.CHECK).count()
+        status = _("people and doors still to check: %(count)d") if unfound else _("to tell of the return: %(count)d")
+        found["count"] = unfound or found["count"]
         due_at = max(due_at, zone.ended_at + MAX_IDLE)
     return OpenItem(
         key=f"evacuation:{zone.pk}",

@@ -13,7 +13,7 @@ from boucle.during.cases import queries
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Household, Message
-from boucle.during.crisis.people.display import get_label
+from boucle.during.crisis.people.display import DISPLACED, HABITABLE, get_label
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 
@@ -37,6 +37,8 @@ def list_events(case: Case) -> list[Event]:
     events += _iter_parts(case)
     if case.zone and case.instruction:
         events.append(Event(case.zone.created_at, _("Order to evacuate"), case.zone.title))
+    if case.zone and case.zone.ended_at and case.is_lifted:
+        events.append(Event(case.zone.ended_at, _("Order to return"), case.zone.title))
     return sorted(dict.fromkeys(events), key=lambda event: event.at, reverse=True)[:MAX_EVENTS]
 
 
@@ -45,6 +47,9 @@ def _describe_update(update: StatusUpdate, case: Case) -> Event:
     lifted_at = case.zone.ended_at if case.zone else None
     if update.status and lifted_at and update.at >= lifted_at:
         title = get_label(update.status, case.instruction)
+    if update.is_displaced is not None:
+        home = get_label(DISPLACED if update.is_displaced else HABITABLE, "")
+        title = " · ".join(filter(None, [home, title]))
     if update.place:
         title = f"{title} ({update.place})".strip()
     counts = _("Left: %(left)s, arrived: %(arrived)s, missing: %(missing)s.") % update.counts if update.counts else ""

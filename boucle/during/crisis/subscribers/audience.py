@@ -11,7 +11,6 @@ from functools import cached_property
 from typing import NamedTuple
 
 import shapely
-from shapely import affinity
 
 from boucle.during.crisis.alerts import display
 from boucle.during.crisis.alerts import queries as alerts_queries
@@ -113,12 +112,7 @@ class Area:
 
     @cached_property
     def _drawing(self) -> coverage.Area:
-        shape = self.polygon
-        if self.circle:
-            box = tiles.box_around(self.circle.lat, self.circle.lon, self.circle.kilometres * 1000)
-            shape = affinity.scale(
-                shapely.Point(self.circle.lon, self.circle.lat).buffer(0.5), box.east - box.west, box.north - box.south
-            )
+        shape = areas.draw_circle(self.circle) if self.circle else self.polygon
         return coverage.Area(shape, coverage.Gazetteer(self._territory))
 
     def leaves_out(self, recipient: Recipient) -> bool:
@@ -161,7 +155,7 @@ class Audience:
         self.texts = {each.language: each for each in display.build_alert_texts(alert)}
 
     def includes(self, recipient: Recipient) -> bool:
-        return any(area.includes(recipient) for area in self.areas)
+        return not self.area.leaves_out(recipient) and any(area.includes(recipient) for area in self.areas)
 
     def get_text(self, language: str, territory_id: int | None = None) -> display.AlertText:
         """Return the text in this language, or in the main language if the translation is missing or incomplete.

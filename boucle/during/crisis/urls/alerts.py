@@ -2,6 +2,7 @@
 
 from django.urls import URLPattern, path
 
+from boucle.during.crisis.alerts.orders import views as orders
 from boucle.during.crisis.alerts.views import public, staff
 
 patterns: list[URLPattern] = [
@@ -11,6 +12,9 @@ patterns: list[URLPattern] = [
     path("room/<int:number>/alerts/<int:alert_id>/change/", staff.edit_alert, name="change_alert"),
     path("room/<int:number>/alerts/<int:alert_id>/decide/", staff.decide_alert, name="decide_alert"),
     path("room/<int:number>/alerts/<int:alert_id>/cap.xml", staff.download_alert, name="download_alert"),
+    path("room/<int:number>/map/order/", orders.give_order, name="give_order"),
+    path("room/<int:number>/map/<int:zone_id>/change/", orders.change_order, name="change_order"),
+    path("room/<int:number>/map/<int:zone_id>/end/", orders.end_order, name="end_order"),
 ]
 public_patterns: list[URLPattern] = [
     path("t/<slug:slug>/alerts/", public.public_alert_list, name="public_alerts"),

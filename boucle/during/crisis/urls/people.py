@@ -2,7 +2,7 @@
 
 from django.urls import URLPattern, path
 
-from boucle.during.crisis.people.views import case, doors, people, picker, public, regrouping, teams
+from boucle.during.crisis.people.views import case, doors, people, picker, public, regrouping, teams, unaccounted
 
 patterns: list[URLPattern] = [
     path("room/<int:number>/people/", people.people_list, name="people"),
@@ -10,6 +10,7 @@ patterns: list[URLPattern] = [
     path("room/<int:number>/people/offers/", picker.offer_cases, name="offers"),
     path("shelter/<int:pk>/<str:key>/offers/", picker.offer_cases_by_link, name="shelter_offers"),
     path("room/<int:number>/people/next-call/", people.next_call, name="next_call"),
+    path("room/<int:number>/people/unaccounted/", unaccounted.unaccounted_list, name="unaccounted"),
     path("room/<int:number>/people/round/", people.start_round, name="round"),
     path("room/<int:number>/people/accesses/", people.access_log, name="people_accesses"),
     path("room/<int:number>/people/<int:pk>/", case.case_detail, name="party"),

@@ -15,7 +15,7 @@ from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.maps import queries as maps_queries
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Room, Zone
-from boucle.during.crisis.people.actions import orders
+from boucle.during.crisis.people.actions import orders, returns
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.team.actions import evidence, tasks
 from boucle.during.crisis.team.engine import Act
@@ -45,6 +45,7 @@ class ZoneDraft:
     shape: shapes.Shape | None = None
     is_drawn: bool = False
     service: Service | None = None
+    hazard: str = ""
 
 
 @transaction.atomic
@@ -56,28 +57,17 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
     rules.check_operate(room, user)
     if actions.lock_room(room).situation.is_closed:
         raise NotAllowedError(_("This situation is closed."))
-    with site_language():
-        title = _("%(kind)s: %(where)s") % {"kind": capfirst(draft.kind.label), "where": draft.where}
     same = room.zones.filter(ended_at=None, kind=draft.kind, is_drawn=False, service=draft.service)
     zone = room.zones.filter(uid=draft.uid).first() or next(
         (each for each in same if not draft.is_drawn and each.streets == draft.streets), None
     )
     if zone is None:
-        zone = room.zones.create(
-            uid=draft.uid,
-            kind=draft.kind,
-            title=Truncator(title).chars(120),
-            streets=draft.streets,
-            geometry=shapely.geometry.mapping(draft.shape) if draft.shape else None,
-            is_drawn=draft.is_drawn,
-            service=draft.service,
-            created_at=clock.now(),
-        )
+        zone = build_zone(room, draft)
+        zone.save()
         invalidate_pages(room.situation)  # an alert may say that this road has reopened
         if zone.kind == ZoneKind.ROAD:
             evidence.add_task_evidence(situation_id=room.pk, act=Act.ROAD, text=zone.title, name=draft.where)
-        if zone.kind == ZoneKind.EVACUATED:
-            orders.order_evacuation(zone=zone)
+        _list_cases(zone)
         if not (is_public and can_be_published(zone)):
             entries.create_entry(room=room, draft=entries.EntryDraft(zone.title), user=user, role=role)
     if is_public and can_be_published(zone):
@@ -85,12 +75,68 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
     return zone
 
 
+@site_language()
+def build_zone(room: Room, draft: ZoneDraft) -> Zone:
+    title = _("%(kind)s: %(where)s") % {"kind": capfirst(draft.kind.label), "where": draft.where}
+    return Zone(
+        uid=draft.uid,
+        room=room,
+        kind=draft.kind,
+        title=Truncator(title).chars(120),
+        streets=draft.streets,
+        geometry=shapely.geometry.mapping(draft.shape) if draft.shape else None,
+        is_drawn=draft.is_drawn,
+        service=draft.service,
+        hazard=draft.hazard,
+        created_at=clock.now(),
+    )
+
+
+def _list_cases(zone: Zone) -> None:
+    if zone.kind == ZoneKind.EVACUATED:
+        orders.order_evacuation(zone=zone)
+    elif zone.kind == ZoneKind.CONFINED:
+        orders.order_confinement(zone=zone)
+
+
+@transaction.atomic
+def widen_order(*, zone: Zone, user: User, draft: ZoneDraft, role: str = "") -> None:
+    """Give an order a wider area, and list those whom it adds. Those already listed keep their status."""
+    rules.check_publish(zone.room, user)
+    _lock_open_zone(zone)
+    _set_area(zone, draft)
+    _list_cases(zone)
+    text = site_gettext("Order widened: “%(title)s”.") % {"title": zone.title}
+    entries.create_entry(room=zone.room, draft=entries.EntryDraft(text, is_follow_up=True), user=user, role=role)
+
+
+@transaction.atomic
+def split_order(*, zone: Zone, kept: ZoneDraft, released: ZoneDraft) -> Zone:
+    """Narrow an order to `kept`, and return a second order for the rest, so that it can be ended alone."""
+    part = build_zone(zone.room, released)
+    part.created_at = zone.created_at
+    part.save()
+    _set_area(zone, kept)
+    if zone.is_evacuation:
+        returns.share_out_cases(zone=zone, part=part)
+    return part
+
+
+def _set_area(zone: Zone, draft: ZoneDraft) -> None:
+    changed, names = build_zone(zone.room, draft), ["title", "streets", "geometry"]
+    for name in names:
+        setattr(zone, name, getattr(changed, name))
+    zone.save(update_fields=names)
+    invalidate_pages(zone.room.situation)
+
+
 def can_be_published(zone: Zone) -> bool:
     """Return whether a public notice can be published for the zone now.
 
     A service outage never gets a notice, because the service may be a sensitive site. Staff use an alert instead.
     """
-    return zone.kind in TOPICS and zone.notice_id is None and zone.ended_at is None and not is_exercise(zone.room)
+    is_unannounced = zone.kind in TOPICS and zone.notice_id is None and not zone.hazard  # an order has its alert
+    return is_unannounced and zone.ended_at is None and not is_exercise(zone.room)
 
 
 @transaction.atomic
@@ -121,9 +167,9 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
     zone.refresh_from_db(fields=["ended_at", "notice"])
     if zone.ended_at is not None:
         return
-    if zone.notice is not None:
+    if zone.notice is not None or zone.alerts.exclude(sent_at=None).exists():
         rules.check_publish(zone.room, user)
-    is_held = zone.kind == ZoneKind.EVACUATED and orders.order_return(zone=zone)
+    is_held = zone.kind == ZoneKind.EVACUATED and returns.order_return(zone=zone)
     text = site_gettext("End published: “%(title)s”.") if zone.notice else site_gettext("Ended: “%(title)s”.")
     text = (
         site_gettext("Ended, but another zone still holds all or part of it: “%(title)s”.") if is_held else text
@@ -136,6 +182,8 @@ def end_zone(*, zone: Zone, user: User, role: str = "") -> None:
     zone.ended_at = clock.now()
     zone.save(update_fields=["ended_at"])
     invalidate_pages(zone.room.situation)  # an alert may name it, even if it has no notice
+    if zone.is_order:
+        events.order_ended.send(Zone, zone=zone, user=user)
     if not is_held:
         events.zone_ended.send(Zone, zone=zone)
 

@@ -18,7 +18,12 @@ from boucle.foundation.territories.enums import Level
 
 TASK_DELAY, MIN_TASK_DELAY = timedelta(hours=1), timedelta(minutes=15)
 MAX_SERVICE_TASKS = 20
-ALERT_STEPS = {ZoneKind.ROAD: ["avoid"], ZoneKind.FLOOD: ["upstairs", "car"], ZoneKind.EVACUATED: ["leave"]}
+ALERT_STEPS = {
+    ZoneKind.ROAD: ["avoid"],
+    ZoneKind.FLOOD: ["upstairs", "car"],
+    ZoneKind.EVACUATED: ["leave"],
+    ZoneKind.CONFINED: ["inside"],
+}
 
 
 @site_language()
@@ -73,8 +78,8 @@ def build_alert_initial(impact: Impact) -> dict[str, Any]:
     if zone.kind == ZoneKind.OUTAGE:
         return {"communes": [place.code for place in impact.communes if place.level == Level.COMMUNE]}
     return {
-        **({} if zone.kind == ZoneKind.EVACUATED else {"event": zone.kind}),
-        "headline": zone.title,
+        # An order's default headline names the crisis's hazard, which its title does not.
+        **({"kind": zone.kind} if zone.is_order else {"event": zone.kind, "headline": zone.title}),
         "ready": ALERT_STEPS[ZoneKind(zone.kind)],
         "communes": [],
         "polygon": shapes.format_alert_polygon(impact.shape) if zone.is_drawn else "",

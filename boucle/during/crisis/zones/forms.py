@@ -56,6 +56,9 @@ class ZoneForm(KeyedForm):
         # A street that was ticked stays valid, even if its signal has ended since the page was opened.
         field.choices = [(name, name) for name in dict.fromkeys([*known, *(self["known"].data or ())])]
         self.fields["streets"].is_conditional = True  # type: ignore[attr-defined]  # read by site/field.html
+        # Orders have their own form. This one still accepts an evacuation from a page saved before it existed.
+        kinds = self.fields["kind"].widget
+        kinds.choices = [each for each in kinds.choices if each[0] != ZoneKind.EVACUATED]
         self.warnings: list[str] = []
         add_hazard_zone_field(self, territory)
 
@@ -92,7 +95,7 @@ class ZoneForm(KeyedForm):
 
     def _use_hazard_zone(self, zone: HazardZone, data: dict[str, Any]) -> dict[str, Any]:
         if data["kind"] == ZoneKind.ROAD:
-            self.add_error("kind", _("A hazard zone is not a road: say whether it is flooded or evacuated."))
+            self.add_error("kind", _("A hazard zone is not a road: choose “flooded zone”."))
         if data["streets"] or data["drawing"]:
             self.add_error("hazard_zone", _("Choose only one: a hazard zone, or streets and a drawing."))
         return {**data, "where": name_zone(zone, self.territory), "shape": shapes.load_hazard_zone(zone.geometry)}

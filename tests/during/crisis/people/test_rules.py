@@ -22,6 +22,7 @@ class News:
     counts: dict | None = None
     is_unanswered: bool = False
     asks_visit: bool = False
+    is_displaced: bool | None = None
 
     @property
     def at(self):

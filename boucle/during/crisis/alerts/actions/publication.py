@@ -5,7 +5,7 @@ updates of one alert cannot both be approved.
 """
 
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any
 from uuid import UUID
@@ -19,6 +19,9 @@ from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.alerts import approvers, display, initial_data, named_shelters, queries
 from boucle.during.crisis.alerts.actions import outdated
 from boucle.during.crisis.alerts.engine import phrases
+from boucle.during.crisis.alerts.orders import actions as orders_actions
+from boucle.during.crisis.alerts.orders import proposals
+from boucle.during.crisis.alerts.orders.proposals import Proposal
 from boucle.during.crisis.enums import (
     CapCertainty,
     CapMessageType,
@@ -30,13 +33,15 @@ from boucle.during.crisis.enums import (
     Priority,
 )
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import PublicAlert, Room
+from boucle.during.crisis.maps.engine import shapes
+from boucle.during.crisis.models import PublicAlert, Room, Zone
 from boucle.during.crisis.team.actions import evidence
 from boucle.during.crisis.team.engine import Act
 from boucle.during.crisis.verification import actions as verification_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
-from boucle.foundation.core.languages import site_language
+from boucle.foundation.core.languages import site_gettext, site_language
+from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.situations.actions import situation
@@ -67,6 +72,7 @@ class AlertDraft:
     urgency: CapUrgency | str = CapUrgency.IMMEDIATE
     severity: CapSeverity | str = CapSeverity.SEVERE
     certainty: CapCertainty | str = CapCertainty.OBSERVED
+    proposal: Proposal | None = None  # of an order
 
 
 class StaleAlertError(NotAllowedError):
@@ -106,7 +112,9 @@ def update_alert(*, alert: PublicAlert, user: User, draft: AlertDraft, seen: dat
     `seen` is the draft's `written_at` when the form was opened. Raises StaleAlertError if the draft has changed since.
     """
     rules.check_operate(alert.room, user)
-    return _request_approval(_save_draft(_lock_draft(alert, seen), user, draft))
+    locked = _lock_draft(alert, seen)
+    locked.zone = None  # the edit may change its area
+    return _request_approval(_save_draft(locked, user, draft))
 
 
 @transaction.atomic
@@ -114,7 +122,7 @@ def discard_alert(*, alert: PublicAlert, user: User) -> None:
     rules.check_operate(alert.room, user)
     actions.lock_room(alert.room)
     if PublicAlert.objects.filter(pk=alert.pk, sent_at=None).delete()[0]:
-        approvers.cancel_approval_emails(alert.uid)
+        approvers.cancel_approval_requests(alert.uid)
         live_actions.broadcast(alert.room.channel, what="alert", id=alert.pk)
 
 
@@ -128,33 +136,31 @@ def approve_alert(
     override_reason: str = "",
     accepted_shelter_ids: Collection[int] = (),
 ) -> PublicAlert:
-    """Approve a draft alert. Outside an exercise, this publishes the alert.
+    """Approve a draft alert, with the order that it gives, widens or ends. Outside an exercise, this publishes both.
 
-    Raise NotAllowedError in any of these cases:
-    - The user wrote the draft and gives no `override_reason`. That reason goes in the log.
-    - The draft has expired, or has changed since the page was opened.
-    - The draft names a full or closed shelter that is not in `accepted_shelter_ids`.
+    Raise NotAllowedError if its writer gives no `override_reason`, if it has expired or changed since it was `seen`,
+    or if it names a full or closed shelter that is not in `accepted_shelter_ids`.
     """
     rules.check_publish(alert.room, user)
     sent = PublicAlert.objects.filter(pk=alert.pk, sent_at__isnull=False).first()
     if sent is not None and sent.approved_by_id == user.pk:
         return sent
     locked = _lock_draft(alert, seen)
-    now = clock.now()
-    _check_situation_allows_alert(locked.room, locked.follows)
-    if locked.expires_at <= now:
-        raise NotAllowedError(_("This alert has already expired. Change its end time first."))
-    if locked.follows is not None:
-        _check_is_latest(locked.follows)
-    _check_shelters(locked, accepted_shelter_ids)
+    _check_approvable(locked, accepted_shelter_ids)
+    proposal = _prepare_order(locked, proposals.get_proposal(locked))
+    locked.proposal = None
     locked.status = _get_cap_status(locked.room)
-    locked.approved_by, locked.sent_at = user, now
+    locked.approved_by, locked.sent_at = user, clock.now()
     locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
     _validate_and_save(locked)
-    approvers.cancel_approval_emails(locked.uid)
+    approvers.cancel_approval_requests(locked.uid)
+    if proposal is not None:
+        orders_actions.apply_proposal(alert=locked, proposal=proposal, user=user, role=role)
     verification_actions.reopen_contradicted_denials(locked)
     _log_publication(locked, user, role)
     events.alert_approved.send(PublicAlert, alert=locked)
+    if proposal is not None and proposal.kept_streets:
+        _announce_remainder(locked, proposal, user)
     situation.invalidate_pages(locked.room.situation)
     live_actions.broadcast(locked.room.channel, what="alert", id=locked.pk)
     return locked
@@ -163,34 +169,77 @@ def approve_alert(
 @transaction.atomic
 def cancel_alert(*, alert: PublicAlert, user: User, reason: str) -> PublicAlert:
     """Publish a standard all-clear (a CAP Cancel) for the alert, without a second approver. `reason` is logged."""
-    draft = AlertDraft(
-        uid=ids.uuid7(),
-        texts=initial_data.build_all_clear_texts(alert),
-        begins_at=clock.now(),
-        expires_at=initial_data.compute_expiry(initial_data.ALL_CLEAR_HOURS),
-        event=phrases.find_event_code(alert.event),
-        steps=[phrases.ALL_CLEAR],
-        communes=list(alert.communes.all()),
-        circle=alert.circle,
-        centre=alert.centre,
-        polygon=alert.polygon,
-        streets=alert.streets,
-        exclusions=alert.exclusions,
-        is_silent=alert.is_silent,
-        urgency=CapUrgency.PAST,
-        severity=alert.severity,
-        certainty=alert.certainty,
-    )
+    draft = build_cancel_draft(alert)
     cancel = PublicAlert(uid=draft.uid, room=alert.room, type=CapMessageType.CANCEL, follows=alert)
     return approve_alert(alert=_save_draft(cancel, user, draft), user=user, override_reason=reason)
 
 
+def cancel_alerts_of_order(*, zone: Zone, user: User, **kwargs: Any) -> None:
+    """However an order was ended, no alert goes on giving it."""
+    for alert in queries.list_order_alerts(zone):
+        if alert.zone_id and not (alert.has_expired and zone.room.situation.is_closed):
+            cancel_alert(alert=alert, user=user, reason=site_gettext("The order has ended."))
+
+
+def build_cancel_draft(alert: PublicAlert, kept_streets: Sequence[str] = ()) -> AlertDraft:
+    """Return the standard end of an alert. That of an order may leave `kept_streets` under it."""
+    order = queries.find_order(alert)
+    kept = {fold(shapes.extract_street_name(each)) for each in kept_streets}
+    streets = [each for each in alert.streets if fold(each) not in kept]
+    return replace(
+        _copy_draft(alert),
+        texts=initial_data.build_all_clear_texts(alert, streets if kept else ()),
+        expires_at=initial_data.compute_expiry(initial_data.ALL_CLEAR_HOURS),
+        steps=[initial_data.get_end_step(order or alert.zone)],
+        streets=streets,
+        urgency=CapUrgency.PAST,
+        is_silent=alert.is_silent and not order,
+        proposal=Proposal(order.kind, kept_streets=list(kept_streets)) if order else None,
+    )
+
+
+def _copy_draft(alert: PublicAlert) -> AlertDraft:
+    names = "texts circle centre polygon streets exclusions is_silent urgency severity certainty".split()
+    return AlertDraft(
+        uid=ids.uuid7(),
+        begins_at=clock.now(),
+        expires_at=max(alert.expires_at, initial_data.compute_expiry(initial_data.DEFAULT_HOURS)),
+        event=phrases.find_event_code(alert.event),
+        steps=phrases.list_step_codes(alert.texts[0]["steps"]),
+        communes=list(alert.communes.all()),
+        **{name: getattr(alert, name) for name in names},
+    )
+
+
+def _announce_remainder(end: PublicAlert, proposal: Proposal, user: User) -> None:
+    """Publish the order again for the streets that it still holds. Their residents already have it: no SMS leaves."""
+    assert end.follows is not None
+    former, place = end.follows, end.room.situation.territory
+    streets = [each for each in former.streets if each not in end.streets]
+    texts = [
+        text | {"headline": initial_data.build_default_headline(text["event"], streets, [], place, text["language"])}
+        for text in former.texts
+    ]
+    zone = queries.find_order(former)
+    shelter_id = zone.shelter_id if zone else None
+    draft = replace(
+        _copy_draft(former), texts=texts, streets=streets, is_silent=True, proposal=Proposal(proposal.kind, shelter_id)
+    )
+    rest = _save_draft(PublicAlert(uid=draft.uid, room=end.room, zone=zone), user, draft)
+    shelter_ids = [each.pk for each in named_shelters.list_named(rest)]
+    reason = site_gettext("The order stays in force for these streets.")
+    approve_alert(alert=rest, user=user, override_reason=reason, accepted_shelter_ids=shelter_ids)
+
+
 def _request_approval(alert: PublicAlert) -> PublicAlert:
+    is_order = alert.proposal is not None
+    subject = _("Order awaiting your approval: %(what)s") if is_order else _("Alert awaiting your approval: %(what)s")
     approvers.notify_approvers(
         room=alert.room,
         uid=alert.uid,
         writer_id=alert.written_by_id,
-        subject=_("Alert awaiting your approval: %(what)s") % {"what": alert.texts[0]["headline"]},
+        subject=subject % {"what": alert.texts[0]["headline"]},
+        is_urgent=is_order,
         path=reverse("crisis:alert", args=[alert.room_id, alert.pk]),
     )
     return alert
@@ -248,11 +297,26 @@ def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAler
     alert.begins_at, alert.expires_at, alert.circle = draft.begins_at, draft.expires_at, draft.circle
     alert.polygon, alert.streets, alert.is_silent = draft.polygon, list(draft.streets), draft.is_silent
     alert.exclusions = [dict(each) for each in draft.exclusions]
+    alert.proposal = None
     alert.centre, alert.written_by, alert.written_at = draft.centre, user, now
     _validate_and_save(alert)
     alert.communes.set(draft.communes)
+    if proposal := _prepare_order(alert, draft.proposal):
+        alert.proposal = proposal.serialize()
+        alert.save(update_fields=["zone", "proposal", "exclusions"])
     live_actions.broadcast(alert.room.channel, what="alert", id=alert.pk)
     return alert
+
+
+def _prepare_order(alert: PublicAlert, proposal: Proposal | None) -> Proposal | None:
+    """Find the order that a draft is about, and whom it must leave out. Both may change while it waits."""
+    alert.zone = queries.find_order(alert.follows or alert)
+    if alert.type == CapMessageType.CANCEL and alert.zone is None:
+        return None
+    proposal = proposal or proposals.infer_proposal(alert)
+    if proposal is not None:
+        alert.exclusions = proposals.list_exclusions(alert, proposal)
+    return proposal
 
 
 def _drop_false_all_clear(alert: PublicAlert) -> None:
@@ -297,9 +361,19 @@ def _lock_draft(alert: PublicAlert, seen: datetime | None) -> PublicAlert:
     return locked
 
 
+def _check_approvable(alert: PublicAlert, accepted_shelter_ids: Collection[int]) -> None:
+    if alert.zone_id is None:
+        _check_situation_allows_alert(alert.room, alert.follows)
+    if alert.expires_at <= clock.now():
+        raise NotAllowedError(_("This alert has already expired. Change its end time first."))
+    if alert.follows is not None:
+        _check_is_latest(alert.follows)
+    _check_shelters(alert, accepted_shelter_ids)
+
+
 def _check_situation_allows_alert(room: Room, follows: PublicAlert | None) -> None:
-    """Refuse an alert in a closed situation, unless it updates or cancels an unexpired alert."""
-    if room.situation.is_closed and (follows is None or follows.expires_at <= clock.now()):
+    """Refuse an alert in a closed situation, unless it follows an unexpired alert or that of an order in force."""
+    if room.situation.is_closed and (follows is None or (follows.has_expired and not queries.find_order(follows))):
         raise NotAllowedError(_("This situation is closed: reopen it to publish a new alert."))
 
 

@@ -12,7 +12,7 @@ COUNTRY_LANGUAGES = {"BE": ("fr", "nl", "de", "en")}  # offered first
 DEFAULT_LANGUAGES = ("fr", "en")
 RTL_LANGUAGES = frozenset({"ar"})
 OTHER_EVENT = "other"
-ALL_CLEAR = "back"  # the step used only by a cancellation
+ALL_CLEAR, GO_HOME = "back", "home"  # the steps used only by a cancellation
 # The instructions that the form shows first, by event.
 USUAL_STEPS = {
     "flood": "upstairs car leave",
@@ -76,6 +76,13 @@ def list_step_codes(wording: Iterable[str]) -> list[str]:
 
 def list_usual_steps(event: str) -> list[str]:
     return USUAL_STEPS.get(event, "inside leave avoid").split()
+
+
+def get_order_step(event: str, response: str) -> str:
+    """Return the instruction that gives an order for this event: people flee a wave uphill, and a flood upstairs."""
+    steps = load_phrases()["steps"]
+    candidates = (*list_usual_steps(event), "leave", "inside")
+    return next(code for code in candidates if steps[code]["response"] == response)
 
 
 def list_step_labels(codes: Sequence[str], language: str) -> list[str]:

@@ -11,6 +11,8 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from boucle.during.crisis.alerts import approvers, display, evacuations, exports, initial_data, named_shelters, queries
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.forms import AlertForm, ApprovalForm
+from boucle.during.crisis.alerts.orders import preview, proposals
+from boucle.during.crisis.alerts.orders import views as orders_views
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.queries import is_exercise
@@ -55,6 +57,8 @@ def create_alert(request: HttpRequest, number: int) -> HttpResponseBase:
     ctx = get_room_context(request, number)
     follows = _get_followed_alert(request, ctx)
     is_end = "end" in request.GET
+    if follows is not None and request.method != "POST" and (order := queries.find_order(follows)):
+        return redirect("crisis:end_order" if is_end else "crisis:change_order", number, order.pk)
     return _form_page(
         request,
         ctx,
@@ -76,6 +80,9 @@ def edit_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponse
     alert = _get_alert_or_404(ctx, alert_id)
     if alert.sent_at is not None:
         return redirect("crisis:alert", ctx.room.pk, alert.pk)
+    proposal = proposals.get_proposal(alert)
+    if proposal is not None and alert.type != CapMessageType.CANCEL:
+        return orders_views.edit_order(request, ctx, alert, proposal)
     return _form_page(
         request,
         ctx,
@@ -101,10 +108,12 @@ def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
         "country": ctx.room.situation.territory.country,
         "denials": {} if alert.sent_at else contradictions.list_alert_denials(alert),
         "overlapping": queries.list_overlapping(alert) if not alert.sent_at or queries.is_shown(alert) else {},
+        "order": queries.find_order(alert) if alert.zone_id or alert.sent_at else None,
         "seen": alert.written_at.isoformat(),
         "can_edit_instructions": accounts_rules.can_coordinate(ctx.user, ctx.room.situation.territory_id),
     }
     if alert.sent_at is None:
+        context["preview"] = preview.build_preview(alert)
         context["approvers"] = approvers.list_approvers(ctx.room, uid=alert.uid, writer_id=alert.written_by_id)
         context["unavailable_shelters"] = named_shelters.list_unavailable(alert)
     context |= subscribers_queries.describe_sending(alert)

@@ -125,7 +125,9 @@ def _format_closing_entry(inventory: queries.Inventory) -> str:
     counts = [(group.label, group.count) for group in inventory.groups]
     counts.append((_("Alerts in force"), sum(not alert.has_expired for alert in inventory.alerts)))
     counts.append((_("Closed roads and other notices in force"), len(inventory.notices)))
-    still_open = ", ".join(f"{label} ({count})" for label, count in counts if count)
+    counts.append((_("Orders in force"), len(inventory.zones)))
+    items = [inventory.unaccounted.summary, *(f"{label} ({count})" for label, count in counts if count)]
+    still_open = ", ".join(filter(None, items))
     return (
         _("The situation is closed. Still open: %(items)s.") % {"items": still_open}
         if still_open

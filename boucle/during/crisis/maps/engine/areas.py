@@ -6,8 +6,11 @@ from dataclasses import dataclass
 from typing import Any
 
 import shapely
+from shapely import affinity
 from shapely.geometry import base
 from shapely.geometry.polygon import orient
+
+from boucle.foundation.core import tiles
 
 MAX_POINTS = 250  # for all polygons together; kept low because CAP repeats them in each language
 MIN_TOLERANCE_DEGREES = 0.0002  # about 20 m
@@ -33,6 +36,12 @@ def parse_circle(text: str) -> Circle | None:
         return None
     lat, _comma, lon = point.partition(",")
     return Circle(float(lat), float(lon), float(radius))
+
+
+def draw_circle(circle: Circle) -> Any:
+    box = tiles.box_around(circle.lat, circle.lon, circle.kilometres * 1000)
+    disc = shapely.Point(circle.lon, circle.lat).buffer(0.5)
+    return affinity.scale(disc, box.east - box.west, box.north - box.south)
 
 
 def parse_polygon(text: str) -> Any:

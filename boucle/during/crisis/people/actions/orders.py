@@ -1,4 +1,4 @@
-"""Order an evacuation or the return home, start a round, and give streets to teams."""
+"""List whom an order concerns, start a round, and give streets to teams."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases import queries
 from boucle.during.cases.actions import listing, sharing, status
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.enums import ZoneKind
@@ -41,6 +41,25 @@ def order_evacuation(*, zone: Zone) -> None:
         order_cases(zone, _build_named_cases(room, impact), again)
 
 
+@transaction.atomic
+def order_confinement(*, zone: Zone) -> None:
+    """Ask for news of the vulnerable people and the sites that must stay in. No team is sent out to their doors."""
+    impact, now = Impact(zone), clock.now()
+    found = [
+        *residents.iter_sites(impact, impact.select_sites()),
+        *residents.iter_people(impact, impact.select_people()),
+    ]
+    drafts = [draft for draft, _cannot_leave in found]
+    for draft in drafts:
+        draft.since = now
+    stored = listing.add_cases(situation=actions.lock_room(zone.room).situation, drafts=drafts)
+    known = [case.root_id for case, draft in zip(stored, drafts, strict=True) if case is not draft]
+    for chunk in status.iter_chunks(known):
+        at_home = Case.objects.filter(pk__in=chunk).exclude(instruction__in=MUST_BE_FOUND)
+        status.ask_again(cases=at_home.exclude(since__gte=zone.created_at), source=StatusSource.ROUND)
+    status.announce(zone.room_id)
+
+
 def list_earlier_evacuations() -> int:
     """List the zones that a release without the list of people evacuated, and return their number."""
     doors = Case.objects.filter(queries.IS_ADDRESS, situation=OuterRef("room"), key__startswith="address:")
@@ -61,7 +80,7 @@ def place_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
     """Apply the orders in force to a shelter that has just opened or moved."""
     lists = [shelter.room.situation, *queries.select_overlapping(shelter.room.situation)]
     zones = [zone for each in lists for zone in addresses.select_evacuated_zones(each)]
-    holders = [zone for zone in zones if shelter in _list_shelters(Impact(zone))]
+    holders = [zone for zone in zones if shelter in list_shelters(Impact(zone))]
     for zone in holders:
         with occupants.follow_shelters(zone.room):
             order_cases(zone, [(_build_shelter(zone.room, shelter), True)], [])
@@ -142,14 +161,14 @@ def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
 def _build_named_cases(room: Room, impact: Impact) -> list[residents.Found]:
     return [
         *residents.iter_sites(impact, impact.select_sites()),
-        *((_build_shelter(room, shelter), True) for shelter in _list_shelters(impact)),
+        *((_build_shelter(room, shelter), True) for shelter in list_shelters(impact)),
         *residents.iter_people(impact, impact.select_people()),
         *residents.iter_subscribers(impact, impact.select_subscribers()),
         *residents.iter_known(impact),
     ]
 
 
-def _list_shelters(impact: Impact) -> list[Shelter]:
+def list_shelters(impact: Impact) -> list[Shelter]:
     shelters = select_shelters(impact.zone.room).filter(closed_at=None)
     return [each for each in shelters if impact.contains_place(each.address, each.territory_id, each.lat, each.lon)]
 
@@ -161,51 +180,6 @@ def _build_shelter(room: Room, shelter: Shelter) -> Case:
     return Case(
         key=f"shelter:{shelter.pk}", kind=CaseKind.ADDRESS, territory_id=shelter.territory_id, size=0, **identity
     )
-
-
-@transaction.atomic
-def order_return(*, zone: Zone) -> bool:
-    """Lift a zone's order: its people are to be told that they may go home.
-
-    Those whom another zone holds, even in a closed crisis, pass to that zone. Return whether there are any.
-    """
-    situation, now, impact = zone.room.situation, clock.now(), Impact(zone)
-    stays = queries.select_cases(situation).filter(instruction="", key__startswith="stay:").exclude(address="")
-    from_zone = [each.pk for each in stays if impact.contains_address(each.address, situation.territory)]
-    Case.objects.filter(pk__in=from_zone).update(zone=zone, instruction=Instruction.LEAVE)
-    sharing.mark_ordered(situation=situation, case_ids=from_zone)
-    held = [_pass_cases(zone, other) for other in addresses.select_orders_in_force(situation).exclude(pk=zone.pk)]
-    with occupants.follow_shelters(zone.room):
-        zone.cases.filter(continued_as=None).update(instruction=Instruction.RETURN)
-    lapsed = Q(status=CaseStatus.REFUSES) | Q(status=CaseStatus.TRANSPORT, source=StatusSource.ORDER)
-    lifted = {"status": CaseStatus.TO_WARN, "source": StatusSource.ORDER, "at": now}
-    cases = zone.cases.filter(merged_into=None, continued_as=None)
-    ended = [StatusUpdate(case=each, seen_at=each.status_at, **lifted) for each in cases.filter(lapsed)]
-    status.ask_again(cases=cases.exclude(lapsed | queries.IS_ADDRESS), source=StatusSource.ORDER)
-    status.add_updates(ended)
-    status.announce(situation.pk)
-    return any(held)
-
-
-def _pass_cases(zone: Zone, other: Zone) -> int:
-    impact = Impact(other)
-    houses = impact.list_houses()
-    keys = {(house.territory_id, house.key) for house in houses}
-    keys |= {(impact.territory.pk, f"address:{house.address}") for house in houses}  # as earlier releases filed them
-    shelters = {f"shelter:{shelter.pk}" for shelter in _list_shelters(impact)}
-    held = [
-        case
-        for case in zone.cases.filter(continued_as=None).prefetch_related("territory")
-        if (case.territory_id, case.key) in keys
-        or case.key in shelters
-        or (case.kind != CaseKind.ADDRESS and impact.contains_address(case.address, case.territory))
-    ]
-    for case in held:
-        case.zone = other
-    bulk_update(held, ["zone"])
-    sharing.share(situation=other.room.situation, case_ids=[case.root_id for case in held])
-    sharing.mark_ordered(situation=other.room.situation, case_ids=[case.pk for case in held])
-    return len(held)
 
 
 @transaction.atomic

@@ -17,9 +17,7 @@ from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.actions import reports
 from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.alerts import evacuations
 from boucle.during.crisis.alerts import queries as alerts_queries
-from boucle.during.crisis.models import Zone
 from boucle.during.crisis.people import addresses, figures
 from boucle.during.crisis.people.actions import access, additions, calls, new_cases, orders
 from boucle.during.crisis.people.display import Row
@@ -36,6 +34,7 @@ TAB_LABELS = {
     "open": pgettext_lazy("list of people", "To follow up"),
     "known": pgettext_lazy("list of people", "Accounted for"),
     "return": pgettext_lazy("list of people", "Not home yet"),
+    "displaced": pgettext_lazy("list of people", "Cannot return"),
     "casualties": pgettext_lazy("list of people", "Casualties"),
     "similar": pgettext_lazy("list of people", "Listed twice?"),
 }
@@ -49,7 +48,10 @@ def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
     situation, search = ctx.room.situation, SearchForm(form_actions.get_post_data(request))
     tally = cases_tally.count_cases(situation)
     context: dict[str, Any] = {"tally": tally, "search": search, "safe": figures.describe_safe(tally)}
-    context["unannounced"] = _list_unannounced(ctx)
+    context["orders"] = orders_in_force = list(addresses.select_evacuated_zones(situation))
+    context["unannounced"] = [
+        zone for zone in orders_in_force if not situation.is_closed and alerts_queries.find_order_alert(zone) is None
+    ]
     context["figures"] = figures.list_open_figures(ctx.room, tally)
     if search.is_valid():
         found = list(queries.search(situation, search.cleaned_data["query"]).select_related("situation")[:PAGE_SIZE])
@@ -64,12 +66,6 @@ def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
     ]
     context |= {"rows": list(map(Row, found)), "has_calls": queries.select_to_call(situation).exists()}
     return render_room(request, ctx, "crisis/people/list.html", context)
-
-
-def _list_unannounced(ctx: RoomContext) -> list[Zone]:
-    zones = [] if ctx.room.situation.is_closed else list(addresses.select_evacuated_zones(ctx.room.situation))
-    alerts = list(filter(alerts_queries.is_shown, alerts_queries.list_room_alerts(ctx.room))) if zones else []
-    return [zone for zone in zones if not evacuations.is_announced(zone, alerts)]
 
 
 def _build_page(request: HttpRequest, ctx: RoomContext, tally: cases_tally.Tally) -> dict[str, Any]:

@@ -47,7 +47,7 @@ def sign_report(
     locked.number = room.last_report
     locked.signed_by, locked.signed_at = user, clock.now()
     drafts.save_draft(locked)
-    approvers.cancel_approval_emails(locked.uid)
+    approvers.cancel_approval_requests(locked.uid)
     override = None
     if locked.override_reason:
         text = _("Situation report %(number)d is signed by its own writer.") % {"number": locked.number}

@@ -1,0 +1,63 @@
+"""Give, widen or end an order, in the transaction that approves its alert."""
+
+from django.utils.translation import gettext as _
+
+from boucle.before.plans.entries import presets
+from boucle.before.town.models import Refuge
+from boucle.during.crisis.alerts.engine import phrases
+from boucle.during.crisis.alerts.orders import proposals
+from boucle.during.crisis.alerts.orders.proposals import Proposal
+from boucle.during.crisis.enums import CapMessageType
+from boucle.during.crisis.models import PublicAlert, Shelter, Zone
+from boucle.during.crisis.shelters import queries as shelters_queries
+from boucle.during.crisis.shelters.actions import opening
+from boucle.during.crisis.zones import actions as zones_actions
+from boucle.foundation.accounts.models import User
+from boucle.foundation.lifecycle.rules import NotAllowedError
+
+
+def apply_proposal(*, alert: PublicAlert, proposal: Proposal, user: User, role: str) -> None:
+    """Apply what an alert that has just been approved proposed, and make it refer to its order."""
+    if alert.type == CapMessageType.CANCEL:
+        _end_order(alert, proposal, user, role)
+        return
+    zone = alert.zone
+    if zone is None:
+        draft = proposals.build_zone_draft(alert, proposal.kind)
+        zone = zones_actions.create_zone(room=alert.room, user=user, draft=draft, is_public=False, role=role)
+    elif proposals.is_widening(alert):
+        zones_actions.widen_order(zone=zone, user=user, draft=proposals.build_zone_draft(alert, zone.kind), role=role)
+    zone.hazard = phrases.find_event_code(alert.event)
+    zone.shelter = _open_shelter(alert, proposal, user)
+    zone.save(update_fields=["hazard", "shelter"])
+    _link(alert, zone)
+
+
+def _end_order(alert: PublicAlert, proposal: Proposal, user: User, role: str) -> None:
+    zone = alert.zone
+    assert zone is not None
+    if proposal.kept_streets:
+        released = [each for each in zone.streets if each not in proposal.kept_streets]
+        zone = zones_actions.split_order(
+            zone=zone,
+            kept=proposals.build_street_draft(alert.room, zone.kind, proposal.kept_streets, zone.hazard),
+            released=proposals.build_street_draft(alert.room, zone.kind, released, zone.hazard),
+        )
+    _link(alert, zone)
+    zones_actions.end_zone(zone=zone, user=user, role=role)
+
+
+def _open_shelter(alert: PublicAlert, proposal: Proposal, user: User) -> Shelter | None:
+    if proposal.refuge_id is None:
+        return shelters_queries.select_shelters(alert.room).filter(pk=proposal.shelter_id or 0).first()
+    refuges = presets.select_usable_entries(Refuge, alert.room.situation.territory)
+    refuge = refuges.filter(pk=proposal.refuge_id).first()
+    if refuge is None:
+        raise NotAllowedError(_("This order’s shelter is no longer among the town’s places. Choose another."))
+    shelter, _is_new = opening.open_refuge(room=alert.room, user=user, refuge=refuge)
+    return shelter
+
+
+def _link(alert: PublicAlert, zone: Zone) -> None:
+    alert.zone = zone
+    alert.save(update_fields=["zone"])

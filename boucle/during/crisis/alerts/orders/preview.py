@@ -1,0 +1,42 @@
+"""Who and what a draft order concerns, for its approver."""
+
+from dataclasses import dataclass
+
+from boucle.during.crisis.alerts.orders import proposals
+from boucle.during.crisis.enums import CapMessageType
+from boucle.during.crisis.maps import address_base, places
+from boucle.during.crisis.models import PublicAlert, Shelter, Zone
+from boucle.during.crisis.shelters.queries import select_shelters
+from boucle.during.crisis.zones.actions import build_zone
+from boucle.during.crisis.zones.impact import Impact
+from boucle.foundation.territories.addresses import geocoder
+
+
+@dataclass(frozen=True)
+class Preview:
+    zone: Zone  # not saved
+    impact: Impact
+    door_count: int | None  # None: no address base is loaded
+    unknown_streets: list[str]
+    shelters: list[Shelter]  # open, and inside
+    map: places.Map | None
+
+
+def build_preview(alert: PublicAlert) -> Preview | None:
+    proposal = proposals.get_proposal(alert)
+    if proposal is None or alert.type == CapMessageType.CANCEL:
+        return None
+    zone = build_zone(alert.room, proposals.build_zone_draft(alert, proposal.kind))
+    zone.pk = alert.zone_id or 0  # the map links to it
+    impact = Impact(zone)
+    opened = select_shelters(alert.room).filter(closed_at=None) if zone.is_evacuation else ()
+    return Preview(
+        zone=zone,
+        impact=impact,
+        door_count=len(impact.list_houses()) if geocoder.has_addresses(impact.territory) else None,
+        unknown_streets=address_base.locate_streets(impact.territory, zone.streets)[1],
+        shelters=[
+            each for each in opened if impact.contains_place(each.address, each.territory_id, each.lat, each.lon)
+        ],
+        map=places.build_zone_map(zone),
+    )

@@ -1,0 +1,135 @@
+"""What approving a draft alert does to an order."""
+
+from dataclasses import asdict, dataclass, field
+from typing import Any
+
+import shapely
+
+from boucle.before.town.models import HazardZone
+from boucle.during.crisis.alerts import evacuations, initial_data, queries
+from boucle.during.crisis.alerts.engine import phrases
+from boucle.during.crisis.enums import CapMessageType, ZoneKind
+from boucle.during.crisis.maps import address_base
+from boucle.during.crisis.maps.engine import areas, shapes
+from boucle.during.crisis.models import PublicAlert, Room, Zone
+from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.zones.actions import ZoneDraft, build_zone
+from boucle.foundation.core import ids
+from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.core.text import fold
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses import coverage
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import match_overlapping
+
+MAX_NAMED_STREETS = 3  # in the name of a drawing
+
+
+@dataclass(frozen=True)
+class Proposal:
+    """What an order needs besides its alert's hazard and area. It is stored in `PublicAlert.proposal`."""
+
+    kind: str
+    shelter_id: int | None = None
+    refuge_id: int | None = None  # a shelter of the town that approval opens
+    kept_streets: list[str] = field(default_factory=list)  # of a return: those that stay under the order
+
+    def serialize(self) -> dict[str, Any]:
+        return asdict(self)
+
+
+def get_proposal(alert: PublicAlert) -> Proposal | None:
+    return Proposal(**alert.proposal) if alert.proposal else None
+
+
+def infer_proposal(alert: PublicAlert) -> Proposal | None:
+    """However it was written, an alert that tells an area to leave is an order, and lifting it is the return."""
+    if alert.zone is not None:
+        return Proposal(alert.zone.kind, alert.zone.shelter_id)
+    has_area = alert.streets or alert.polygon or alert.circle
+    return Proposal(ZoneKind.EVACUATED.value) if has_area and queries.is_evacuation(alert) else None
+
+
+def build_zone_draft(alert: PublicAlert, kind: str) -> ZoneDraft:
+    """Return the area of the alert's order. An order never shrinks but by a return, so it keeps what it had."""
+    territory, zone = alert.room.situation.territory, alert.zone
+    hazard = phrases.find_event_code(alert.event)
+    shape = _load_shape(alert)
+    if shape is None and not (zone and zone.is_drawn):
+        known = zone.streets if zone else []
+        named = {fold(shapes.extract_street_name(each)) for each in known}
+        added = [_add_commune(each, alert) for each in alert.streets if fold(each) not in named]
+        return build_street_draft(alert.room, kind, [*known, *added], hazard)
+    if zone and zone.geometry:
+        former = shapes.load_shape(zone.geometry)
+        shape = shapely.unary_union([former, shape]) if shape and not queries.has_area_of(alert, zone) else former
+    where = alert.centre if alert.polygon else ""
+    where = where or name_shape(territory, shape)
+    return ZoneDraft(ids.uuid7(), ZoneKind(kind), where, shape=shape, is_drawn=True, hazard=hazard)
+
+
+def build_street_draft(room: Room, kind: str, streets: list[str], hazard: str) -> ZoneDraft:
+    shape, _unknown = address_base.locate_streets(room.situation.territory, streets)
+    return ZoneDraft(ids.uuid7(), ZoneKind(kind), ", ".join(streets), streets, shape, hazard=hazard)
+
+
+def is_widening(alert: PublicAlert) -> bool:
+    before = alert.follows
+    if before is None or alert.zone is None:
+        return False
+    return (alert.streets, alert.polygon, alert.circle) != (before.streets, before.polygon, before.circle)
+
+
+def _add_commune(street: str, alert: PublicAlert) -> str:
+    """In a group of communes, several may have a street of that name."""
+    communes = [] if alert.room.situation.territory.level == Level.COMMUNE else list(alert.communes.all())
+    return f"{street} ({communes[0].name})" if len(communes) == 1 and "(" not in street else street
+
+
+def _load_shape(alert: PublicAlert) -> shapes.Shape | None:
+    """The alert's polygon only approximates a hazard zone, whose own outline is used."""
+    if circle := areas.parse_circle(alert.circle):
+        return areas.draw_circle(circle)
+    if hazard_zone_id := initial_data.find_hazard_zone(alert):
+        return shapes.load_hazard_zone(HazardZone.objects.get(pk=hazard_zone_id).geometry)
+    return areas.parse_polygon(alert.polygon) if alert.polygon else None
+
+
+def name_shape(territory: Territory, shape: shapes.Shape) -> str:
+    """Name a drawing by its main streets. The map and the address check give its exact limits."""
+    counts = coverage.count_addresses(territory, shapes.add_margin(shape))
+    names = ", ".join(name for name, _count in counts.most_common(MAX_NAMED_STREETS))
+    return site_gettext("around %(streets)s") % {"streets": names} if names else site_gettext("area shown on the map")
+
+
+def list_exclusions(alert: PublicAlert, proposal: Proposal) -> list[evacuations.Exclusion]:
+    """Those who must leave are told neither to stay in nor to go home: the gravest order wins."""
+    is_end = alert.type == CapMessageType.CANCEL
+    if proposal.kind == ZoneKind.EVACUATED and not is_end:
+        return []
+    room = alert.room
+    own = alert.zone if is_end else build_zone(room, build_zone_draft(alert, proposal.kind))
+    assert own is not None
+    others = [each for each in _list_evacuations(room) if each.pk != own.pk and _overlaps(own, each)]
+    if proposal.kept_streets and own.is_evacuation:
+        others.append(Zone(room=room, streets=proposal.kept_streets))
+    return list(map(evacuations.describe_zone, others))
+
+
+def _list_evacuations(room: Room) -> list[Zone]:
+    zones = Zone.objects.filter(kind=ZoneKind.EVACUATED, ended_at=None).select_related("room__situation__territory")
+    if is_exercise(room):
+        return list(zones.filter(room=room))
+    real = Situation.objects.public().filter(match_overlapping(room.situation.territory_id))
+    return list(zones.filter(room__situation__in=real))
+
+
+def _overlaps(one: Zone, other: Zone) -> bool:
+    """An area that cannot be placed may overlap anything drawn."""
+    if not (one.is_drawn or other.is_drawn):
+        names = [{fold(shapes.extract_street_name(each)) for each in zone.streets} for zone in (one, other)]
+        return not names[0].isdisjoint(names[1])
+    if not (one.geometry and other.geometry):
+        return True
+    return bool(shapes.add_margin(shapes.load_shape(one.geometry)).intersects(shapes.load_shape(other.geometry)))

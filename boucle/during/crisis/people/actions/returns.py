@@ -1,0 +1,116 @@
+"""Lift an order to leave, without dropping anybody who was not accounted for."""
+
+from collections.abc import Sequence
+
+from django.db import transaction
+from django.db.models import Q
+
+from boucle.during.cases import queries
+from boucle.during.cases.actions import sharing, status
+from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.crisis import rules
+from boucle.during.crisis.log.actions import entries
+from boucle.during.crisis.models import Room, Zone
+from boucle.during.crisis.people import addresses
+from boucle.during.crisis.people.actions import occupants, orders
+from boucle.during.crisis.zones.impact import Impact
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock
+from boucle.foundation.core.actions import bulk_insert, bulk_update
+from boucle.foundation.core.languages import site_gettext
+
+IS_SHELTER = Q(key__startswith="shelter:")
+# Nobody asks them to leave any more: what remains is that they were never seen, or that they stayed.
+LAPSED = (
+    (Q(status=CaseStatus.TRANSPORT, source=StatusSource.ORDER), CaseStatus.TO_WARN),
+    (Q(status=CaseStatus.REFUSES), CaseStatus.WARNED),
+)
+
+
+@transaction.atomic
+def order_return(*, zone: Zone) -> bool:
+    """Lift a zone's order. Those who left are to be told that they may go home; the others stay open.
+
+    Those whom another zone holds, even in a closed crisis, pass to that zone. Return whether there are any.
+    """
+    situation = zone.room.situation
+    _add_stays(zone)
+    held = [_pass_cases(zone, other) for other in addresses.select_orders_in_force(situation).exclude(pk=zone.pk)]
+    rows = zone.cases.filter(continued_as=None)
+    with occupants.follow_shelters(zone.room):
+        rows.filter(queries.IS_NOT_OUT).exclude(IS_SHELTER).update(instruction=Instruction.CHECK)
+        rows.filter(instruction=Instruction.LEAVE).update(instruction=Instruction.RETURN)
+    cases = rows.filter(merged_into=None)
+    lifted = {"source": StatusSource.ORDER, "at": clock.now()}
+    lapsed = [
+        StatusUpdate(case=each, status=new, seen_at=each.status_at, **lifted)
+        for condition, new in LAPSED
+        for each in cases.filter(condition)
+    ]
+    away = cases.filter(queries.IS_NAMED, instruction=Instruction.RETURN, is_displaced=False)
+    status.ask_again(cases=away, source=StatusSource.ORDER)
+    status.add_updates(lapsed)
+    status.refresh(cases.filter(queries.IS_NAMED, instruction=Instruction.CHECK).values_list("pk", flat=True))
+    status.announce(situation.pk)
+    return any(held)
+
+
+def share_out_cases(*, zone: Zone, part: Zone) -> None:
+    """Give `part` the cases of `zone` that its narrower area no longer holds."""
+    zone.cases.filter(continued_as=None).update(zone=part)
+    _pass_cases(part, zone)
+
+
+def _add_stays(zone: Zone) -> None:
+    """Those who came to a shelter from the zone on their own are to be told too."""
+    situation, impact = zone.room.situation, Impact(zone)
+    stays = queries.select_cases(situation).filter(instruction="", key__startswith="stay:").exclude(address="")
+    from_zone = [each.pk for each in stays if impact.contains_address(each.address, situation.territory)]
+    Case.objects.filter(pk__in=from_zone).update(zone=zone, instruction=Instruction.LEAVE)
+    sharing.mark_ordered(situation=situation, case_ids=from_zone)
+
+
+def _pass_cases(zone: Zone, other: Zone) -> int:
+    impact = Impact(other)
+    houses = impact.list_houses()
+    keys = {(house.territory_id, house.key) for house in houses}
+    keys |= {(impact.territory.pk, f"address:{house.address}") for house in houses}  # as earlier releases filed them
+    shelters = {f"shelter:{shelter.pk}" for shelter in orders.list_shelters(impact)}
+    held = [
+        case
+        for case in zone.cases.filter(continued_as=None).prefetch_related("territory")
+        if (case.territory_id, case.key) in keys or case.key in shelters or _may_live_in(case, impact)
+    ]
+    for case in held:
+        case.zone = other
+    bulk_update(held, ["zone"])
+    sharing.share(situation=other.room.situation, case_ids=[case.root_id for case in held])
+    sharing.mark_ordered(situation=other.room.situation, case_ids=[case.pk for case in held])
+    return len(held)
+
+
+def _may_live_in(case: Case, impact: Impact) -> bool:
+    """Somebody whose address could never be placed is not sent home while it may be in another zone."""
+    if case.kind == CaseKind.ADDRESS:
+        return False
+    verdict = impact.contains_address(case.address, case.territory)
+    return case.is_unlocated if verdict is None else verdict
+
+
+@transaction.atomic
+def release_doors(*, room: Room, user: User, streets: Sequence[str], reason: str) -> int:
+    """Take the unvisited doors of these streets off the list after the return, and return their number."""
+    rules.check_operate(room, user)
+    doors = queries.select_unchecked_doors(room.situation).filter(street__in=streets)
+    ids = list(doors.values_list("pk", flat=True))
+    note = {"source": StatusSource.STAFF, "user": user, "at": clock.now(), "note": reason}
+    bulk_insert([StatusUpdate(case_id=pk, **note) for pk in ids])
+    for chunk in status.iter_chunks(ids):
+        Case.objects.filter(pk__in=chunk).update(instruction=Instruction.RETURN)
+    if ids:
+        text = site_gettext("Doors taken off the list without a visit: %(count)d (%(streets)s). Reason: %(reason)s")
+        text %= {"count": len(ids), "streets": ", ".join(streets)[:1000], "reason": reason}
+        entries.create_entry(room=room, draft=entries.EntryDraft(text, is_follow_up=True), user=user)
+        status.announce(room.pk)
+    return len(ids)

@@ -1,0 +1,66 @@
+"""Who is not accounted for, and which doors were not visited: what a return, a handover and a closing lead with."""
+
+from dataclasses import dataclass
+
+from django.db.models import Count, Q
+from django.utils.translation import ngettext
+
+from boucle.during.cases import engine, queries
+from boucle.during.crisis.models import Zone
+from boucle.during.crisis.people.display import Row
+from boucle.foundation.situations.models import Situation
+
+IS_PLAIN_DOOR = queries.IS_ADDRESS & ~Q(status__in=engine.GRAVE)
+
+
+@dataclass(frozen=True)
+class Unaccounted:
+    rows: list[Row]  # the gravest of the people, households and sites
+    row_count: int
+    people: int  # by head
+    streets: list[tuple[str, int]]  # with their number of doors
+    displaced: int  # households and homes
+
+    def __bool__(self) -> bool:
+        return bool(self.row_count or self.streets or self.displaced)
+
+    @property
+    def doors(self) -> int:
+        return sum(count for _street, count in self.streets)
+
+    @property
+    def hidden_count(self) -> int:
+        return self.row_count - len(self.rows)
+
+    @property
+    def summary(self) -> str:
+        """One line without a name, for the log."""
+        people, doors, homes = self.people, self.doors, self.displaced
+        parts = (
+            (people, ngettext("%(count)d person not accounted for", "%(count)d people not accounted for", people)),
+            (doors, ngettext("%(count)d door to check", "%(count)d doors to check", doors)),
+            (homes, ngettext("%(count)d household cannot return", "%(count)d households cannot return", homes)),
+        )
+        return " · ".join(label % {"count": count} for count, label in parts if count)
+
+
+def load_unaccounted(situation: Situation, *, zone: Zone | None = None, limit: int = 0) -> Unaccounted:
+    """Load the figures of a crisis, or of one of its orders, with at most `limit` rows."""
+    in_zone = Q(zone=zone) if zone else Q()
+    cases = queries.select_unaccounted(situation).filter(in_zone)
+    named = cases.exclude(IS_PLAIN_DOOR)
+    groups = list(named.order_by().values_list("headcount", "status", "counts"))
+    doors = cases.filter(IS_PLAIN_DOOR).order_by("street").values_list("street").annotate(Count("id"))
+    return Unaccounted(
+        rows=list(map(Row, queries.rank(named).select_related("situation")[:limit])),
+        row_count=len(groups),
+        people=sum(_count_unfound(*group) for group in groups),
+        streets=list(doors),
+        displaced=queries.select_cases(situation).filter(in_zone, is_displaced=True).count(),
+    )
+
+
+def _count_unfound(headcount: int, status: str, counts: dict[str, int] | None) -> int:
+    """An address with an emergency stands for at least one person."""
+    shares = engine.split_site(headcount or 1, status, counts)
+    return shares.total() - sum(shares[each] for each in engine.OUT)

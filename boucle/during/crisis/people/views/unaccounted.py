@@ -1,0 +1,41 @@
+"""The people who were not found and the doors that were not visited, during an evacuation and after it."""
+
+from django.http import HttpRequest, HttpResponseBase
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
+from django.views.decorators.http import require_http_methods
+
+from boucle.during.cases import queries
+from boucle.during.crisis.people.actions import access, returns
+from boucle.during.crisis.people.forms import ReleaseForm
+from boucle.during.crisis.views import build_page_context, get_room_context, room_view
+from boucle.foundation.lifecycle.views import form_actions
+
+MAX_ROWS = 200
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def unaccounted_list(request: HttpRequest, number: int) -> HttpResponseBase:
+    """List who is not accounted for. After the return, take unvisited doors off the list, with a reason."""
+    ctx = get_room_context(request, number)
+    situation = ctx.room.situation
+    streets = queries.select_unchecked_doors(situation).order_by("street").values_list("street", flat=True).distinct()
+    return form_actions.form_page(
+        request,
+        ReleaseForm,
+        form_options={"streets": list(streets)},
+        save=lambda data: returns.release_doors(room=ctx.room, user=ctx.user, **data),
+        success=_format_release,
+        next_url=reverse("crisis:unaccounted", args=[number]),
+        template="crisis/people/unaccounted.html",
+        title=_("Not accounted for"),
+        get_context=lambda: {"found": access.read_unaccounted(situation=situation, user=ctx.user, limit=MAX_ROWS)},
+        **build_page_context(ctx),
+    )
+
+
+def _format_release(count: int) -> str:
+    text = ngettext("%(count)d door is off the list.", "%(count)d doors are off the list.", count)
+    return text % {"count": count}

@@ -1,0 +1,50 @@
+"""Give, widen and end an order through its pages."""
+
+from urllib.parse import urlsplit
+
+from django.urls import resolve, reverse
+
+from boucle.during.crisis.models import PublicAlert
+
+
+def _read_form(client, url):
+    """Return what a browser would send if nothing were changed."""
+    values = {each.name: each.value() for each in client.get(url).context["form"]}
+    return {name: value for name, value in values.items() if value not in (None, False)}
+
+
+def _find_alert(response):
+    """Return the alert to which a form leads, or the page if it leads elsewhere or was refused."""
+    arguments = resolve(urlsplit(response.url).path).kwargs if response.status_code == 302 else {}
+    return PublicAlert.objects.get(pk=arguments["alert_id"]) if "alert_id" in arguments else response
+
+
+def draft_order(client, room, *, zone=None, route="give_order", **fields):
+    url = (
+        reverse("crisis:change_order", args=[room.pk, zone.pk]) if zone else reverse(f"crisis:{route}", args=[room.pk])
+    )
+    defaults = {} if zone else {"event": "fire", "to": "streets"}
+    return _find_alert(client.post(url, _read_form(client, url) | defaults | fields))
+
+
+def approve(client, draft):
+    url = reverse("crisis:decide_alert", args=[draft.room_id, draft.pk])
+    client.post(url, {"seen": draft.written_at.isoformat(), "override_reason": "Seul de garde", "approve": ""})
+    draft.refresh_from_db()
+    assert draft.sent_at is not None, client.get(reverse("crisis:alerts", args=[draft.room_id])).text
+    return draft
+
+
+def give_order(client, room, **fields):
+    return approve(client, draft_order(client, room, **fields)).zone
+
+
+def draft_return(client, zone, streets=None):
+    url = reverse("crisis:end_order", args=[zone.room_id, zone.pk])
+    return _find_alert(client.post(url, _read_form(client, url) | ({"streets": streets} if streets else {})))
+
+
+def order_return(client, zone, streets=None):
+    """An order that no alert announced ends without an approval."""
+    draft = draft_return(client, zone, streets)
+    return approve(client, draft) if isinstance(draft, PublicAlert) else None
