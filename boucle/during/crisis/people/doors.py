@@ -9,19 +9,23 @@ from typing import Any
 from django.db.models import Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.utils.text import Truncator
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.engine import mentions
-from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
+from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Message
-from boucle.during.crisis.people.display import Row
+from boucle.during.crisis.people.display import UNANSWERED, Row, get_label
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.personal_data.engine import MASK
 from boucle.foundation.situations.models import Situation
 
 MAX_TEXTS, MAX_TEXT_LENGTH = 3, 300
+USUAL_MARKS, RARE_MARKS = ("left", "warned", UNANSWERED), ("transport", "refuses", "help")
+CHECK_MARKS, RARE_CHECK_MARKS = ("left", "well", UNANSWERED), ("help",)  # after the return, nobody is told to leave
 RESIDENT_KINDS = (CaseKind.PERSON, CaseKind.HOUSEHOLD)
 
 
@@ -87,6 +91,25 @@ class Door:
     def is_open(self) -> bool:
         return self.shown.is_open
 
+    @property
+    def usual_marks(self) -> list[tuple[str, str]]:
+        return self._label(CHECK_MARKS if self._instruction == Instruction.CHECK else USUAL_MARKS)
+
+    @property
+    def rare_marks(self) -> list[tuple[str, str]]:
+        return self._label(RARE_CHECK_MARKS if self._instruction == Instruction.CHECK else RARE_MARKS)
+
+    @property
+    def _instruction(self) -> str:
+        return str(self.row.case.instruction)
+
+    def _label(self, marks: Sequence[str]) -> list[tuple[str, str]]:
+        is_checked = self._instruction == Instruction.CHECK
+        labels = {each: get_label(each, Instruction.CHECK if is_checked else "") for each in marks}
+        if "left" in labels:
+            labels["left"] = pgettext("house", "Empty") if is_checked else _("Cleared")
+        return list(labels.items())
+
 
 def list_doors(cases: Sequence[Case]) -> list[Door]:
     """Build the doors of these rows of `queries.select_doors`, in order."""
@@ -117,7 +140,7 @@ def list_streets(situation: Situation, names: list[str] | None = None) -> list[d
 def _list_neighbours(cases: QuerySet[Case], condition: Q) -> list[Case]:
     """Return the cases that have the street and number of one that meets `condition`. Most doors have none."""
     houses = set(cases.filter(condition).values_list("street", "number"))
-    near = cases.filter(street__in={street for street, _ in houses}, number__in={number for _, number in houses})
+    near = cases.filter(street__in={house[0] for house in houses}, number__in={house[1] for house in houses})
     ids = [pk for pk, street, number in near.values_list("pk", "street", "number") if (street, number) in houses]
     return list(cases.filter(pk__in=ids))
 

@@ -72,11 +72,9 @@ def _check_right(user: accounts_queries.AnyUser, situation: Situation, url: str)
     if accounts_rules.can(user, Right.OPERATE, territory_id=situation.territory_id, theme_id=None):
         return Sending(url=url)
     obstacle = _("You cannot send a team: your account may not work in this crisis room.")
-    if user.is_authenticated and not user.is_observer:  # observers see no names
-        senders = accounts_queries.list_nearest_coordinators(situation.territory_id)[:MAX_NAMED_SENDERS]
-        if names := ", ".join(map(str, senders)):
-            return Sending(obstacle=f"{obstacle} {_('Ask %(names)s.') % {'names': names}}")
-    return Sending(obstacle=f"{obstacle} {_('Ask a member of the crisis team.')}")
+    senders = accounts_queries.list_nearest_coordinators(situation.territory_id)[:MAX_NAMED_SENDERS]
+    advice = _("Ask %(names)s.") % {"names": ", ".join(map(str, senders))}
+    return Sending(obstacle=f"{obstacle} {advice if senders else _('Ask a member of the crisis team.')}")
 
 
 def _explain_unlisted(need: Need) -> Sending:

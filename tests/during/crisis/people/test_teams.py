@@ -14,6 +14,7 @@ from boucle.during.crisis.closure.actions import merge
 from boucle.during.crisis.models import Team
 from boucle.during.crisis.people.actions import mentions, new_cases
 from boucle.during.crisis.team.actions import members, tasks, teams
+from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 from boucle.foundation.sms import queries as sms_queries
@@ -67,7 +68,7 @@ def test_streets_given_to_a_team_are_texted_to_those_who_joined_it(crew, mayor, 
     team, sms = Team.objects.get(), OutgoingSms.objects.get()
     assert (team.name, team.streets, sms.number) == ("Équipe A", [COURT], "+33639980060")
     assert COURT in sms.text and sms.text.endswith(team.path)
-    assert "SMS · en attente" in staff_page.get("region", "Équipes").text
+    assert "SMS · envoi en attente" in staff_page.get("region", "Équipes").text
     page = Client().get(reverse("tasks:entrusted", args=[SIGNER.sign(member.contact_id)]), follow=True)
     assert page.request["PATH_INFO"] == team.path and "4 portes à visiter" in page.text and "ni action" not in page.text
     post_streets(mayor, crew)
@@ -146,6 +147,16 @@ def test_each_household_of_a_block_of_flats_has_its_own_mark(crew, mayor):
     mark(link, "Famille Sow", "left")
     assert (find(crew, "Sow").status, find(crew, "Aimé").status) == ("left", "to_warn")
     assert "4 portes à visiter" in Client().get(link).text
+
+
+def test_a_team_checks_its_unvisited_doors_after_the_return(crew, mayor):
+    zone = evacuate(crew)
+    link = give_streets(mayor, crew)
+    zones_actions.end_zone(zone=zone, user=crew.mayor)
+    page = Client().get(link).text
+    assert "4 portes à visiter" in page and "Gymnase" not in page and "Refuse de partir" not in page
+    mark(link, "1 Chemin de la Court", "well")
+    assert find(crew, "Aimé").status == "well" and "3 portes à visiter" in Client().get(link).text
 
 
 def test_a_dispatcher_sends_a_team_from_a_case_a_signal_and_a_request(crew, gateway):

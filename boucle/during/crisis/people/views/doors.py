@@ -5,7 +5,6 @@ from urllib.parse import urlencode
 
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
-from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.gzip import gzip_page
@@ -27,7 +26,6 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.tasks.views import MAX_LISTED_TASKS, answer_task
 
 FORM_METHODS = ["GET", "HEAD", "POST"]
-USUAL_MARKS, OTHER_MARKS = ("left", "warned", display.UNANSWERED), ("transport", "refuses", "help")
 MAX_ENDED_TASKS = 5
 
 
@@ -85,6 +83,7 @@ def door_detail(request: HttpRequest, pk: int, key: str, door: int) -> HttpRespo
         return redirect(back)
     access.log_access(situation=team.situation, cases=found.cases, user=None, team=team.name)
     context = {"form": form, "door": found, "row": found.row, "case": case, "back": back}
+    context |= {"usual": found.usual_marks, "rare": found.rare_marks}
     return _render(request, "crisis/people/door.html", team, context, form_actions.get_form_status(form))
 
 
@@ -120,12 +119,5 @@ def _build_door(team: Team, case: Case) -> doors.Door:
 def _render(
     request: HttpRequest, template: str, team: Team, context: dict[str, Any], status: int = 200
 ) -> HttpResponseBase:
-    labels = {each: display.get_label(each, "") for each in (*USUAL_MARKS, *OTHER_MARKS)} | {"left": _("Cleared")}
-    shared = {
-        "team": team,
-        "room": team.situation.room,
-        "shelters": list_available(team.situation.room),
-        "usual": [(each, labels[each]) for each in USUAL_MARKS],
-        "rare": [(each, labels[each]) for each in OTHER_MARKS],
-    }
+    shared = {"team": team, "room": team.situation.room, "shelters": list_available(team.situation.room)}
     return page_cache.mark_private(render(request, template, shared | context, status=status))

@@ -94,6 +94,7 @@ def team_sheet(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
         "roster": roster,
         "link": build_shared_url(request, team.path) if team.path else "",
         "doors": sorted(waiting, key=lambda door: not door.emergencies),
+        "marks": waiting[0].usual_marks if waiting else [],
         "is_evacuating": any(case.is_evacuating for case in cases),
         "shelters": list_available(ctx.room),
     }

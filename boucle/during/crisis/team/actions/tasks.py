@@ -29,7 +29,8 @@ def add_task(*, room: Room, user: User, draft: tasks_actions.TaskDraft, role: st
 
     If a team has declined the same task, that task is reassigned instead. `role` is the user's own role, for the log.
     """
-    situation = actions.lock_room(room).situation
+    room = actions.lock_room(room)
+    situation = room.situation
     if draft.form_key and (replay := Task.objects.filter(form_key=draft.form_key).first()):
         return replay
     if situation.is_closed:
