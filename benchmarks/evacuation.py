@@ -6,7 +6,6 @@ python -m benchmarks.evacuation
 import re
 import statistics
 import time
-import uuid
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
@@ -55,10 +54,7 @@ def main() -> None:
     zones.seed_people(houses, REGISTERED, SUBSCRIBERS)
     client.force_login(crisis.situation.activated_by)
     base = f"/room/{crisis.pk}/"
-    client.get(f"{base}map/")  # staff come from this page
-    order = _time(
-        partial(client.post, f"{base}map/", {"kind": "evacuated", "form_key": uuid.uuid4(), "drawing": DRAWING})
-    )
+    order = _time(_draft_order(client, crisis))
     figures.report(f"order listing {crisis.situation.held_cases.count():,} entries", order, "ms", at_most=MAX_ORDER_MS)
     doors = _form_teams(crisis)
     median = statistics.median(_time(partial(client.get, f"{base}people/")) for _run in range(9))
@@ -70,6 +66,16 @@ def main() -> None:
         room.warm_up(port, web.build_request(f"{base}?part=1", **headers))
         delay = room.measure_delays(DoorSimulation(port, crisis, headers, doors))[1]
     figures.report(f"a door's mark on {room.BOARDS} boards, p99", delay, "ms", at_most=room.MAX_P99_MS)
+
+
+def _draft_order(client: Any, crisis: Any) -> Callable[[], Any]:
+    """Draft the order, show who is inside, and return the request that approves it."""
+    from boucle.during.crisis.alerts import initial_data
+
+    fields = initial_data.build_blank_initial(crisis) | {"kind": "evacuated", "event": "flood", "to": "polygon"}
+    page = client.post(f"/room/{crisis.pk}/map/order/", fields | {"polygon": DRAWING}).url
+    figures.report("who is inside, before approval", _time(partial(client.get, page)), "ms")
+    return partial(client.post, f"{page}decide/", {"seen": crisis.alerts.get().written_at, "override_reason": "bench"})
 
 
 def _time(request: Callable[[], Any]) -> float:

@@ -1,5 +1,6 @@
 """What must hold after each step. A failure is a sentence about the town."""
 
+from contextlib import contextmanager
 from unittest.mock import patch
 
 from django.test import Client
@@ -41,13 +42,16 @@ def check_pages_match_their_uncached_version(town: Town) -> None:
     visitor = town.front.open()
     for url in [f"/t/{place.slug}/{page}" for place in town.places for page in PUBLIC_PAGES]:
         cached = visitor.get(url)
-        with (
-            patch.object(revision_cache, "_store", lambda key, entry: entry),
-            patch.object(revision_cache, "entries", {}),
-        ):
+        with without_caches():
             fresh = Client().get(url)
         assert (cached.status_code, fresh.status_code) == (200, 200), url
         assert _list_words(cached) == _list_words(fresh), f"{url} is not the same without caches."
+
+
+@contextmanager
+def without_caches():
+    with patch.object(revision_cache, "_store", lambda key, entry: entry), patch.object(revision_cache, "entries", {}):
+        yield
 
 
 def find_items(word: str) -> list:

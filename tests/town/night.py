@@ -42,6 +42,7 @@ class Night:
     owners: dict[int, Household] = field(default_factory=dict)  # by the id of a case's row
     listed: dict[int, set[Household]] = field(default_factory=dict)  # by crisis, at the last check
     evacuated: set[tuple[Territory, str]] = field(default_factory=set)  # commune and street
+    orders: list = field(default_factory=list)  # see `orders.Order`
     doubtful: set[int] = field(default_factory=set)  # the rows of an unanswered question
     shelter: Shelter | None = None
 

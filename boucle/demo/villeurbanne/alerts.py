@@ -6,11 +6,14 @@ from typing import Any
 from boucle.demo.villeurbanne import context
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.engine import phrases
+from boucle.during.crisis.alerts.orders.proposals import Proposal
 from boucle.during.crisis.models import PublicAlert, Room
 from boucle.foundation.core import clock, ids
 
 
-def publish_alert(room: Room, content: dict[str, Any], duration: timedelta = timedelta(hours=24)) -> PublicAlert:
+def publish_alert(
+    room: Room, content: dict[str, Any], duration: timedelta = timedelta(hours=24), proposal: Proposal | None = None
+) -> PublicAlert:
     """The dispatcher writes the alert, and the mayor approves it."""
     texts = [
         {
@@ -30,6 +33,7 @@ def publish_alert(room: Room, content: dict[str, Any], duration: timedelta = tim
         event=content["event"],
         steps=content["steps"],
         streets=content["streets"],
+        proposal=proposal,
     )
     alert = publication.create_alert(room=room, user=context.DISPATCHER.get_user(), draft=draft)
     return publication.approve_alert(alert=alert, user=context.MAYOR.get_user())

@@ -6,14 +6,13 @@ from boucle.demo.villeurbanne import alerts
 from boucle.demo.villeurbanne.context import load_data
 from boucle.during.cases.actions import reports
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
+from boucle.during.crisis.alerts.orders.proposals import Proposal
 from boucle.during.crisis.enums import OrderKind, ZoneKind
-from boucle.during.crisis.maps import address_base
-from boucle.during.crisis.models import Room
+from boucle.during.crisis.models import Room, Zone
 from boucle.during.crisis.orders import actions as orders_actions
 from boucle.during.crisis.orders import queries as orders_queries
 from boucle.during.crisis.orders import wording
 from boucle.during.crisis.people.actions import calls, new_cases, orders
-from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.mutual_aid.register.actions import import_people
 from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.accounts.models import User
@@ -26,11 +25,8 @@ def seed_evacuation(room: Room, mayor: User) -> None:
     with clock.freeze(now - timedelta(minutes=content["ago"])):
         people = [ListedPerson(name, address, (phone,), notes) for name, address, phone, notes in content["people"]]
         import_people(territory=town, user=mayor, people=people)
-        shape = address_base.locate_streets(town, [street])[0]
-        draft = zones_actions.ZoneDraft(ids.uuid7(), ZoneKind.EVACUATED, street, [street], shape)
-        zones_actions.create_zone(room=room, user=mayor, draft=draft, is_public=True)
-        alerts.publish_alert(room, content["alert"])
-        _issue_order(room, mayor)
+        proposal = Proposal(ZoneKind.EVACUATED.value, room.shelters.get().pk)
+        _issue_order(alerts.publish_alert(room, content["alert"], proposal=proposal).zone, mayor)
         orders.assign_streets(room=room, user=mayor, name=team, streets=[street])
         name, address, size, counts = content["site"]
         site = new_cases.add_case(
@@ -43,14 +39,18 @@ def seed_evacuation(room: Room, mayor: User) -> None:
         with clock.freeze(now - timedelta(minutes=ago)):
             report = reports.Report(source=StatusSource.DOOR, status=status, is_unanswered=not status, team=team)
             reports.record(case=cases.get(kind=CaseKind.ADDRESS, street=street, number=number), report=report)
+    number, note = content["unfit"]
+    report = reports.Report(source=StatusSource.DOOR, team=team, details=note, is_displaced=True)
+    reports.record(case=cases.get(kind=CaseKind.ADDRESS, street=street, number=number), report=report)
     reports.record_counts(site=site, expected=size, counts=counts, user=mayor, seen_at=site.status_at)
     for case in cases.filter(status=CaseStatus.TRANSPORT):
         calls.claim(case=case, user=mayor)
 
 
-def _issue_order(room: Room, mayor: User) -> None:
+def _issue_order(zone: Zone | None, mayor: User) -> None:
     """Issue the municipal order as its form suggests it."""
-    data = orders_queries.build_initial(room, OrderKind.EVACUATION)
+    assert zone is not None
+    room, data = zone.room, orders_queries.build_zone_initial(zone)
     draft = orders_actions.OrderDraft(
         form_key=ids.uuid7(),
         kind=OrderKind.EVACUATION,
@@ -59,5 +59,6 @@ def _issue_order(room: Room, mayor: User) -> None:
         reason=data["reason"],
         text=wording.build_text(room.situation.territory, OrderKind.EVACUATION, data, None),
         signatory="Claire Exemple",
+        zone=zone,
     )
     orders_actions.issue_order(room=room, user=mayor, role="", draft=draft)

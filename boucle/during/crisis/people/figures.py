@@ -46,7 +46,7 @@ def list_open_figures(room: Room, tally: Tally) -> list[KeyFigure]:
         figures.append(KeyFigure(tally.open_people, tally.total, _("people not accounted for"), url, note, tone))
     if tally.addresses:
         doors, tone = reverse("crisis:door_streets", args=[room.pk]), "warning" * bool(tally.open_addresses)
-        figures.append(KeyFigure(tally.open_addresses, tally.addresses, _("addresses to clear"), doors, tone=tone))
+        figures.append(KeyFigure(tally.open_addresses, tally.addresses, _("doors to check"), doors, tone=tone))
     if count := tally.count(*engine.CASUALTIES):
         note = _("deceased: %(count)d") % {"count": tally.count("deceased")} if tally.count("deceased") else ""
         figures.append(KeyFigure(count, None, _("casualties"), f"{url}?show=casualties", note))

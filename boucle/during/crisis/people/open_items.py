@@ -148,7 +148,7 @@ def _build_evacuation_item(zone: Zone) -> OpenItem:
         due_at = max(due_at, zone.ended_at + MAX_IDLE)
     return OpenItem(
         key=f"evacuation:{zone.pk}",
-        title=zone.title,
+        title=_("Return home: %(where)s") % {"where": zone.where} if zone.ended_at else zone.title,
         status=status % {"count": found["count"]},
         url=reverse("crisis:people", args=[zone.room_id]),
         territory_id=zone.room.situation.territory_id,

@@ -2,22 +2,26 @@
 
 from dataclasses import dataclass
 
-from django.db.models import Count, Q
+from django.db.models import Case as Switch
+from django.db.models import Count, Q, When
 from django.utils.translation import ngettext
 
 from boucle.during.cases import engine, queries
+from boucle.during.cases.enums import CaseKind
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.people.display import Row
 from boucle.foundation.situations.models import Situation
 
 IS_PLAIN_DOOR = queries.IS_ADDRESS & ~Q(status__in=engine.GRAVE)
+# A site stands for many people, so it must not fall off the end of a short list.
+FIRST_ROWS = Switch(When(queries.IN_EMERGENCY, then=0), When(kind=CaseKind.SITE, then=1), default=2)
 
 
 @dataclass(frozen=True)
 class Unaccounted:
     rows: list[Row]  # the gravest of the people, households and sites
     row_count: int
-    people: int  # by head
+    people: int  # by head, as on the overview
     streets: list[tuple[str, int]]  # with their number of doors
     displaced: int  # households and homes
 
@@ -47,20 +51,21 @@ class Unaccounted:
 def load_unaccounted(situation: Situation, *, zone: Zone | None = None, limit: int = 0) -> Unaccounted:
     """Load the figures of a crisis, or of one of its orders, with at most `limit` rows."""
     in_zone = Q(zone=zone) if zone else Q()
-    cases = queries.select_unaccounted(situation).filter(in_zone)
-    named = cases.exclude(IS_PLAIN_DOOR)
-    groups = list(named.order_by().values_list("headcount", "status", "counts"))
-    doors = cases.filter(IS_PLAIN_DOOR).order_by("street").values_list("street").annotate(Count("id"))
+    cases = queries.select_open(situation).filter(in_zone)
+    listed = cases.exclude(IS_PLAIN_DOOR)
+    groups = list(listed.order_by().values_list("headcount", "current", "counts", "instruction"))
+    doors = cases.filter(queries.IS_ADDRESS).order_by("street").values_list("street").annotate(Count("id"))
+    ranked = queries.rank(listed).select_related("situation")
+    ranked = ranked.order_by(FIRST_ROWS, *ranked.query.order_by)
     return Unaccounted(
-        rows=list(map(Row, queries.rank(named).select_related("situation")[:limit])),
+        rows=list(map(Row, ranked[:limit])),
         row_count=len(groups),
-        people=sum(_count_unfound(*group) for group in groups),
+        people=sum(_count_open(*group) for group in groups),
         streets=list(doors),
         displaced=queries.select_cases(situation).filter(in_zone, is_displaced=True).count(),
     )
 
 
-def _count_unfound(headcount: int, status: str, counts: dict[str, int] | None) -> int:
-    """An address with an emergency stands for at least one person."""
-    shares = engine.split_site(headcount or 1, status, counts)
-    return shares.total() - sum(shares[each] for each in engine.OUT)
+def _count_open(headcount: int, status: str, counts: dict[str, int] | None, instruction: str) -> int:
+    shares = engine.split_site(headcount, status, counts)
+    return sum(count for each, count in shares.items() if queries.is_open(each, instruction))

@@ -185,7 +185,7 @@ def _build_tally_figures(room: Room) -> Iterator[Figure]:
     if tally.to_tell:
         yield _build_figure("people.to_tell", _("Evacuees to be told that they may go home"), tally.to_tell, page)
     if tally.addresses:
-        yield _build_figure("people.addresses", _("Addresses still to clear"), tally.open_addresses, page)
+        yield _build_figure("people.addresses", _("Doors to check"), tally.open_addresses, page)
     if tally.self_declared:
         yield _build_figure("people.declared", _("Self-declared safe, not confirmed"), tally.self_declared, page)
     if tally.oldest_at:

@@ -103,7 +103,7 @@ SECTIONS = (
             Page(_("Field staff"), "crisis:field_staff", (f"{CRISIS}.team.views.field_staff.field_staff_list",)),
         ),
     ),
-    Section(_("Map"), "map", (Page(_("Map"), "crisis:map", (f"{CRISIS}.zones",)),)),
+    Section(_("Map"), "map", (Page(_("Map"), "crisis:map", (f"{CRISIS}.zones", f"{CRISIS}.alerts.orders")),)),
     Section(
         pgettext_lazy("workspace", "People"),
         "users",

@@ -16,6 +16,8 @@ from boucle.during.crisis.people.unaccounted import load_unaccounted
 from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.foundation.core import clock
 from boucle.foundation.sms.models import OutgoingSms
+from boucle.site.catalogue.engine import Selection
+from boucle.site.catalogue.queries import closures
 from tests.during.crisis.people.test_evacuation import say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
 from tests.during.crisis.subscribers.helpers import subscribe
@@ -56,7 +58,7 @@ def test_one_approval_gives_the_zone_the_alert_and_the_list(crew, mayor, subscri
     assert "Ordre à valider" in ring.text
 
     review = read_main(mayor.get(reverse("crisis:alert", args=[crew.room.pk, draft.pk])))
-    inside = review.get("region", "Zone évacuée").text
+    inside = review.get("region", "Personnes concernées").text
     assert "Adresses 4" in inside and "Camping des Pins (240)" in inside
     alert = approve(mayor, draft)
 
@@ -216,3 +218,11 @@ def test_a_household_that_cannot_return_is_never_told_that_it_may(crew, mayor):
     assert "vous pouvez rentrer" not in read_main(mayor.get(url(case))).text
     say(mayor, case, "habitable")
     assert (tally(crew).rows["displaced"], tally(crew).rows["return"]) == (1, 1)
+
+
+def test_open_data_lists_an_evacuation_while_it_is_in_force(crew, mayor):
+    zone, place = give_order(mayor, crew.room, streets=COURT), crew.room.situation.territory
+    [row] = closures.iter_rows(place, Selection())
+    assert (row.values["kind"], row.values["text"], closures.summarize(place).count) == ("evacuated", COURT, 1)
+    order_return(mayor, zone)
+    assert not list(closures.iter_rows(place, Selection()))

@@ -15,6 +15,7 @@ from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.orders import proposals
 from boucle.during.crisis.alerts.orders.forms import NO_SHELTER, RESPONSES, OrderForm, ReturnForm
 from boucle.during.crisis.enums import ORDER_KINDS
+from boucle.during.crisis.maps.queries import select_ready_areas
 from boucle.during.crisis.models import PublicAlert, Zone
 from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, room_view
 from boucle.during.crisis.zones import actions as zones_actions
@@ -30,10 +31,14 @@ FORM_METHODS = ["GET", "HEAD", "POST"]
 def give_order(request: HttpRequest, number: int) -> HttpResponseBase:
     """Order an area to evacuate or to shelter in place."""
     ctx = get_room_context(request, number)
+    initial = initial_data.build_blank_initial(ctx.room)
+    prepared = list(select_ready_areas(ctx.room.situation.territory).values_list("pk", flat=True)[:2])
+    if len(prepared) == 1:
+        initial["hazard_zone"] = prepared[0]
     return _order_page(
         request,
         ctx,
-        initial=initial_data.build_blank_initial(ctx.room),
+        initial=initial,
         save=lambda data: publication.create_alert(room=ctx.room, user=ctx.user, draft=data["draft"]),
     )
 

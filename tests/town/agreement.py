@@ -1,0 +1,73 @@
+"""The fourth and fifth checks, on what residents and staff read. A failure is a sentence about the town."""
+
+import re
+
+from django.urls import reverse
+from lxml import html
+
+from boucle.during.cases import queries
+from boucle.during.crisis.reports import figures
+from boucle.foundation.situations.models import Situation
+from tests.town import checks, orders
+from tests.town.night import Night, get_street
+from tests.town.world import Household
+
+
+def check_address(night: Night, household: Household) -> None:
+    """The page for each address gives the order in force, and is the same with and without caches."""
+    url, where = (
+        reverse("crisis:check_address", args=[household.commune.slug]),
+        f"{household.address}, {household.commune}",
+    )
+    visitor = night.town.front.open()
+    home = visitor.get(f"/t/{household.commune.slug}/")
+    expected = orders.find_instruction(night, household)
+    if expected:
+        assert get_street(household) in checks.read_text(home), f"The home page does not name {where}."
+    answers = [_read_order(visitor.press(url, address=household.address))]
+    with checks.without_caches():
+        answers.append(_read_order(visitor.press(url, address=household.address)))
+    assert answers[0] == answers[1], f"The answer for {where} is not the same without caches."
+    allowed = [expected] if expected else ["none", "return"]
+    assert answers[0] in allowed, f"{where} is told “{answers[0]}”, not {allowed}."
+    is_anybody_ordered = any(order.streets and order.kind == "evacuated" for order in night.orders)
+    assert is_anybody_ordered or "Quittez la zone" not in home.text, "The home page still says to leave."
+
+
+def _read_order(page) -> str:
+    return html.fromstring(page.text).xpath("string(//*[@data-order]/@data-order)")
+
+
+def check_figures_agree(night: Night, crisis: Situation) -> None:
+    """The overview, the handover and the situation report count the same people and doors as not accounted for."""
+    secretary = night.get_secretary(crisis)
+    overview, handover = (
+        checks.read_text(secretary.get(reverse(f"crisis:{name}", args=[crisis.pk]))) for name in ("board", "handover")
+    )
+    report = {each.key: each.value for each in figures.build_people_figures(crisis.room, None)}
+    people = {
+        "handover": _find_count(r"(\d+) personnes? à suivre", handover),
+        "report": report.get("people.unaccounted") or 0,
+    }
+    doors = {
+        "handover": _find_count(r"(\d+) portes? à vérifier", handover),
+        "report": report.get("people.addresses") or 0,
+    }
+    for label, counts in (("Personnes à suivre", people), ("Portes à vérifier", doors)):
+        if label in overview:
+            counts["overview"] = _find_count(rf"{label}\D*(\d+)", overview)
+        assert len(set(counts.values())) == 1, f"{crisis} disagrees with itself on “{label}”: {counts}."
+
+
+def _find_count(pattern: str, text: str) -> int:
+    return int(found[1]) if (found := re.search(pattern, text)) else 0
+
+
+def list_unaccounted(night: Night) -> set[int]:
+    return {pk for each in night.crises for pk in queries.select_unaccounted(each).values_list("pk", flat=True)}
+
+
+def check_nobody_is_hidden(night: Night, before: set[int]) -> None:
+    """Ending an order takes nobody, and no door, off those who are not accounted for."""
+    hidden = before - list_unaccounted(night)
+    assert not hidden, f"The end of an order hid no. {sorted(hidden)}."
