@@ -78,19 +78,14 @@ def rank_situations(place: Territory) -> list[Situation]:
     situations = _list_by_distance(place)
     if not situations:
         return []
-    alerted = {each.alert.room_id for each in banner.list_banner_alerts(place)}
-    concerning = [each for each in situations if each.pk in alerted or not _spares(each, place)]
+    alerted = {each.room_id for each in banner.list_banner_alerts(place)}
+    concerning = [each for each in situations if each.pk in alerted or not each.spares(place)]
     return sorted(concerning, key=lambda each: (each.nature != Nature.REAL, each.pk not in alerted))
 
 
 def list_neighbouring_crises(group: Territory, own: list[Situation]) -> list[Situation]:
     """Return the group's real crises other than a commune's `own`."""
     return [each for each in _list_running(group) if each.nature == Nature.REAL and each not in own]
-
-
-def _spares(situation: Situation, place: Territory) -> bool:
-    affected = situation.communes.all()
-    return place.level == Level.COMMUNE and bool(affected) and place not in affected
 
 
 def _list_by_distance(place: Territory) -> list[Situation]:

@@ -9,6 +9,7 @@ from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.situations.enums import INSTRUCTION_LANGUAGES, PUBLIC_NATURES, Nature, Phase
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 
@@ -156,6 +157,11 @@ class Situation(models.Model):
     def reviewed_at(self) -> datetime | None:
         """When staff last edited the public texts, or None if they have not been edited since activation."""
         return None if self.revised_at == self.activated_at else self.revised_at
+
+    def spares(self, place: Territory) -> bool:
+        """Return whether the situation names its communes, and this commune is not one of them."""
+        affected = self.communes.all()
+        return place.level == Level.COMMUNE and bool(affected) and place not in affected
 
     def list_translations(self) -> list[tuple[str, str, list[str]]]:
         """Return each translation's code, language name and lines.

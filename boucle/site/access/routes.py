@@ -55,7 +55,7 @@ DECLARED = {
         "standby": "procedure",
         "territories": "address street_tile suggest",
         "crisis": (
-            "alerts_feed alerts_manifest cap declare notice notice_card notice_clusters notices "
+            "alerts_feed alerts_manifest cap check_address declare notice notice_card notice_clusters notices "
             "offline_worker public_alerts push_worker report_signal sign_up"
         ),
         "workshops": "ballots board csv json kit lab lab_join list photo report type_code votes workshop",

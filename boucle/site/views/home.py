@@ -10,7 +10,7 @@ from boucle.after.library.models import Notebook
 from boucle.after.library.notebooks.queries import list_notebooks
 from boucle.before.plans import hazards
 from boucle.commons.search.counts import queries as counts_queries
-from boucle.during.crisis.alerts import banner
+from boucle.during.crisis.alerts import banner, first_screen, public_map
 from boucle.during.crisis.shelters.queries import list_public_shelters
 from boucle.during.crisis.sources import coverage
 from boucle.during.crisis.verification.notices import queries as notices_queries
@@ -81,11 +81,10 @@ def _render_home(request: HttpRequest, place: Territory) -> HttpResponse:
         "accepts_reports": bool(ongoing or neighbours),
         "coverage": coverage.get_coverage(place),
         **_build_directory_context(group, situation if slug else None),
-        **_build_alert_context(place, situation, ongoing),
     }
     if situation is None or not layout.is_exercise_or_test(situation.nature):
         context |= _build_resident_context(place, group, situation)
-        context["others"] = [each for each in ongoing if each != situation]
+        context |= _build_alert_context(place, situation, ongoing)
         context["neighbours"] = neighbours[:MAX_NEIGHBOURING_CRISES]
     return page_cache.mark_public(render(request, "site/home.html", context), group)
 
@@ -103,23 +102,23 @@ def _build_directory_context(group: Territory, chosen: Situation | None) -> dict
 
 
 def _build_alert_context(place: Territory, situation: Situation | None, ongoing: list[Situation]) -> dict[str, Any]:
-    """Pick the alert that leads the page: an order to evacuate, or the leading crisis's."""
+    """Return the orders, alerts and crises that open the page, and the situations that follow them."""
     alerts = banner.list_banner_alerts(place)
-    running = {each.pk for each in ongoing}
-    alert = min(
-        (each for each in alerts if each.alert.room_id in running),
-        key=lambda each: (not each.is_evacuation, situation is None or each.alert.room_id != situation.pk),
-        default=None,
-    )
-    others = [each for each in alerts if each is not alert]
-    shown = [alert, *others] if alert else others
+    others = [each for each in ongoing if each != situation]
+    crises = [situation, *filter(_is_crisis, others)] if situation and _is_crisis(situation) else []
+    screen = first_screen.arrange(alerts, crises)
     return {
+        "is_crisis": bool(crises),
         "alerts_now": alerts,
-        "alert": alert,
-        "other_alerts": others,
-        "nearby_alerts": [each for each in others if each.alert.room_id in running],
-        "evacuated": banner.list_unannounced_evacuations(place, shown) if ongoing else [],
+        "screen": screen,
+        "others": [each for each in others if each not in screen.crises],
+        "offers_check": bool(alerts or banner.list_returns(place)),
+        "order_map": public_map.build_map(place),
     }
+
+
+def _is_crisis(situation: Situation) -> bool:
+    return situation.nature == Nature.REAL and not situation.is_closed
 
 
 def _build_resident_context(place: Territory, group: Territory, situation: Situation | None) -> dict[str, Any]:
@@ -128,7 +127,6 @@ def _build_resident_context(place: Territory, group: Territory, situation: Situa
     confirmed = notices_queries.list_confirmed(place, MAX_CONFIRMED) if notices else []
     risks = [] if situation else queries.list_risks(place)
     return {
-        "is_crisis": situation is not None and situation.nature == Nature.REAL and not situation.is_closed,
         "notices": [each for each in notices if each not in confirmed],
         "confirmed": confirmed,
         "communes": _list_commune_choices(place),

@@ -8,6 +8,7 @@ from urllib.parse import urlencode
 
 import pytest
 from django.http import StreamingHttpResponse
+from django.urls import reverse
 
 from boucle.foundation.core.page_cache import PageCache, blank_forms, cache_control
 from boucle.foundation.server.front import bridge, pools, router
@@ -32,7 +33,7 @@ class Site:
 
     def application(self, environ, start):
         self.seen.append(environ)
-        if environ["PATH_INFO"] == "/form/":
+        if environ["PATH_INFO"] in ("/form/", "/t/bron/alerts/address/"):
             assert self.release.wait(TIMEOUT)
         public = [(cache_control.CACHE_HEADER, "0.0.60"), ("Cache-Control", "public")] * (environ["PATH_INFO"] == "/")
         if environ["PATH_INFO"] == "/blank/" and self.version == b"first":
@@ -208,5 +209,19 @@ def test_a_blank_form_is_served_when_other_pages_are_refused_until_it_is_withdra
         site.release.set()
         await asyncio.gather(*forms, *site.router.checking.values())
         assert not site.cache.pages
+
+    run(night())
+
+
+def test_address_checks_wait_in_their_own_queue(site):
+    path = reverse("crisis:check_address", args=["bron"])
+
+    async def night():
+        checks = [asyncio.create_task(site.request(path, [b"address=1"])) for _neighbour in range(3)]
+        while site.router.addresses.waiting < 2:
+            await asyncio.sleep(0)
+        assert [await site.request(), await site.request("/help/", [b"a=1"])] == [(200, b"first"), (200, b"a=1")]
+        site.release.set()
+        assert await asyncio.gather(*checks) == [(200, b"address=1")] * 3
 
     run(night())

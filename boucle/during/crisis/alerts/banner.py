@@ -1,4 +1,4 @@
-"""Alerts and warnings for the banner on every public page, cached until the territory's public data changes."""
+"""Orders, alerts and warnings for the banner on every public page, cached until its territory changes."""
 
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -7,7 +7,7 @@ from typing import NamedTuple
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
-from boucle.during.crisis.alerts import display, evacuations, queries
+from boucle.during.crisis.alerts import display, public_orders, queries
 from boucle.during.crisis.enums import CapMessageType, CapSeverity
 from boucle.during.crisis.models import ExternalAlert, PublicAlert, Zone
 from boucle.during.crisis.sources import queries as sources_queries
@@ -19,6 +19,9 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 
 ALL_CLEAR_PERIOD = timedelta(hours=12)  # a night, so that people read it when they wake up
+MAX_RETURNS = 5
+
+Announcement = display.LocalizedAlert | public_orders.LocalizedOrder
 
 
 @dataclass(frozen=True)
@@ -32,32 +35,34 @@ class SiteContent(NamedTuple):
     has_alerts: bool
     has_warnings: bool
     has_closed_crises: bool
+    has_orders: bool
 
 
-def list_banner_alerts(territory: Territory | None) -> list[display.LocalizedAlert]:
-    """Return the alerts in force, then those that expired without being renewed or lifted."""
+def list_banner_alerts(territory: Territory | None) -> list[Announcement]:
+    """Return the orders and alerts in force, gravest first, then the alerts that expired without being lifted."""
     if territory is None or not _has_banner_content(territory):
         return []
-    return [display.localize_for_public(alert) for alert in _list_shown(territory) if queries.is_shown(alert)]
+    alerts = [each for each in _list_shown(territory) if queries.is_shown(each)]
+    return public_orders.merge(territory, list_orders(territory), alerts)
+
+
+def list_orders(territory: Territory) -> list[public_orders.Order]:
+    has_orders = _check_site_content(territories_queries.find_group(territory)).has_orders
+    return public_orders.list_orders(territory) if has_orders else []
+
+
+def list_returns(territory: Territory) -> list[AllClear]:
+    """Return the recent ends of orders, without the streets that another order still holds."""
+    returns = public_orders.list_returns(territory, list_orders(territory))
+    latest = {each.text: each.at for each in reversed(returns) if each.names}
+    return [AllClear(text, at) for text, at in reversed(latest.items())][:MAX_RETURNS]
 
 
 def list_current_ends(territory: Territory) -> list[display.LocalizedAlert]:
     """Return the cancellations that have not expired."""
     cancels = (each for each in _list_shown(territory) if each.type == CapMessageType.CANCEL)
-    return [display.LocalizedAlert(each) for each in cancels if each.expires_at > clock.now()]
-
-
-def list_unannounced_evacuations(territory: Territory, alerts: list[display.LocalizedAlert]) -> list[str]:
-    """Return the names of the evacuated zones that no alert orders to leave, and that the first does not leave out."""
-    shown = [each.alert for each in alerts]
-    zones = (zone for zone in evacuations.list_public_zones(territory) if not _is_announced(zone))
-    names = []
-    for zone in zones:
-        area = evacuations.describe_zone(zone)
-        owner = zone.room.situation.territory
-        if not any(area in each.exclusions for each in shown[:1]):
-            names.append(area["name"] if owner == territory else f"{area['name']} ({owner.name})")
-    return names
+    current = (each for each in cancels if each.expires_at > clock.now())
+    return [display.LocalizedAlert(each) for each in current if not _is_under_order(each, territory)]
 
 
 def list_banner_warnings(territory: Territory | None) -> list[sources_queries.LocalizedAlert]:
@@ -73,34 +78,36 @@ def list_banner_warnings(territory: Territory | None) -> list[sources_queries.Lo
 
 
 def list_all_clears(territory: Territory) -> list[AllClear]:
-    """Return the alerts lifted and the crises closed within `ALL_CLEAR_PERIOD`, latest first.
+    """Return the returns, then the alerts lifted and the crises closed within `ALL_CLEAR_PERIOD`, latest first.
 
-    An all-clear is left out if it contradicts an alert that is still shown.
+    An all-clear is left out if it contradicts an order or an alert that is still shown.
     """
     if not _has_banner_content(territory):
         return []
-    shown = [each.alert for each in list_banner_alerts(territory)]
+    announced = list_banner_alerts(territory)
+    shown = [each.alert for each in announced if each.alert]
     found = [
         AllClear(text.headline, cancel.sent_at, text.language)
         for cancel in _list_recent_cancels(territory)
         if cancel.sent_at and not any(each.event == cancel.event and each.pk > cancel.pk for each in shown)
-        if not queries.is_contradicted(cancel, shown)
+        if not (cancel.zone_id or queries.is_contradicted(cancel, shown) or _is_under_order(cancel, territory))
         for text in [display.LocalizedAlert(cancel).first]
     ]
     found += [
         AllClear(_("End of the crisis: %(name)s") % {"name": each.name}, each.closed_at)
         for each in _list_recently_closed(territory)
-        if each.closed_at and not any(alert.room_id == each.pk for alert in shown)
+        if each.closed_at and not any(other.room_id == each.pk for other in announced)
     ]
     since = clock.now() - ALL_CLEAR_PERIOD
     latest = {each.text: each for each in sorted(found, key=lambda each: each.at) if each.at > since}
-    return sorted(latest.values(), key=lambda each: each.at, reverse=True)
+    return [*list_returns(territory), *sorted(latest.values(), key=lambda each: each.at, reverse=True)]
 
 
-def _is_announced(zone: Zone) -> bool:
-    """A group's zone may be announced by an alert that only one of its communes gets."""
-    alerts = list_banner_alerts(zone.room.situation.territory)
-    return evacuations.is_announced(zone, [each.alert for each in alerts])
+def _is_under_order(cancel: PublicAlert, territory: Territory) -> bool:
+    """Return whether an order still holds part of the area whose alert was lifted."""
+    orders = list_orders(territory)
+    own = [each for each in orders if public_orders.is_about(cancel, each)]
+    return any(each.overlaps(other) for each in own for other in orders if other.zone.ended_at is None)
 
 
 def _get_alert_area(alert: PublicAlert) -> list[int]:
@@ -146,7 +153,8 @@ def _check_site_content(group: Territory) -> SiteContent:
     is_recent = Q(expires_at__gt=since) | Q(sent_at__gt=since) | Q(room__situation__closed_at=None)
     alerts = PublicAlert.objects.filter(is_recent, sent_at__isnull=False)
     warnings = ExternalAlert.objects.filter(is_here=True, is_over=False)
-    return SiteContent(*exist_together([alerts, warnings, Situation.objects.filter(closed_at__gt=since)]))
+    closed = Situation.objects.filter(closed_at__gt=since)
+    return SiteContent(*exist_together([alerts, warnings, closed, Zone.objects.filter(public_orders.match_recent())]))
 
 
 @territories_queries.cache_by_revision

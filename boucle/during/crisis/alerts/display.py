@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 from decimal import Decimal
 from functools import cached_property
 
@@ -12,7 +13,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.during.crisis.alerts import changes, named_shelters, queries
-from boucle.during.crisis.alerts.engine import paste_texts, phrases
+from boucle.during.crisis.alerts.engine import paste_texts, phrases, responses
 from boucle.during.crisis.enums import CapMessageType, CapStatus
 from boucle.during.crisis.maps.engine import areas
 from boucle.during.crisis.models import PublicAlert
@@ -24,8 +25,10 @@ from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.territories.addresses import coverage
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import cache_by_revision
 
 MAX_NAMED_COMMUNES = 8
+MAX_LISTED_STREETS = 200  # about 5 kB
 
 
 @dataclass(frozen=True)
@@ -106,9 +109,21 @@ class LocalizedAlert:
     alert: PublicAlert
     is_lapsed: bool = False
 
+    @property
+    def room_id(self) -> int:
+        return self.alert.room_id
+
+    @property
+    def given_at(self) -> datetime:
+        return self.alert.sent_at or self.alert.written_at
+
+    @property
+    def label(self) -> str:
+        return "" if self.alert.type == CapMessageType.CANCEL else _("Alert")
+
     @cached_property
     def localized_texts(self) -> list[AlertText]:
-        language = _get_page_language()
+        language = get_page_language()
         texts = build_alert_texts(self.alert)
         if self.is_lapsed:
             texts = [replace(each, until=_format_lapse(self.alert, each.language)) for each in texts]
@@ -128,8 +143,8 @@ class LocalizedAlert:
         if self.alert.type == CapMessageType.CANCEL:
             return ""
         if self.is_lapsed:
-            return _format_lapse(self.alert, _get_page_language())
-        return phrases.format_expiry(timezone.localtime(self.alert.expires_at), clock.today(), _get_page_language())
+            return _format_lapse(self.alert, get_page_language())
+        return phrases.format_expiry(timezone.localtime(self.alert.expires_at), clock.today(), get_page_language())
 
     @property
     def area(self) -> str:
@@ -154,13 +169,16 @@ class LocalizedAlert:
         """The streets of a drawn area or of a hazard zone, whose name tells a resident little."""
         if not self.alert.polygon:
             return []
-        area = areas.parse_polygon(self.alert.polygon)
-        return sorted(coverage.count_addresses(self.alert.room.situation.territory, area))
+        return _list_streets(self.alert.room.situation.territory, self.alert.polygon)
+
+    @property
+    def street_names(self) -> list[str]:
+        return self.covered_streets or self.alert.streets
 
     @property
     def scope(self) -> str:
         """The limits of an alert that is not for whole communes, as a sentence. "" if its headline gives them."""
-        alert, language = self.alert, _get_page_language()
+        alert, language = self.alert, get_page_language()
         places = list_places(alert, language)
         is_named = bool(places) and all(each in self.first.headline for each in places)
         only = _("Only for: %(area)s") % {"area": _format_covered_area(alert)}
@@ -170,6 +188,10 @@ class LocalizedAlert:
     def is_evacuation(self) -> bool:
         return queries.is_evacuation(self.alert)
 
+    @property
+    def says_to_shelter(self) -> bool:
+        return self.alert.type != CapMessageType.CANCEL and responses.SHELTER in queries.list_responses(self.alert)
+
     @cached_property
     def banner_changes(self) -> list[changes.Change]:
         return changes.list_changes(self.alert)
@@ -177,6 +199,11 @@ class LocalizedAlert:
     @cached_property
     def changes(self) -> list[changes.Change]:
         return changes.list_changes(self.alert, self.first.steps)
+
+
+@cache_by_revision
+def _list_streets(territory: Territory, polygon: str) -> list[str]:
+    return sorted(coverage.count_addresses(territory, areas.parse_polygon(polygon)))
 
 
 def localize_for_public(alert: PublicAlert) -> LocalizedAlert:
@@ -193,7 +220,7 @@ def build_page_url(slug: str) -> str:
     return settings.ORIGIN.rstrip("/") + reverse("crisis:public_alerts", args=[slug])
 
 
-def _get_page_language() -> str:
+def get_page_language() -> str:
     return (translation.get_language() or "fr")[:2]
 
 
@@ -283,7 +310,7 @@ def summarize(alert: PublicAlert) -> str:
 
 
 def format_area(alert: PublicAlert) -> str:
-    return ". ".join([_format_covered_area(alert), *_list_exclusions(alert, _get_page_language())])
+    return ". ".join([_format_covered_area(alert), *_list_exclusions(alert, get_page_language())])
 
 
 def format_communes(alert: PublicAlert) -> str:
@@ -297,7 +324,7 @@ def format_communes(alert: PublicAlert) -> str:
 
 def _format_covered_area(alert: PublicAlert) -> str:
     listed = format_communes(alert)
-    if places := list_places(alert, _get_page_language()):
+    if places := list_places(alert, get_page_language()):
         return f"{', '.join(places)} ({listed})"
     if alert.polygon:
         return _("Part of: %(where)s") % {"where": listed}

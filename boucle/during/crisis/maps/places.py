@@ -40,6 +40,8 @@ from boucle.foundation.territories.queries import match_within
 WIDTH, HEIGHT = 480, 400
 MAX_HELP_POINTS, MAX_ZONE_POINTS = 300, 5_000
 MAX_ZONE_LENGTH = 8_000  # characters: a zone is also drawn on its public notice
+MAX_PUBLIC_LENGTH, MIN_ZONE_LENGTH = 6_000, 300  # characters, for all the orders of a public map, and for its streets
+SHELTER_REACH = 0.03  # degrees
 MAX_UNLOCATED, MAX_STREET_LABELS = 15, 12
 OVERLAP = 12  # in map units; a marker this close to another hides it
 IS_CLOSED_ROAD = Q(topic=Topic.ROAD, verification_level=VerificationLevel.CONFIRMED)
@@ -58,6 +60,7 @@ SYMBOLS = {
     for symbol in (
         Symbol("danger", gettext_lazy("Possible danger"), "triangle-alert"),
         Symbol("evacuated", gettext_lazy("evacuated zone"), "log-out"),
+        Symbol("confined", gettext_lazy("shelter-in-place zone"), "shield"),
         Symbol("flood", gettext_lazy("flooded zone"), "waves-horizontal"),
         Symbol("outage", gettext_lazy("service down"), "zap-off"),
         Symbol("road", gettext_lazy("closed road"), "ban"),
@@ -282,6 +285,31 @@ def build_zone_map(zone: Zone) -> Map | None:
     if place is None or (box := _choose_box(territory, [place])) is None:
         return None
     return replace(_draw_map(territory, box, [place], []), marks=[])
+
+
+def build_public_map(territory: Territory, zones: list[Place], shelters: list[Place]) -> Map | None:
+    """Build a light map of orders, with the shelters near them. A distant shelter must not shrink them to a dot."""
+    box = _choose_box(territory, zones) if zones else None
+    if box is None:
+        return None
+    reach = max(background.measure_span(box), SHELTER_REACH)
+    near = [
+        each
+        for each in shelters
+        if box.south - reach < each.lat < box.north + reach and box.west - reach < each.lon < box.east + reach
+    ]
+    box = _round_outwards(_choose_box(territory, [*zones, *near]) or box)
+    drawing = _draw_map(territory, box, [*near, *(replace(each, geometry=None) for each in zones)], [])
+    view, length = drawing.ground.view, max(MAX_PUBLIC_LENGTH // len(zones), MIN_ZONE_LENGTH)
+    paths = [
+        (each.shape, maps_engine.format_area(maps_engine.project_area(each.geometry, view), length))
+        for each in reversed(zones)
+        if each.geometry
+    ]
+    traced = drawing.traced  # the longest streets come first
+    if len(traced) > MAX_PUBLIC_LENGTH:
+        traced = traced[:MAX_PUBLIC_LENGTH].rpartition("M")[0]
+    return replace(drawing, zones=paths, traced=traced)
 
 
 def _draw_map(territory: Territory, box: tiles.Box, places: list[Place], help_points: list[Point]) -> Map:

@@ -1,17 +1,74 @@
-"""Template filter that tells whether a later alert supersedes a situation's public instructions."""
+"""Template filters that keep a situation's standing instructions from contradicting its orders and alerts."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from django import template
 
-from boucle.during.crisis.alerts.display import LocalizedAlert
+from boucle.during.crisis.alerts import banner, display, public_orders
+from boucle.during.crisis.alerts.engine import responses
+from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
 
 register = template.Library()
 
 
 @register.filter
-def is_superseded_by(situation: Situation, alerts: Iterable[LocalizedAlert]) -> bool:
-    """Return whether one of the situation's alerts was published after the situation's texts were last reviewed."""
-    sent = [each.alert.sent_at for each in alerts if each.alert.room_id == situation.pk]
-    return any(at and (situation.reviewed_at is None or situation.reviewed_at <= at) for at in sent)
+def is_superseded_by(situation: Situation, alerts: Iterable[banner.Announcement]) -> bool:
+    """Return whether one of the situation's orders or alerts was given after its texts were last reviewed."""
+    given = [each.given_at for each in alerts if each.room_id == situation.pk]
+    return any(situation.reviewed_at is None or situation.reviewed_at <= at for at in given)
+
+
+@register.simple_tag(takes_context=True)
+def list_standing(context: template.Context, situation: Situation, lines: Sequence[str] | str) -> list[str]:
+    """Return the `lines` of a situation that still hold.
+
+    "Evacuate only when told to" goes while an order to leave is shown, and "Leave the area" after the return.
+    """
+    alerts, kept = context["alerts_now"], list(filter(None, [lines] if isinstance(lines, str) else lines))
+    if situation.nature not in PUBLIC_NATURES:
+        return kept
+    if is_superseded_by(situation, alerts):
+        return []
+    if any(each.is_evacuation for each in alerts):
+        kept = [each for each in kept if not responses.says_to_await_order(each)]
+    if _was_written_before_return(situation):
+        kept = [each for each in kept if responses.EVACUATE not in responses.detect_responses([each])]
+    return kept
+
+
+@register.simple_tag
+def list_returns(territory: Territory) -> list[banner.AllClear]:
+    return banner.list_returns(territory)
+
+
+@register.filter
+def has_order(alerts: Iterable[banner.Announcement]) -> bool:
+    return any(isinstance(each, public_orders.LocalizedOrder) for each in alerts)
+
+
+@register.filter
+def yields_to(announcement: banner.Announcement, alerts: Iterable[banner.Announcement]) -> bool:
+    """Return whether an order or an alert says to stay in, while part of its area may have to leave."""
+    leaving = [each for each in alerts if each.is_evacuation]
+    if announcement.is_evacuation or not leaving:
+        return False
+    if isinstance(announcement, display.LocalizedAlert):
+        return announcement.says_to_shelter and not announcement.alert.exclusions
+    orders = [order for each in leaving if isinstance(each, public_orders.LocalizedOrder) for order in each.orders]
+    return any(own.overlaps(order) for own in announcement.orders for order in orders)
+
+
+@register.filter
+def street_list(names: Sequence[str]) -> str:
+    return public_orders.summarize_names(names, display.MAX_LISTED_STREETS)
+
+
+def _was_written_before_return(situation: Situation) -> bool:
+    """Return whether the situation's evacuations have all ended, the last one since its texts were reviewed."""
+    zones = [each.zone for each in banner.list_orders(situation.territory)]
+    ends = [each.ended_at for each in zones if each.room_id == situation.pk and each.is_evacuation]
+    if not ends or None in ends:
+        return False
+    return situation.reviewed_at is None or situation.reviewed_at <= max(filter(None, ends))

@@ -2,6 +2,7 @@
 
 from django.urls import URLPattern, path
 
+from boucle.during.crisis.address_check.views import check_address
 from boucle.during.crisis.alerts.views import public, staff
 
 patterns: list[URLPattern] = [
@@ -14,6 +15,7 @@ patterns: list[URLPattern] = [
 ]
 public_patterns: list[URLPattern] = [
     path("t/<slug:slug>/alerts/", public.public_alert_list, name="public_alerts"),
+    path("t/<slug:slug>/alerts/address/", check_address, name="check_address"),
     path("t/<slug:slug>/alerts.atom", public.alert_feed, name="alerts_feed"),
     path("alerts/<uuid:uid>.xml", public.alert_cap, name="cap"),
 ]

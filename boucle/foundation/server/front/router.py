@@ -26,6 +26,7 @@ MAX_UNCHECKED_SECONDS, MAX_CHECKING_SECONDS = 2.0, 10.0
 # The answer to `danger.forms`'s question, in either encoding of a form.
 DECLARES_DANGER = re.compile(rb'(?:^|&)in_danger=yes|name="in_danger"\r\n\r\nyes')
 MAX_SEARCHED_BYTES = 64 * 1024
+ADDRESS_CHECK = "/alerts/address/"  # the end of the path of `crisis:check_address`
 SAFE_METHODS = ("GET", "HEAD")
 
 
@@ -38,6 +39,8 @@ class Router:
         self.staff = Pool("staff", application, scheduler, threads, share=4)
         self.forms = Pool("forms", application, scheduler, threads, share=3)
         self.pages = Pool("pages", application, scheduler, threads)
+        # A whole neighbourhood checks its addresses at once. It must delay neither a page nor a call for help.
+        self.addresses = Pool("addresses", application, scheduler, 1)
         self.polls = Pool("polls", application, Scheduler(), 1)  # one short query each
         self.checking: dict[CacheKey, asyncio.Task[None]] = {}
         self.loading: dict[CacheKey, asyncio.Future[None]] = {}
@@ -95,9 +98,15 @@ class Router:
         response.body += b"".join(pages.serve(page, environ, response.start))
         return await response.flush()
 
+    def _choose_pool(self, environ: dict[str, Any]) -> Pool:
+        if environ["PATH_INFO"].endswith(ADDRESS_CHECK):
+            return self.addresses
+        if f"{settings.SESSION_COOKIE_NAME}=" in environ.get("HTTP_COOKIE", ""):
+            return self.staff
+        return self.pages if environ["REQUEST_METHOD"] in SAFE_METHODS else self.forms
+
     async def _serve_in_pool(self, environ: dict[str, Any], receive: Receive, response: Response) -> None:
-        is_member = f"{settings.SESSION_COOKIE_NAME}=" in environ.get("HTTP_COOKIE", "")
-        pool = self.staff if is_member else self.pages if environ["REQUEST_METHOD"] in SAFE_METHODS else self.forms
+        pool = self._choose_pool(environ)
         with Body(receive) as body:
             await body.prefetch()
             if body.is_cut:

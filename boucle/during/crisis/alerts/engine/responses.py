@@ -23,6 +23,14 @@ NOT_AN_ORDER = re.compile(
     r"\b(?:n.evacuez|ne quittez|do not|don.t|sur ordre|only (?:when|on)|(?<!even )if|(?<!meme )si|en cas d\w?"
     r"|prepar\w+|prets?|(?:pas d|aucun|attendez l|sans).ordre|levee?|lifted|fin de|terminee?|annulee?)\b"
 )
+AWAITS_ORDER = re.compile(
+    r"\b(?:n.evacuez|ne (?:partez|quittez)|(?:evacu\w+|leave|partez) (?:seulement|uniquement|only))\b"
+    r".*\b(?:ordre|demande|told|ordered)|\bn.evacuez pas|\bdo not evacuate|\battendez l.ordre"
+)
+
+
+def says_to_await_order(sentence: str) -> bool:
+    return AWAITS_ORDER.search(fold(sentence)) is not None
 
 
 def detect_responses(sentences: Iterable[str]) -> set[str]:

@@ -8,7 +8,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from boucle.during.crisis.alerts import banner, exports, queries
+from boucle.during.crisis.alerts import banner, exports, first_screen, public_map, queries
 from boucle.during.crisis.sources import coverage
 from boucle.during.crisis.sources import queries as sources_queries
 from boucle.during.crisis.sources.presets import OFFICIAL_SITES
@@ -21,17 +21,25 @@ from boucle.foundation.situations.views import layout
 
 @require_safe
 def public_alert_list(request: HttpRequest, slug: str) -> HttpResponseBase:
-    """List the alerts and official warnings in force in a territory."""
+    """List the orders, alerts and official warnings in force in a territory."""
     territory = get_watched_territory(slug)
     layout.set_page_territory(request, territory)
+    alerts = banner.list_banner_alerts(territory)
+    crises = [each for each in situations_queries.list_overlapping(territory) if each.nature == Nature.REAL]
+    alerted = {each.room_id for each in alerts}
+    leading = [each for each in crises if each.pk in alerted or not each.spares(territory)] if alerts else []
     context = {
         "place": territory,
-        "alerts": banner.list_banner_alerts(territory),
+        "alerts": alerts,
+        "alerts_now": alerts,
+        "screen": first_screen.arrange(alerts, leading),
+        "returns": banner.list_returns(territory),
+        "order_map": public_map.build_map(territory),
         "ends": banner.list_current_ends(territory),
         "official_warnings": sources_queries.list_alerts_in_force(territory),
         "coverage": coverage.get_coverage(territory),
         "official_sites": OFFICIAL_SITES.get(territory.country, []),
-        "crises": [each for each in situations_queries.list_overlapping(territory) if each.nature == Nature.REAL],
+        "crises": crises,
     }
     return page_cache.mark_public(render(request, "crisis/alerts/public.html", context), territory)
 

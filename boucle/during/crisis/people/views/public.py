@@ -12,6 +12,7 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.during.cases import engine
 from boucle.during.crisis import events
+from boucle.during.crisis.alerts import banner
 from boucle.during.crisis.people import addresses
 from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.people.forms import DeclarationForm
@@ -39,7 +40,11 @@ def declare(request: HttpRequest, slug: str) -> HttpResponseBase:
     page_territory = get_watched_territory(slug)
     layout.set_page_territory(request, page_territory)
     visitor = guard_rules.get_visitor(request)
-    form = DeclarationForm(form_actions.get_post_data(request), territory=page_territory, visitor=visitor)
+    if "prefill" in request.POST:  # from the address check, which must not put an address in a URL
+        initial = {name: request.POST.get(name, "") for name in ("address", "status")}
+        form = DeclarationForm(initial=initial, territory=page_territory, visitor=visitor)
+    else:
+        form = DeclarationForm(form_actions.get_post_data(request), territory=page_territory, visitor=visitor)
     context = {
         "title": _("Evacuation: give your news"),
         "phone": find_help_phone(page_territory),
@@ -47,13 +52,20 @@ def declare(request: HttpRequest, slug: str) -> HttpResponseBase:
         "back": reverse("mutual_aid:start", args=[slug]),
         "back_label": _("Help one another"),
     }
-    if not form.is_bound and not situations_queries.list_overlapping(form.group):
+    if not form.is_bound and not _expects_news(form):
         return layout.render_page(request, "crisis/reporting/no_crisis.html", context)
     if not form.is_valid():
         status = form.error_status if form.is_bound else 200
         return layout.render_page(request, "crisis/people/declare.html", {**context, "form": form}, status=status)
     guard_actions.record_submission(network=visitor.network)
     return _save_declaration(request, form, context)
+
+
+def _expects_news(form: DeclarationForm) -> bool:
+    """An order to leave outlives its crisis."""
+    if situations_queries.list_overlapping(form.group):
+        return True
+    return any(each.is_evacuation for each in banner.list_banner_alerts(form.territory))
 
 
 def _save_declaration(request: HttpRequest, form: DeclarationForm, context: dict[str, Any]) -> HttpResponseBase:

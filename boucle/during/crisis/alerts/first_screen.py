@@ -1,0 +1,59 @@
+"""Choose what opens a public page, so that no crisis hides another on a phone."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from boucle.during.crisis.alerts.banner import Announcement
+from boucle.during.crisis.alerts.public_orders import LocalizedOrder
+from boucle.foundation.situations.models import Situation
+
+
+@dataclass(frozen=True)
+class Block:
+    """An order or an alert, or else the standing instructions of a crisis that has neither."""
+
+    room_id: int
+    localized: Announcement | None = None
+    crisis: Situation | None = None
+
+    @property
+    def is_order(self) -> bool:
+        return isinstance(self.localized, LocalizedOrder) or self.is_evacuation
+
+    @property
+    def is_evacuation(self) -> bool:
+        return self.localized is not None and self.localized.is_evacuation
+
+
+@dataclass(frozen=True)
+class FirstScreen:
+    blocks: list[Block]
+    later: list[Announcement]
+
+    @property
+    def crises(self) -> list[Situation]:
+        return [each.crisis for each in self.blocks if each.crisis]
+
+
+def arrange(alerts: Sequence[Announcement], crises: Sequence[Situation]) -> FirstScreen:
+    """Lead with the gravest order, or with the first of the `crises`. Another crisis comes next, then other orders."""
+    running = [each.pk for each in crises]
+    announced = [Block(each.room_id, each) for each in alerts]
+    alerted = {each.room_id for each in alerts}
+    blocks = sorted(
+        [*announced, *(Block(each.pk, crisis=each) for each in crises if each.pk not in alerted)],
+        key=lambda each: (
+            not each.is_evacuation,
+            not each.is_order,
+            each.room_id not in running,
+            each.localized is None,
+            each.room_id not in running[:1],
+        ),
+    )
+    if not blocks:
+        return FirstScreen([], [])
+    lead, *rest = blocks
+    second = [each for each in rest if each.room_id != lead.room_id][:1] or rest[:1]
+    others = [each for each in rest if each not in second]
+    later = [each.localized for each in others if each.localized and not each.is_order]
+    return FirstScreen([lead, *second, *(each for each in others if each.is_order)], later)
