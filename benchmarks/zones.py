@@ -1,10 +1,12 @@
-"""Benchmark the page of a zone's impact in a commune of 100,000 addresses.
+"""Benchmark the page of a zone's impact, and the address check, in a commune of 100,000 addresses.
 
 python -m benchmarks.zones
 """
 
 import itertools
 import random
+import statistics
+import time
 import uuid
 from functools import partial
 from typing import Any
@@ -16,6 +18,7 @@ STREETS, HOUSES = 2000, 50
 REGISTERED, SUBSCRIBERS = 2000, 20_000
 MISSPELT_SHARE = 0.1  # of the register; these addresses need the geocoder
 MAX_SECONDS = 1.0
+ORDERED_STREETS, CHECKS, MAX_CHECK_MS = 60, 500, 20
 COMMUNE = "69266"
 DRAWING = "45.752,4.862 45.752,4.89 45.775,4.9 45.78,4.865"
 SYLLABLES = ("ba", "chi", "dor", "fel", "gan", "jou", "lam", "mir", "nus", "pol", "rey", "sau", "tig", "vex")
@@ -41,6 +44,37 @@ def main() -> None:
         if any(response.status_code != 200 for _, response in runs):
             raise SystemExit("The page failed.")
         figures.report(f"impact of {label}, slowest", max(seconds for seconds, _ in runs), "s", at_most=MAX_SECONDS)
+    measure_address_check(room, houses)
+
+
+def measure_address_check(room: Any, houses: list[House]) -> None:
+    """Time the whole response under two orders. One address in ten is misspelt, and one in ten is unknown."""
+    from django.test import Client
+
+    from boucle.during.crisis.enums import ZoneKind
+    from boucle.during.crisis.maps import address_base
+    from boucle.during.crisis.maps.engine import shapes
+    from boucle.during.crisis.zones import actions
+
+    place, user = room.situation.territory, room.situation.activated_by
+    named = [house[1] for house in houses[: ORDERED_STREETS * HOUSES : HOUSES]]
+    drawing, _is_crossed = shapes.parse_drawing(DRAWING, is_line=False)
+    for draft in (
+        actions.ZoneDraft(
+            uuid.uuid4(), ZoneKind.EVACUATED, "Bench", named, address_base.locate_streets(place, named)[0]
+        ),
+        actions.ZoneDraft(uuid.uuid4(), ZoneKind.CONFINED, "Bench", shape=drawing, is_drawn=True),
+    ):
+        actions.create_zone(room=room, user=user, draft=draft, is_public=False)
+    client, url, times = Client(), f"/t/{place.slug}/alerts/address/", []
+    for index, (number, name, _lat, _lon) in enumerate(random.Random(ground.SEED).sample(houses, CHECKS)):
+        address = {0: "chez moi", 1: f"{number} {name}e"}.get(index % 10, f"{number} {name}")
+        started = time.process_time()
+        if b"data-order" not in client.post(url, {"address": address}).content:
+            raise SystemExit("The address check failed.")
+        times.append((time.process_time() - started) * 1000)
+    figures.report("address check, CPU, mean", statistics.mean(times[1:]), "ms", at_most=MAX_CHECK_MS)
+    figures.report("address check, CPU, first after a change", times[0], "ms")
 
 
 def list_houses() -> list[House]:

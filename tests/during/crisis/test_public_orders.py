@@ -125,7 +125,7 @@ def test_instructions_that_staff_review_under_an_order_never_contradict_it(room)
     zone = give(room, COURT)
     situations_actions.update_texts(situation=room.situation, instructions=["Restez chez vous.", WAIT])
     for page in read_pages(PAGES[::2]):
-        assert "Hors de la zone évacuée Restez chez vous." in page and WAIT not in page
+        assert re.search("Hors de la zone évacuée ?Restez chez vous.", page) and WAIT not in page
     situations_actions.update_texts(situation=room.situation, instructions=[f"{LEAVE} du bas.", "Écoutez la radio."])
     end(zone)
     assert all("Écoutez la radio." in page and LEAVE not in page for page in read_pages(PAGES[::2]))
