@@ -59,10 +59,9 @@ def measure_address_check(room: Any, houses: list[House]) -> None:
     place, user = room.situation.territory, room.situation.activated_by
     named = [house[1] for house in houses[: ORDERED_STREETS * HOUSES : HOUSES]]
     drawing, _is_crossed = shapes.parse_drawing(DRAWING, is_line=False)
+    named_houses, _unknown = address_base.locate_streets(place, named)
     for draft in (
-        actions.ZoneDraft(
-            uuid.uuid4(), ZoneKind.EVACUATED, "Bench", named, address_base.locate_streets(place, named)[0]
-        ),
+        actions.ZoneDraft(uuid.uuid4(), ZoneKind.EVACUATED, "Bench", named, named_houses),
         actions.ZoneDraft(uuid.uuid4(), ZoneKind.CONFINED, "Bench", shape=drawing, is_drawn=True),
     ):
         actions.create_zone(room=room, user=user, draft=draft, is_public=False)
@@ -74,7 +73,7 @@ def measure_address_check(room: Any, houses: list[House]) -> None:
             raise SystemExit("The address check failed.")
         times.append((time.process_time() - started) * 1000)
     figures.report("address check, CPU, mean", statistics.mean(times[1:]), "ms", at_most=MAX_CHECK_MS)
-    figures.report("address check, CPU, first after a change", times[0], "ms")
+    figures.report("address check, CPU, first after an order", times[0], "ms")
 
 
 def list_houses() -> list[House]:

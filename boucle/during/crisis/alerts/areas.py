@@ -4,9 +4,10 @@
 few queries, and keeps nothing of it. Wherever the list of people says yes, it never says no.
 """
 
+import hashlib
 from collections.abc import Iterable
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cached_property, partial
 from typing import NamedTuple
 
 import shapely
@@ -19,9 +20,10 @@ from boucle.during.crisis.models import PublicAlert, Zone
 from boucle.during.crisis.zones.impact import DOUBT_METRES
 from boucle.foundation.core import text, tiles
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.addresses import coverage, geocoder, house_numbers
+from boucle.foundation.territories.addresses import coverage, geocoder
 from boucle.foundation.territories.enums import Level
-from boucle.foundation.territories.models import Street, Territory
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries.revision_cache import get_across_revisions
 
 SAME_HOUSE_METRES = 2  # positions are rounded to the metre
 DRAWING_METRES = shapes.MARGIN_METRES + 1
@@ -40,18 +42,14 @@ class Home:
         return [self.typed, self.found.line] if self.found else [self.typed]
 
     @cached_property
+    def words(self) -> list[str]:
+        return list({word for each in self.spellings for word in text.tokenize(each)})
+
+    @cached_property
     def positions(self) -> shapes.Shape:
-        """Where the house may be: one that the address base lacks may be anywhere along its street."""
-        found = self.found
-        assert found is not None
-        points = [(found.lon, found.lat)]
-        if not found.is_exact:
-            rows = Street.objects.filter(territory=found.territory_id, names__contains=found.street)
-            for row in rows:
-                if found.street in row.names.split("\n"):
-                    houses = house_numbers.unpack_houses(row.numbers, (row.lat, row.lon))
-                    points += [(lon, lat) for _number, lat, lon in houses]
-        return shapely.MultiPoint(points)
+        """A house that the address base lacks may be anywhere along its street."""
+        assert self.found is not None
+        return shapely.multipoints([(self.found.lon, self.found.lat), *address_base.list_street_points(self.found)])
 
     def is_near(self, shape: shapes.Shape | None, metres: int) -> bool | None:
         """Return None if the address is unknown, or if only another part of its street is that near."""
@@ -97,7 +95,15 @@ class Area:
         """The streets that it holds, wholly or in part."""
         if not (self.is_drawn and self.shape):
             return list(self.streets)
-        return sorted(coverage.count_addresses(self.territory, shapes.add_margin(self.shape))) or list(self.streets)
+        names = get_across_revisions(self.territory, ("streets of", self.fingerprint), self._list_drawn_streets)
+        return names or list(self.streets)
+
+    def _list_drawn_streets(self) -> list[str]:
+        return sorted(coverage.count_addresses(self.territory, shapes.add_margin(self.shape)))
+
+    @cached_property
+    def fingerprint(self) -> bytes:
+        return hashlib.blake2b(shapely.to_wkb(self.shape), digest_size=16).digest()
 
     @cached_property
     def communes(self) -> list[Territory]:
@@ -140,42 +146,35 @@ class Area:
         if not self.streets:
             return True
         verdicts = {home.is_near(self.shape, SAME_HOUSE_METRES)}
-        verdicts.update(self._is_in_street(home, name) for name in self.streets)
+        for line, key_words, may_be_district in self._lines:
+            if streets.is_in_street(home.words, key_words):
+                verdicts.add(self._judge_resembling(home, line))
+            if may_be_district:
+                verdicts.add(self._judge_district(home, line))
         return combine(verdicts)
 
-    def _is_in_street(self, home: Home, line: str) -> bool | None:
-        name = shapes.extract_street_name(line)
-        if any(streets.names_street(each, name) for each in home.spellings):
-            return self._judge_namesake(home, line)
-        if home.found is None:
-            return None
-        if not _may_be_district(name):
-            return self._judge_resemblance(home, line)
-        houses = _locate(self.territory, line).houses
-        if houses is None:
-            return None
-        is_hamlet = streets.is_district(name) or len(houses.geoms) == 1
-        if is_hamlet and home.is_near(houses, DOUBT_METRES) is not False:
-            return None
-        return home.is_near(houses, SAME_HOUSE_METRES)
+    @cached_property
+    def _lines(self) -> list[tuple[str, list[str], bool]]:
+        names = {line: shapes.extract_street_name(line) for line in self.streets}
+        return [(line, streets.list_key_words(name), _may_be_district(name)) for line, name in names.items()]
 
-    def _judge_namesake(self, home: Home, line: str) -> bool | None:
+    def _judge_resembling(self, home: Home, line: str) -> bool | None:
         """Villages share street names. A name that the base lacks, or has twice, is compared as it is written."""
         named = _locate(self.territory, line)
         if named.houses is not None and home.found is not None:
             return home.is_near(named.houses, SAME_HOUSE_METRES)
-        if self.territory.level == Level.COMMUNE or named.commune == home.place:
-            return True
+        if not any(streets.names_street(each, shapes.extract_street_name(line)) for each in home.spellings):
+            return None  # staff may have written "rue du Moulin" for the "chemin du Moulin"
         is_any_commune = named.commune is None and home.place.level == Level.COMMUNE
-        return is_any_commune or None
+        return True if is_any_commune or named.commune == home.place else None
 
-    def _judge_resemblance(self, home: Home, line: str) -> bool | None:
-        """Staff may have written "rue du Moulin" for the "chemin du Moulin"."""
-        key_words = streets.list_key_words(shapes.extract_street_name(line))
-        if not any(streets.is_in_street(text.tokenize(each), key_words) for each in home.spellings):
-            return False
+    def _judge_district(self, home: Home, line: str) -> bool | None:
+        """The base gives a hamlet one point, and files its houses under their streets."""
         houses = _locate(self.territory, line).houses
-        return None if houses is None else home.is_near(houses, SAME_HOUSE_METRES)
+        if houses is None:
+            return None
+        is_hamlet = streets.is_district(line) or len(houses.geoms) == 1
+        return None if is_hamlet and home.is_near(houses, DOUBT_METRES) is not False else False
 
 
 def combine(verdicts: set[bool | None]) -> bool | None:
@@ -212,15 +211,23 @@ def _may_be_district(name: str) -> bool:
     return streets.is_district(name) or not is_road
 
 
-@territories_queries.cache_by_revision
 def _locate(territory: Territory, line: str) -> NamedPlace:
     """`line` is what staff wrote, never what a resident typed."""
-    houses = address_base.locate_streets(territory, [line])[0]
+    return get_across_revisions(territory, (_locate, line), lambda: _geocode_line(territory, line))
+
+
+def _geocode_line(territory: Territory, line: str) -> NamedPlace:
+    found = address_base.find_street(territory, line) if geocoder.has_addresses(territory) else None
+    if found is not None:
+        return NamedPlace(shapely.multipoints(address_base.list_street_points(found)), _get_commune(territory, found))
     if territory.level == Level.COMMUNE:
-        return NamedPlace(houses, territory)
-    if houses is None:
-        written = line.replace("(", ", ").replace(")", "")
-        return NamedPlace(None, territories_queries.find_commune_in_address(written, inside=territory))
-    found = geocoder.geocode(line, inside=territory).only
-    found = found or geocoder.geocode(shapes.extract_street_name(line), inside=territory).only
-    return NamedPlace(houses, Territory.objects.get(pk=found.territory_id) if found else None)
+        return NamedPlace(None, territory)
+    written = line.replace("(", ", ").replace(")", "")
+    return NamedPlace(None, territories_queries.find_commune_in_address(written, inside=territory))
+
+
+def _get_commune(territory: Territory, found: geocoder.Address) -> Territory:
+    if found.territory_id == territory.pk:
+        return territory
+    load = partial(Territory.objects.get, pk=found.territory_id)
+    return get_across_revisions(territory, (_get_commune, found.territory_id), load)

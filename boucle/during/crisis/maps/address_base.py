@@ -55,15 +55,23 @@ def locate_streets(territory: Territory, names: list[str]) -> tuple[shapes.Shape
     """Return (the houses of the named streets as one shape, the names that are unknown or ambiguous)."""
     points, unknown = [], []
     for name in names if geocoder.has_addresses(territory) else ():
-        found = geocoder.geocode(name, inside=territory).only
-        found = found or geocoder.geocode(shapes.extract_street_name(name), inside=territory).only
-        if found is None:
+        if found := find_street(territory, name):
+            points += list_street_points(found)
+        else:
             unknown.append(name)
-            continue
-        for street in Street.objects.filter(territory=found.territory_id, names__contains=found.street):
-            if found.street in street.names.split("\n") and street.locality == found.locality:
-                points += [(round(lon, 5), round(lat, 5)) for _number, lat, lon in _list_houses(street)]
     return shapely.MultiPoint(points) if points else None, unknown
+
+
+def find_street(territory: Territory, name: str) -> geocoder.Address | None:
+    found = geocoder.geocode(name, inside=territory).only
+    return found or geocoder.geocode(shapes.extract_street_name(name), inside=territory).only
+
+
+def list_street_points(found: geocoder.Address) -> list[tuple[float, float]]:
+    """Return the longitude and latitude of each house in the street of an address."""
+    rows = Street.objects.filter(territory=found.territory_id, names__contains=found.street, locality=found.locality)
+    streets = [each for each in rows if found.street in each.names.split("\n")]
+    return [(round(lon, 5), round(lat, 5)) for each in streets for _number, lat, lon in _list_houses(each)]
 
 
 def list_houses(territory: Territory, area: shapes.Shape) -> list[House]:

@@ -41,6 +41,7 @@ WIDTH, HEIGHT = 480, 400
 MAX_HELP_POINTS, MAX_ZONE_POINTS = 300, 5_000
 MAX_ZONE_LENGTH = 8_000  # characters: a zone is also drawn on its public notice
 MAX_PUBLIC_LENGTH, MIN_ZONE_LENGTH = 6_000, 300  # characters, for all the orders of a public map, and for its streets
+DOT_LENGTH = len("M480 400h0")
 SHELTER_REACH = 0.03  # degrees
 MAX_UNLOCATED, MAX_STREET_LABELS = 15, 12
 OVERLAP = 12  # in map units; a marker this close to another hides it
@@ -289,7 +290,11 @@ def build_zone_map(zone: Zone) -> Map | None:
 
 def build_public_map(territory: Territory, zones: list[Place], shelters: list[Place]) -> Map | None:
     """Build a light map of orders, with the shelters near them. A distant shelter must not shrink them to a dot."""
-    box = _choose_box(territory, zones) if zones else None
+    shapes = [maps_shapes.load_shape(each.geometry or {}) for each in zones]
+    frames = [
+        replace(each, geometry=outlines.to_geojson(shape.envelope)) for each, shape in zip(zones, shapes, strict=True)
+    ]
+    box = _choose_box(territory, frames)
     if box is None:
         return None
     reach = max(background.measure_span(box), SHELTER_REACH)
@@ -298,18 +303,23 @@ def build_public_map(territory: Territory, zones: list[Place], shelters: list[Pl
         for each in shelters
         if box.south - reach < each.lat < box.north + reach and box.west - reach < each.lon < box.east + reach
     ]
-    box = _round_outwards(_choose_box(territory, [*zones, *near]) or box)
+    box = _round_outwards(_choose_box(territory, [*frames, *near]) or box)
     drawing = _draw_map(territory, box, [*near, *(replace(each, geometry=None) for each in zones)], [])
     view, length = drawing.ground.view, max(MAX_PUBLIC_LENGTH // len(zones), MIN_ZONE_LENGTH)
-    paths = [
-        (each.shape, maps_engine.format_area(maps_engine.project_area(each.geometry, view), length))
-        for each in reversed(zones)
-        if each.geometry
-    ]
+    paths = [(each.shape, _format_order(shape, view, length)) for each, shape in zip(zones, shapes, strict=True)]
     traced = drawing.traced  # the longest streets come first
     if len(traced) > MAX_PUBLIC_LENGTH:
         traced = traced[:MAX_PUBLIC_LENGTH].rpartition("M")[0]
-    return replace(drawing, zones=paths, traced=traced)
+    return replace(drawing, zones=paths[::-1], traced=traced)
+
+
+def _format_order(shape: maps_shapes.Shape, view: outlines.Viewport, max_length: int) -> str:
+    if shape.geom_type != "MultiPoint":
+        return maps_engine.format_area(maps_engine.project_area(shapely.geometry.mapping(shape), view), max_length)
+    points, step = view.project(shapely.get_coordinates(shape)), 2
+    while len(dots := np.unique(np.rint(points / step).astype(int) * step, axis=0)) * DOT_LENGTH > max_length:
+        step += 2
+    return "".join(f"M{x} {y}h0" for x, y in dots.tolist())
 
 
 def _draw_map(territory: Territory, box: tiles.Box, places: list[Place], help_points: list[Point]) -> Map:

@@ -62,12 +62,13 @@ def list_communes(
     if not folded and not postal_codes:
         return []
     condition, values = _build_within_condition("p.territory_id", inside)
+    # With an empty `IN (NULL)` in the OR, SQLite reads every name of the country.
+    columns = {"p.folded": folded, "p.postal_code": postal_codes}
+    matches = " OR ".join(f"{column} IN ({_build_placeholders(each)})" for column, each in columns.items() if each)
     return _fetch_all(
         "SELECT p.territory_id, p.folded, p.postal_code FROM territories_postalname p"
         " JOIN territories_territory t ON t.id = p.territory_id"
-        f" WHERE (p.folded IN ({_build_placeholders(folded)})"
-        f" OR p.postal_code IN ({_build_placeholders(postal_codes)}))"
-        f" AND t.level = 'commune'{condition}",
+        f" WHERE ({matches}) AND t.level = 'commune'{condition}",
         [*folded, *postal_codes, *values],
     )
 

@@ -34,12 +34,12 @@ _lock = threading.Lock()
 
 def get_or_compute(territory: Territory, name: Hashable, compute: Callable[[], Result]) -> Result:
     """Return the result of `compute`, which is shared and must not be modified. `name` holds all that it depends on."""
-    key = (territory.pk, name)
-    entry = _find_current(key, territory)
-    if entry is None:
-        with _get_key_lock(key):  # after a change, every thread asks at once
-            entry = _find_current(key, territory) or _store(key, Entry(territory.revision, clock.now(), compute()))
-    return cast(Result, entry.result)
+    return _get_or_compute((territory.pk, name), territory.revision, compute)
+
+
+def get_across_revisions(territory: Territory, name: Hashable, compute: Callable[[], Result]) -> Result:
+    """Like `get_or_compute`, for slow work on the address base: in a crisis, the revision changes every few seconds."""
+    return _get_or_compute((territory.pk, name), 0, compute)
 
 
 def cache_by_revision(compute: Compute[*Args, Result]) -> Compute[*Args, Result]:
@@ -52,9 +52,17 @@ def cache_by_revision(compute: Compute[*Args, Result]) -> Compute[*Args, Result]
     return wrapper
 
 
-def _find_current(key: Hashable, territory: Territory) -> Entry | None:
+def _get_or_compute(key: Hashable, revision: int, compute: Callable[[], Result]) -> Result:
+    entry = _find_current(key, revision)
+    if entry is None:
+        with _get_key_lock(key):  # after a change, every thread asks at once
+            entry = _find_current(key, revision) or _store(key, Entry(revision, clock.now(), compute()))
+    return cast(Result, entry.result)
+
+
+def _find_current(key: Hashable, revision: int) -> Entry | None:
     entry = entries.get(key)
-    return entry if entry and entry.revision == territory.revision and not entry.is_expired else None
+    return entry if entry and entry.revision == revision and not entry.is_expired else None
 
 
 @lru_cache(maxsize=MAX_ENTRIES)

@@ -47,6 +47,8 @@ def extract_street_name(line: str) -> str:
 
 
 def load_shape(geometry: Mapping[str, Any]) -> Shape:
+    if geometry["type"] == "MultiPoint":  # `shape` builds the houses of streets one by one
+        return shapely.multipoints(np.array(geometry["coordinates"]).reshape(-1, 2))
     return shapely.geometry.shape(geometry)
 
 
