@@ -24,9 +24,9 @@ def check_address(night: Night, household: Household) -> None:
     expected = orders.find_instruction(night, household)
     if expected:
         assert get_street(household) in checks.read_text(home), f"The home page does not name {where}."
-    answers = [_read_order(visitor.press(url, address=household.address))]
+    answers = [_read_order(visitor.post(url, {"address": household.address}))]
     with checks.without_caches():
-        answers.append(_read_order(visitor.press(url, address=household.address)))
+        answers.append(_read_order(visitor.post(url, {"address": household.address})))
     assert answers[0] == answers[1], f"The answer for {where} is not the same without caches."
     allowed = [expected] if expected else ["none", "return"]
     assert answers[0] in allowed, f"{where} is told “{answers[0]}”, not {allowed}."
@@ -44,7 +44,7 @@ def check_figures_agree(night: Night, crisis: Situation) -> None:
     overview, handover = (
         checks.read_text(secretary.get(reverse(f"crisis:{name}", args=[crisis.pk]))) for name in ("board", "handover")
     )
-    report = {each.key: each.value for each in figures.build_people_figures(crisis.room, None)}
+    report = {each.name: each.value for each in figures.build_people_figures(crisis.room, None)}
     people = {
         "handover": _find_count(r"(\d+) personnes? à suivre", handover),
         "report": report.get("people.unaccounted") or 0,

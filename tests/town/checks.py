@@ -37,10 +37,10 @@ def check_calls_reach_their_commune(town: Town, calls: list[Call]) -> None:
         assert was_declined or any(call.word in page.text for page in pages), f"{finder} does not find {call.word}."
 
 
-def check_pages_match_their_uncached_version(town: Town) -> None:
+def check_pages_match_their_uncached_version(town: Town, places: list[Territory] | None = None) -> None:
     """Each public page is the same with and without caches."""
     visitor = town.front.open()
-    for url in [f"/t/{place.slug}/{page}" for place in town.places for page in PUBLIC_PAGES]:
+    for url in [f"/t/{place.slug}/{page}" for place in places or town.places for page in PUBLIC_PAGES]:
         cached = visitor.get(url)
         with without_caches():
             fresh = Client().get(url)
