@@ -55,7 +55,7 @@ DECLARED = {
         "standby": "procedure",
         "territories": "address street_tile suggest",
         "crisis": (
-            "alerts_feed alerts_manifest cap declare notice notice_card notice_clusters notices "
+            "alerts_feed alerts_manifest cap check_address declare notice notice_card notice_clusters notices "
             "offline_worker public_alerts push_worker report_signal sign_up"
         ),
         "workshops": "ballots board csv json kit lab lab_join list photo report type_code votes workshop",
@@ -139,6 +139,7 @@ DECLARED = {
             "add_party alert_calls call change_alert confirm_signal deny_signal door_streets field_staff"
             " import_entries import_messages offers party_correct party_same party_split party_team pass_on round"
             " shelter_settings team_sheet write_alert write_report"
+            " change_order end_order give_order"
         ),
     },
     Access.EXPORT: {

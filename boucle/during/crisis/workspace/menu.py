@@ -103,7 +103,7 @@ SECTIONS = (
             Page(_("Teams"), "crisis:field_staff", (f"{CRISIS}.people.views.teams.team_",)),
         ),
     ),
-    Section(_("Map"), "map", (Page(_("Map"), "crisis:map", (f"{CRISIS}.zones",)),)),
+    Section(_("Map"), "map", (Page(_("Map"), "crisis:map", (f"{CRISIS}.zones", f"{CRISIS}.alerts.orders")),)),
     Section(
         pgettext_lazy("workspace", "People"),
         "users",
