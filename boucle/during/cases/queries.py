@@ -114,7 +114,7 @@ def select_unaccounted(situation: Situation) -> QuerySet[Case]:
     return select_cases(situation).filter(IN_EMERGENCY | Q(IS_NOT_OUT, instruction__in=MUST_BE_FOUND))
 
 
-def select_open(situation: Situation) -> QuerySet[Case]:
+def select_open(situation: Situation) -> QuerySet[Any]:
     """Select everybody whom the figures count as not accounted for. Those only to be told of the return are not."""
     is_to_notify = Q(instruction=Instruction.RETURN, status=CaseStatus.TO_WARN, source=StatusSource.ORDER)
     return select_cases(situation).filter(IS_OPEN).exclude(is_to_notify)

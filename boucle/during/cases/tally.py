@@ -65,8 +65,9 @@ class Tally:
 def count_cases(situation: Situation) -> Tally:
     tally, cases = Tally(), select_cases(situation).filter(IS_NAMED).order_by()
     # Addresses are many, but never expire or merge, so the index alone counts them.
-    doors = Case.objects.filter(IS_ADDRESS, ~IS_RELEASED).order_by()
-    doors = doors.values_list("status", "instruction", "is_displaced")
+    doors = (
+        Case.objects.filter(IS_ADDRESS, ~IS_RELEASED).order_by().values_list("status", "instruction", "is_displaced")
+    )
     shared = doors.filter(listings__situation=situation).exclude(situation=situation)
     held = doors.filter(situation=situation)
     for status, instruction, is_displaced, count in held.annotate(count=Count("*")).union(

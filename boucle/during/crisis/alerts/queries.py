@@ -222,6 +222,13 @@ def has_area_of(alert: PublicAlert, zone: Zone) -> bool:
     return {fold(name) for name in alert.streets} == {fold(shapes.extract_street_name(name)) for name in zone.streets}
 
 
+def is_widening(alert: PublicAlert) -> bool:
+    before = alert.follows
+    if before is None or alert.zone is None:
+        return False
+    return (alert.streets, alert.polygon, alert.circle) != (before.streets, before.polygon, before.circle)
+
+
 def find_order(alert: PublicAlert) -> Zone | None:
     """Return the order in force that an alert announces. An earlier release's alert is matched by its area."""
     orders = alert.room.zones.filter(ended_at=None)

@@ -12,7 +12,7 @@ from boucle.before.plans.models import Section
 from boucle.before.town.enums import Ownership
 from boucle.before.town.models import Means
 from boucle.during.crisis.alerts import evacuations
-from boucle.during.crisis.alerts.orders.proposals import is_widening
+from boucle.during.crisis.alerts.queries import is_widening
 from boucle.during.crisis.enums import CapMessageType, OrderKind, ZoneKind
 from boucle.during.crisis.models import MunicipalOrder, Room, Zone
 from boucle.during.crisis.shelters import queries as shelters_queries

@@ -122,6 +122,16 @@ def split_order(*, zone: Zone, kept: ZoneDraft, released: ZoneDraft) -> Zone:
     return part
 
 
+@transaction.atomic
+def restore_order(*, zone: Zone) -> None:
+    """Put back in force an order that one side of an outage ended while the other renewed or widened it."""
+    if zone.ended_at is not None:
+        zone.ended_at = None
+        zone.save(update_fields=["ended_at"])
+        _list_cases(zone)
+        invalidate_pages(zone.room.situation)
+
+
 def _set_area(zone: Zone, draft: ZoneDraft) -> None:
     changed, names = build_zone(zone.room, draft), ["title", "streets", "geometry"]
     for name in names:

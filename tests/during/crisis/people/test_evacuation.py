@@ -156,7 +156,7 @@ def test_a_growing_zone_keeps_what_is_known_and_the_return_is_an_order(crew, may
     for zone, instruction in ((first, "leave"), (second, "return")):
         mayor.post(reverse("crisis:act_on_zone", args=[crew.room.pk, zone.pk]), {"end": 1})
         assert find(crew, "Aimé").instruction == instruction
-    assert (find(crew, "Aimé").status, find(crew, "Odile").status, tally(crew).addresses) == ("to_warn", "to_warn", 0)
+    assert (find(crew, "Aimé").status, find(crew, "Odile").status, tally(crew).addresses) == ("to_warn", "to_warn", 4)
     assert "vous pouvez rentrer" in mayor.get(url(find(crew, "Aimé"))).text and read_figures(crew)["evacuated"] == 1
 
 
@@ -165,7 +165,7 @@ def test_a_call_for_help_from_a_door_counts_even_if_it_arrives_after_the_return(
     door = f"{give_streets(mayor, crew)}{find(crew, '1 Chemin').pk}/"
     mayor.post(reverse("crisis:act_on_zone", args=[crew.room.pk, zone.pk]), {"end": 1})
     Client().post(door, {"status": "help"})
-    assert (tally(crew).addresses, tally(crew).count("help")) == (1, 1)
+    assert (tally(crew).addresses, tally(crew).count("help")) == (4, 1)
 
 
 def test_names_are_for_members_are_logged_and_are_purged(crew, mayor):

@@ -78,7 +78,7 @@ def test_news_reaches_both_crises_and_nobody_goes_home_into_the_other_ones_zone(
     say(mayor, find(storm, "Félix"), "arrived", place="chez son fils")
     assert (find(crew, "Félix").status, find(crew, "Félix").place) == ("arrived", "chez son fils")
     zones_actions.end_zone(zone=first, user=crew.mayor)
-    assert [find(crew, name).instruction for name in ("Félix", "Camping")] == ["leave", "return"]
+    assert [find(crew, name).instruction for name in ("Félix", "Camping")] == ["leave", "check"]
     assert "encore valable" in mayor.get(reverse("crisis:notice", args=[first.notice.contribution.reference])).text
     zones_actions.end_zone(zone=second, user=crew.mayor)
     assert find(crew, "Félix").instruction == "return"
@@ -101,7 +101,7 @@ def test_the_return_lists_who_is_not_home_yet_until_the_crisis_closes(crew, mayo
     assert "Aucune alerte" in mayor.get(reverse("crisis:people", args=[crew.room.pk])).text
     zones_actions.end_zone(zone=zone, user=crew.mayor)
     page = read_main(mayor.get(reverse("crisis:people", args=[crew.room.pk]), {"show": "return"}))
-    assert len(page.get("region", "Personnes à suivre").all("listitem")) == 5 and "Morvan" in page.text
+    assert len(page.get("region", "Personnes à suivre").all("listitem")) == 2 and "Morvan" in page.text
     assert (tally(crew).to_tell, tally(crew).open_people) == (1, 303) and "chez sa fille" in page.text
     say(mayor, find(crew, "Morvan"), "well")
     assert (find(crew, "Morvan").status, Shelter.objects.get().occupancy) == ("well", 0)

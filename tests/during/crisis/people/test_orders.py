@@ -7,6 +7,7 @@ from django.urls import reverse
 
 from boucle.before.town.enums import Content
 from boucle.during.cases import queries
+from boucle.during.crisis.alerts.actions import outdated
 from boucle.during.crisis.closure.actions import situation as closing
 from boucle.during.crisis.models import MunicipalOrder, PublicAlert, Shelter, Zone
 from boucle.during.crisis.orders import queries as municipal
@@ -171,9 +172,9 @@ def test_the_return_keeps_four_campers_and_the_unvisited_doors(crew, mayor):
 
     order_return(mayor, zone)
     say(mayor, find(crew, "Camping"), "well")
-    orders.start_round(room=crew.room, user=crew.mayor, is_for_all=True)
     after = load_unaccounted(crew.room.situation, limit=9)
     assert (after.people, after.doors) == (6, 3)
+    orders.start_round(room=crew.room, user=crew.mayor, is_for_all=True)
     assert Row(find(crew, "Camping")).label == "Non retrouvés\xa0: 4"
     assert queries.search(crew.room.situation, "3 chemin de la Court").filter(kind="address").exists()
     situation = crew.room.situation
@@ -181,7 +182,7 @@ def test_the_return_keeps_four_campers_and_the_unvisited_doors(crew, mayor):
         reverse("crisis:handover", args=[crew.room.pk]),
         reverse("moderation:situation_close", args=[situation.territory.slug, situation.slug]),
     ):
-        first = read_main(mayor.get(page)).all("region")[0]
+        first = next(each for each in read_main(mayor.get(page)).all("region") if each.name != "Étapes")
         assert "Camping des Pins" in first.text and "3 portes à vérifier" in first.text
 
 
@@ -226,3 +227,13 @@ def test_open_data_lists_an_evacuation_while_it_is_in_force(crew, mayor):
     assert (row.values["kind"], row.values["text"], closures.summarize(place).count) == ("evacuated", COURT, 1)
     order_return(mayor, zone)
     assert not list(closures.iter_rows(place, Selection()))
+
+
+def test_an_order_that_one_side_of_an_outage_ended_and_the_other_renewed_holds(crew, mayor):
+    zone = give_order(mayor, crew.room, streets=COURT)
+    renewal = draft_order(mayor, crew.room, zone=zone)
+    order_return(mayor, zone)
+    PublicAlert.objects.filter(pk=renewal.pk).update(sent_at=clock.now(), approved_by=crew.press, proposal=None)
+    outdated.review_diverging_versions(crew.room)
+    assert (Zone.objects.get().ended_at, find(crew, "Aimé").instruction) == (None, "leave")
+    assert order_return(mayor, zone).follows == renewal

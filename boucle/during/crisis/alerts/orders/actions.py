@@ -4,6 +4,7 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import presets
 from boucle.before.town.models import Refuge
+from boucle.during.crisis.alerts import queries
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.orders import proposals
 from boucle.during.crisis.alerts.orders.proposals import Proposal
@@ -25,7 +26,7 @@ def apply_proposal(*, alert: PublicAlert, proposal: Proposal, user: User, role: 
     if zone is None:
         draft = proposals.build_zone_draft(alert, proposal.kind)
         zone = zones_actions.create_zone(room=alert.room, user=user, draft=draft, is_public=False, role=role)
-    elif proposals.is_widening(alert):
+    elif queries.is_widening(alert):
         zones_actions.widen_order(zone=zone, user=user, draft=proposals.build_zone_draft(alert, zone.kind), role=role)
     zone.hazard = phrases.find_event_code(alert.event)
     zone.shelter = _open_shelter(alert, proposal, user)

@@ -121,7 +121,7 @@ class OrderForm(AlertForm):
             self.add_error("to", _("Enter the area to alert."))
         elif not shapes.add_margin(added).covers(former):
             whole = shapely.unary_union([former, added])
-            data.update(polygon=shapes.format_alert_polygon(whole), circle=None, point="", hazard_zone=None)
+            data |= {"polygon": shapes.format_alert_polygon(whole), "circle": None, "point": "", "hazard_zone": None}
             data["covered_communes"] = maps_queries.list_communes_in_polygon(self.place, whole)
 
     def load_shape(self, data: dict[str, Any]) -> shapes.Shape | None:

@@ -74,13 +74,6 @@ def build_street_draft(room: Room, kind: str, streets: list[str], hazard: str) -
     return ZoneDraft(ids.uuid7(), ZoneKind(kind), ", ".join(streets), streets, shape, hazard=hazard)
 
 
-def is_widening(alert: PublicAlert) -> bool:
-    before = alert.follows
-    if before is None or alert.zone is None:
-        return False
-    return (alert.streets, alert.polygon, alert.circle) != (before.streets, before.polygon, before.circle)
-
-
 def _add_commune(street: str, alert: PublicAlert) -> str:
     """In a group of communes, several may have a street of that name."""
     communes = [] if alert.room.situation.territory.level == Level.COMMUNE else list(alert.communes.all())

@@ -51,7 +51,10 @@ def change_order(request: HttpRequest, number: int, zone_id: int) -> HttpRespons
     zone = _get_order_or_404(ctx, zone_id)
     if zone.ended_at is not None:
         return redirect("crisis:zone", number, zone.pk)
-    follows = queries.find_order_alert(zone)
+    return show_change_form(request, ctx, zone, queries.find_order_alert(zone))
+
+
+def show_change_form(request: HttpRequest, ctx: RoomContext, zone: Zone, follows: PublicAlert | None) -> HttpResponse:
     if follows is None:
         initial = (
             initial_data.build_blank_initial(ctx.room) | follow_up.build_alert_initial(Impact(zone)) | {"ready": []}

@@ -57,8 +57,11 @@ def create_alert(request: HttpRequest, number: int) -> HttpResponseBase:
     ctx = get_room_context(request, number)
     follows = _get_followed_alert(request, ctx)
     is_end = "end" in request.GET
-    if follows is not None and request.method != "POST" and (order := queries.find_order(follows)):
-        return redirect("crisis:end_order" if is_end else "crisis:change_order", number, order.pk)
+    order = queries.find_order(follows) if follows else None
+    if order is not None and not is_end:
+        return orders_views.show_change_form(request, ctx, order, follows)
+    if order is not None and request.method != "POST":
+        return redirect("crisis:end_order", number, order.pk)
     return _form_page(
         request,
         ctx,
