@@ -1,9 +1,18 @@
 """Door teams, the roles of field members and those of tasks sent from a signal become one team per name and crisis."""
 
+import secrets
+import unicodedata
+
 from django.db import migrations
 
-from boucle.foundation.core.ids import generate_secret
-from boucle.foundation.core.text import fold
+
+def fold(value):
+    letters = unicodedata.normalize("NFKD", value.lower().replace("œ", "oe").replace("æ", "ae").replace("ß", "ss"))
+    return "".join(char for char in letters if not unicodedata.combining(char))
+
+
+def generate_secret():
+    return secrets.token_urlsafe(32)
 
 
 def gather_teams(apps, schema_editor):

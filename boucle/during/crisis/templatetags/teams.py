@@ -42,7 +42,7 @@ def check_sending(context: template.Context, item: Case | Signal | Need, suffix:
         return _check_case(user, context["situation"], item.pk, suffix)
     if item.case is None:
         return _explain_unlisted(item)
-    read = urlencode({"request": item.contribution.reference, "seen": len(item.danger_text)})
+    read = urlencode({"request": item.contribution.reference, "seen": str(len(item.danger_text))})
     return _check_case(user, item.case.situation, item.case.root_id, f"?{read}")
 
 
