@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from django.core.exceptions import PermissionDenied
 from django.test import Client
 from django.urls import reverse
 
@@ -15,7 +16,6 @@ from boucle.during.crisis.models import Signal
 from boucle.during.crisis.signals.actions import triage
 from boucle.during.crisis.signals.actions.ingest import MessageDraft, ingest_messages
 from boucle.foundation.core import clock
-from boucle.foundation.lifecycle.rules import ForbiddenError
 from boucle.foundation.live import queries as live_queries
 from tests import scenes
 from tests.factories import mutual_aid, rooms
@@ -60,8 +60,8 @@ def test_the_wall_shows_unattended_items_and_the_latest_events(client: Client, c
     assert "action confiée" in part and "non commencée" in part, "a task that nobody took is not a rescue"
     assert 'class="spot-danger"' in part and "<html" not in part
     assert part.count('class="spot-task"') == 1
-    with pytest.raises(ForbiddenError):
-        triage.assign_task(signal=signal, user=crew.phone, title="Y aller", to="Police")
+    with pytest.raises(PermissionDenied):
+        triage.assign_task(signal=signal, user=crew.outsider, title="Y aller", to="Police")
 
 
 def test_the_map_has_every_located_signal_where_it_is_and_the_emergency_on_top(crew: Crew) -> None:

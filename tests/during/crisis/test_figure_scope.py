@@ -102,7 +102,7 @@ def test_names_of_the_registers_are_found_in_a_text(crew):
 def test_the_default_title_of_a_task_has_none_of_the_residents_words(crew):
     signal = rooms.signal(crew.room, "Ma mère est seule, digicode 4521B")
     page = client_for(crew.mayor).get(f"/room/{crew.room.pk}/signals/{signal.pk}/").text
-    field = page.partition('id="t-title"')[2].partition(">")[0]
+    field = page.partition('id="t-title"')[0].rpartition("<")[2]
     assert f"Intervenir sur le signalement {signal.pk} (" in field and "4521B" not in field
 
 
