@@ -4,8 +4,8 @@ from collections.abc import Iterable, Sequence
 
 from django import template
 
-from boucle.during.crisis.alerts import banner, display, public_orders
-from boucle.during.crisis.alerts.engine import responses
+from boucle.during.crisis.alerts import banner, display, initial_data, public_orders
+from boucle.during.crisis.alerts.engine import phrases, responses
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -63,6 +63,11 @@ def yields_to(announcement: banner.Announcement, alerts: Iterable[banner.Announc
 @register.filter
 def street_list(names: Sequence[str]) -> str:
     return public_orders.summarize_names(names, display.MAX_LISTED_STREETS)
+
+
+@register.filter
+def hazard_label(code: str) -> str:
+    return phrases.get_event_label(code, initial_data.get_preset_language())
 
 
 def _was_written_before_return(situation: Situation) -> bool:
