@@ -24,9 +24,9 @@ def check_address(night: Night, household: Household) -> None:
     expected = orders.find_instruction(night, household)
     if expected:
         assert get_street(household) in checks.read_text(home), f"The home page does not name {where}."
-    answers = [_read_order(visitor.press(url, address=household.address))]
+    answers = [_read_order(visitor.post(url, {"address": household.address}))]
     with checks.without_caches():
-        answers.append(_read_order(visitor.press(url, address=household.address)))
+        answers.append(_read_order(visitor.post(url, {"address": household.address})))
     assert answers[0] == answers[1], f"The answer for {where} is not the same without caches."
     allowed = [expected] if expected else ["none", "return"]
     assert answers[0] in allowed, f"{where} is told “{answers[0]}”, not {allowed}."

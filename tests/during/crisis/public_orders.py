@@ -1,5 +1,6 @@
 """Give and end orders, and read the public pages about them."""
 
+from unittest.mock import patch
 from uuid import uuid4
 
 import shapely
@@ -41,10 +42,12 @@ def end(zone):
 
 
 def alert(room, headline, *steps, zone=None, **fields):
+    """Without a `zone`, it is an alert of an earlier release, which gave no order."""
     content, user = draft(headline=headline, **fields), room.situation.activated_by
     content.texts[0]["steps"] = list(steps)
-    written = publication.create_alert(room=room, user=user, draft=content)
-    sent = publication.approve_alert(alert=written, user=user, override_reason="Seul")
+    with patch.object(publication, "_prepare_order", return_value=None):
+        written = publication.create_alert(room=room, user=user, draft=content)
+        sent = publication.approve_alert(alert=written, user=user, override_reason="Seul")
     PublicAlert.objects.filter(pk=sent.pk).update(zone=zone)
     invalidate_pages(room.situation)
     return sent

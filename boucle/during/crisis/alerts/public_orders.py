@@ -13,6 +13,7 @@ from boucle.during.crisis.alerts import areas, display, named_shelters, queries
 from boucle.during.crisis.alerts.changes import Change, list_changes
 from boucle.during.crisis.alerts.engine import phrases, responses
 from boucle.during.crisis.enums import ORDER_KINDS, CapMessageType
+from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import PublicAlert, Shelter, Zone
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import clock, formatting
@@ -133,7 +134,7 @@ class LocalizedOrder:
             return self._standalone.scope
         area = self.orders[0].area
         names = [self.zone.where] if area.is_drawn else area.streets
-        if all(name.lower() in self.first.headline.lower() for name in names):
+        if all(shapes.extract_street_name(name).lower() in self.first.headline.lower() for name in names):
             return ""
         return _("Only for: %(area)s") % {"area": summarize_names(names, MAX_HEADER_STREETS)}
 

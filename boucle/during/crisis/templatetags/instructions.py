@@ -61,13 +61,13 @@ def yields_to(announcement: banner.Announcement, alerts: Iterable[banner.Announc
 
 
 @register.filter
-def street_list(names: Sequence[str]) -> str:
-    return public_orders.summarize_names(names, display.MAX_LISTED_STREETS)
+def hazard_label(code: str) -> str:
+    return phrases.get_event_label(code, initial_data.get_preset_language())
 
 
 @register.filter
-def hazard_label(code: str) -> str:
-    return phrases.get_event_label(code, initial_data.get_preset_language())
+def street_list(names: Sequence[str]) -> str:
+    return public_orders.summarize_names(names, display.MAX_LISTED_STREETS)
 
 
 def _was_written_before_return(situation: Situation) -> bool:
