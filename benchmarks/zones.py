@@ -65,7 +65,7 @@ def measure_address_check(room: Any, houses: list[House]) -> None:
         actions.ZoneDraft(uuid.uuid4(), ZoneKind.CONFINED, "Bench", shape=drawing, is_drawn=True),
     ):
         actions.create_zone(room=room, user=user, draft=draft, is_public=False)
-    client, url, times = Client(), f"/t/{place.slug}/alerts/address/", []
+    client, url, times = Client(), "/t/villeurbanne/alerts/address/", []
     for index, (number, name, _lat, _lon) in enumerate(random.Random(ground.SEED).sample(houses, CHECKS)):
         address = {0: "chez moi", 1: f"{number} {name}e"}.get(index % 10, f"{number} {name}")
         started = time.process_time()
@@ -73,6 +73,7 @@ def measure_address_check(room: Any, houses: list[House]) -> None:
             raise SystemExit("The address check failed.")
         times.append((time.process_time() - started) * 1000)
     figures.report("address check, CPU, mean", statistics.mean(times[1:]), "ms", at_most=MAX_CHECK_MS)
+    figures.report("address check, CPU, median", statistics.median(times), "ms", at_most=MAX_CHECK_MS)
     figures.report("address check, CPU, first after an order", times[0], "ms")
 
 

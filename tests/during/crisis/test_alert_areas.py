@@ -134,7 +134,8 @@ def test_an_evacuated_zone_without_an_alert_stays_on_the_first_screen_and_can_be
     publish(crew, **FIRE)
     assert "quai Bas" in read_first_screen(crew)
     assert publish(crew, **FIRE, without=f"zone-{zone.pk}").exclusions[0]["streets"] == ["quai Bas"]
-    assert read_first_screen(crew).count("quai Bas") == 1
+    order, _headline, alert = read_first_screen(crew).partition("Mairie")
+    assert "Quittez la zone" in order and (order.count("quai Bas"), alert.count("quai Bas")) == (1, 1)
 
 
 def test_the_choice_of_recipients_decides_which_area_fields_count(crew):
