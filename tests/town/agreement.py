@@ -44,7 +44,7 @@ def check_figures_agree(night: Night, crisis: Situation) -> None:
     overview, handover = (
         checks.read_text(secretary.get(reverse(f"crisis:{name}", args=[crisis.pk]))) for name in ("board", "handover")
     )
-    report = {each.key: each.value for each in figures.build_people_figures(crisis.room, None)}
+    report = {each.name: each.value for each in figures.build_people_figures(crisis.room, None)}
     people = {
         "handover": _find_count(r"(\d+) personnes? à suivre", handover),
         "report": report.get("people.unaccounted") or 0,
