@@ -111,7 +111,7 @@ class LocalizedAlert:
 
     @property
     def room_id(self) -> int:
-        return self.alert.room_id
+        return int(self.alert.room_id)
 
     @property
     def given_at(self) -> datetime:

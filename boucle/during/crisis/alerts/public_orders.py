@@ -72,7 +72,7 @@ class LocalizedOrder:
 
     @property
     def room_id(self) -> int:
-        return self.alert.room_id if self.alert else self.zone.room_id
+        return int((self.alert or self.zone).room_id)
 
     @property
     def given_at(self) -> datetime:
