@@ -201,7 +201,7 @@ def test_the_group_s_pages_name_the_village_of_each_order_zone_and_shelter(town)
     staff.open_shelter(town, salinelles, "Salle des Oliviers")
     staff.send_alert(town, lecques, event="flood", ready=["leave"], to="streets", streets="rue du Pont")
     home = read_home(town, town.group.slug)
-    assert re.search(r"Alerte · Lecques.*rue du Pont \(Salinelles\).*Salle des Oliviers.*Salinelles", home)
+    assert re.search("· Salinelles · .*rue du Pont.*· Lecques · .*rue du Pont.*Salle des Oliviers.*Salinelles", home)
     for path in ("alerts/", "alerts.atom", "list/"):
         assert re.search(r"rue du Pont(\s|<[^>]*>)*\(Lecques\)", read(town, f"/t/{town.group.slug}/{path}")), path
 
