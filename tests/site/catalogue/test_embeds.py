@@ -32,10 +32,10 @@ def test_the_banner_is_not_reassuring_in_a_crisis_without_an_alert(flood, client
 
 def test_an_exercise_is_never_embedded(flood, client):
     crew = rooms.crew(is_exercise=True)
-    send(crew)
+    alert = send(crew)
     exercise, url = crew.room.situation, f"/t/{flood.town.slug}/embed"
     assert client.get(f"{url}/list/", {"situation": exercise.slug}).status_code == 404
-    assert "alerts-now" not in client.get(f"{url}/alerts/").content.decode()
+    assert alert.headline not in client.get(f"{url}/alerts/").text
 
 
 @pytest.mark.look
