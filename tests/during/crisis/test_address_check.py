@@ -1,7 +1,6 @@
 """A resident asks whether an address is concerned."""
 
 import logging
-from unittest.mock import patch
 
 import pytest
 from django.db import connection
@@ -23,7 +22,7 @@ from tests import scenes
 from tests.during.crisis.people import town
 from tests.during.crisis.public_orders import LEAVE, alert, ask, end, give, post, read, start_crisis
 from tests.factories import addresses, rooms, territories
-from tests.town import world
+from tests.town import checks, world
 
 COURT, GRIMAUD = "chemin de la Court", "route de Grimaud"
 AROUND_NUMBER_1 = (4.9095, 45.7290, 4.9105, 45.7296)  # with its margin, it holds the first house of the street
@@ -187,7 +186,7 @@ def test_a_group_s_order_holds_one_commune_s_street_and_not_its_namesake(group):
         (group, "2 rue du Lavoir, Salinelles"): "none",
     }
     assert {each: ask(*each) for each in questions} == questions
-    with patch.object(revision_cache, "_store", lambda key, entry: entry), patch.object(revision_cache, "entries", {}):
+    with checks.without_caches():
         assert {each: ask(*each) for each in questions} == questions
     assert [LEAVE in Client().get(f"/t/{each.slug}/").text for each in (group, lecques, salinelles)] == [1, 1, 0]
     assert 'action="/t/lecques/evacuation/"' in post(salinelles, "1 rue du Pont, Lecques").text

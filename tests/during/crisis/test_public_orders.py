@@ -6,6 +6,7 @@ import random
 import re
 from datetime import timedelta
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 import shapely
@@ -100,7 +101,8 @@ def test_an_order_outlives_its_crisis(room):
 def test_lifting_an_alert_is_no_all_clear_while_its_order_holds(room):
     give(room, COURT)
     sent = alert(room, "Évacuation du bas", f"{LEAVE}.", streets=[COURT])
-    publication.cancel_alert(alert=sent, user=room.situation.activated_by, reason="Erreur")
+    with patch.object(publication, "_prepare_order", return_value=None):  # as an earlier release did
+        publication.cancel_alert(alert=sent, user=room.situation.activated_by, reason="Erreur")
     assert all(LEAVE in page and "Fin de l’alerte" not in page for page in read_pages())
 
 
@@ -119,6 +121,12 @@ def test_an_alert_that_is_wider_than_the_ended_order_stays_and_says_what_has_end
     alert(room, "Évacuation du bas", f"{LEAVE}.", streets=[COURT, GRIMAUD])
     end(zone)
     assert LEAVE in read_pages()[0] and f"{HOME} : {COURT}" in read_pages()[0]
+
+
+def test_nobody_is_told_to_go_home_while_the_whole_commune_must_leave(room):
+    end(give(room, COURT))
+    alert(room, "Rupture de barrage", f"{LEAVE}.")
+    assert not any(HOME in page for page in read_pages())
 
 
 def test_instructions_that_staff_review_under_an_order_never_contradict_it(room):

@@ -11,14 +11,13 @@ from functools import cached_property, partial
 from typing import NamedTuple
 
 import shapely
-from shapely import affinity
 
 from boucle.during.crisis.maps import address_base, streets
 from boucle.during.crisis.maps import queries as maps_queries
 from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.models import PublicAlert, Zone
 from boucle.during.crisis.zones.impact import DOUBT_METRES
-from boucle.foundation.core import text, tiles
+from boucle.foundation.core import text
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import coverage, geocoder
 from boucle.foundation.territories.enums import Level
@@ -197,9 +196,7 @@ def build_zone_area(zone: Zone) -> Area:
 def build_alert_area(alert: PublicAlert) -> Area:
     shape = areas.parse_polygon(alert.polygon) if alert.polygon else None
     if circle := areas.parse_circle(alert.circle):
-        box = tiles.box_around(circle.lat, circle.lon, circle.kilometres * 1000)
-        disc = shapely.Point(circle.lon, circle.lat).buffer(0.5)
-        shape = affinity.scale(disc, box.east - box.west, box.north - box.south)
+        shape = areas.draw_circle(circle)
     territory = alert.room.situation.territory
     return Area(territory, tuple(alert.streets), shape, shape is not None, tuple(alert.communes.all()))
 

@@ -54,6 +54,8 @@ def list_orders(territory: Territory) -> list[public_orders.Order]:
 def list_returns(territory: Territory) -> list[AllClear]:
     """Return the recent ends of orders, without the streets that another order still holds."""
     returns = public_orders.list_returns(territory, list_orders(territory))
+    if returns and any(map(_empties_commune, list_banner_alerts(territory))):
+        return []
     latest = {each.text: each.at for each in reversed(returns) if each.names}
     return [AllClear(text, at) for text, at in reversed(latest.items())][:MAX_RETURNS]
 
@@ -101,6 +103,13 @@ def list_all_clears(territory: Territory) -> list[AllClear]:
     since = clock.now() - ALL_CLEAR_PERIOD
     latest = {each.text: each for each in sorted(found, key=lambda each: each.at) if each.at > since}
     return [*list_returns(territory), *sorted(latest.values(), key=lambda each: each.at, reverse=True)]
+
+
+def _empties_commune(announcement: Announcement) -> bool:
+    """An alert that tells whole communes to leave has no zone."""
+    if not isinstance(announcement, display.LocalizedAlert):
+        return False
+    return announcement.is_evacuation and not announcement.is_partial
 
 
 def _is_under_order(cancel: PublicAlert, territory: Territory) -> bool:
