@@ -124,7 +124,6 @@ def split_order(*, zone: Zone, kept: ZoneDraft, released: ZoneDraft) -> Zone:
 
 @transaction.atomic
 def restore_order(*, zone: Zone) -> None:
-    """Put back in force an order that one side of an outage ended while the other renewed or widened it."""
     if zone.ended_at is not None:
         zone.ended_at = None
         zone.save(update_fields=["ended_at"])

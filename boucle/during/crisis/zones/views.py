@@ -20,7 +20,6 @@ from boucle.during.crisis.zones import queries as zones_queries
 from boucle.during.crisis.zones.forms import OutageForm, TaskRoleForm, ZoneForm
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.calls.views import CampaignForm
-from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import tiles
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.tasks.models import Task
@@ -117,7 +116,6 @@ def _build_impact_context(ctx: RoomContext, impact: Impact) -> dict[str, Any]:
         "horizon": cascade.HORIZON_HOURS,
         "drafts": [draft for draft in drafts if draft.form_key not in existing_keys],
         "roles": team_queries.list_roles(ctx.room),
-        "can_assign": accounts_rules.can_coordinate(ctx.user, impact.territory.pk),
         "can_be_published": actions.can_be_published(impact.zone),
         "map": places.build_zone_map(impact.zone),
     }

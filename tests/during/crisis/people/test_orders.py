@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from boucle.before.town.enums import Content
 from boucle.during.cases import queries
-from boucle.during.crisis.alerts.actions import outdated
+from boucle.during.crisis.alerts.orders.actions import restore_announced_orders
 from boucle.during.crisis.closure.actions import situation as closing
 from boucle.during.crisis.models import MunicipalOrder, PublicAlert, Shelter, Zone
 from boucle.during.crisis.orders import queries as municipal
@@ -234,6 +234,6 @@ def test_an_order_that_one_side_of_an_outage_ended_and_the_other_renewed_holds(c
     renewal = draft_order(mayor, crew.room, zone=zone)
     order_return(mayor, zone)
     PublicAlert.objects.filter(pk=renewal.pk).update(sent_at=clock.now(), approved_by=crew.press, proposal=None)
-    outdated.review_diverging_versions(crew.room)
+    restore_announced_orders(room=crew.room)
     assert (Zone.objects.get().ended_at, find(crew, "Aimé").instruction) == (None, "leave")
     assert order_return(mayor, zone).follows == renewal

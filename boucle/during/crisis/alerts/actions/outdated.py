@@ -13,7 +13,6 @@ from boucle.during.crisis.enums import EntryKind, Priority
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import LogEntry, PublicAlert, Room, Shelter, Zone
 from boucle.during.crisis.queries import is_exercise
-from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_language
 
@@ -58,8 +57,6 @@ def review_diverging_versions(room: Room) -> None:
     versions = Counter(map(queries.find_first_version, latest))
     for alert in filter(queries.is_in_force, latest):
         if versions[queries.find_first_version(alert)] > 1:
-            if alert.zone is not None:
-                zones_actions.restore_order(zone=alert.zone)
             question = _(
                 "The alert “%(headline)s” was updated or lifted both on the site and on the standby laptop. This "
                 "version is still in force, and residents may have received the other: update it or lift it."

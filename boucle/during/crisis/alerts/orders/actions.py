@@ -9,7 +9,7 @@ from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.orders import proposals
 from boucle.during.crisis.alerts.orders.proposals import Proposal
 from boucle.during.crisis.enums import CapMessageType
-from boucle.during.crisis.models import PublicAlert, Shelter, Zone
+from boucle.during.crisis.models import PublicAlert, Room, Shelter, Zone
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.zones import actions as zones_actions
@@ -32,6 +32,13 @@ def apply_proposal(*, alert: PublicAlert, proposal: Proposal, user: User, role: 
     zone.shelter = _open_shelter(alert, proposal, user)
     zone.save(update_fields=["hazard", "shelter"])
     _link(alert, zone)
+
+
+def restore_announced_orders(*, room: Room) -> None:
+    """Put back in force the orders that one side of an outage ended, while the other renewed or widened them."""
+    for alert in filter(queries.is_in_force, queries.list_room_alerts(room)):
+        if alert.zone is not None:
+            zones_actions.restore_order(zone=alert.zone)
 
 
 def _end_order(alert: PublicAlert, proposal: Proposal, user: User, role: str) -> None:
