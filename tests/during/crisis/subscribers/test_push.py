@@ -13,6 +13,7 @@ from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from django.db.backends.signals import connection_created
 
+from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertPush, AlertSubscriber, PublicAlert
 from boucle.during.crisis.subscribers import web_push
@@ -20,7 +21,7 @@ from boucle.during.crisis.subscribers.actions import push
 from boucle.foundation.core import clock, http_client
 from tests import scenes
 from tests.during.crisis.subscribers.helpers import subscribe, work
-from tests.during.crisis.test_alerts import LOUD, send
+from tests.during.crisis.test_alerts import LOUD, draft, send
 from tests.factories import rooms
 
 BROWSER_KEY, AUTH = ec.derive_private_key(27, ec.SECP256R1()), b"sixteen bytes ok"
@@ -77,6 +78,13 @@ def test_an_alert_arrives_encrypted_and_signed(reachable):
     push.send_due_pushes()
     [payload] = reachable.received
     assert (payload["title"], payload["body"], AlertPush.objects.get().status) == (f"Bron: {LOUD}", "Montez.", "sent")
+
+
+def test_the_queued_push_of_a_replaced_alert_is_not_sent(crew, reachable):
+    update = publication.create_alert(room=crew.room, user=crew.press, draft=draft(), follows=PublicAlert.objects.get())
+    publication.approve_alert(alert=update, user=crew.mayor)
+    push.send_due_pushes()
+    assert (reachable.received, AlertPush.objects.get().status) == ([], "failed")
 
 
 def test_the_sending_threads_open_no_database_connection(reachable):

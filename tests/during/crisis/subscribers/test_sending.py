@@ -22,6 +22,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.actions import deliver
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.sms import jobs as sms_jobs
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Receipt
 from boucle.foundation.sms.models import OptOut, OutgoingSms
@@ -197,6 +198,15 @@ def test_an_expired_alert_is_not_emailed_late(crew):
     with clock.freeze(alert.expires_at):  # the email thread may run before the task that stops expired alerts
         assert not deliver.deliver_email(email=queries.select_emails(alert.pk).get(), backend=mail.get_connection())
     assert queries.load_delivery(alert).email == {"queued": 0, "sent": 0, "failed": 1}
+
+
+def test_an_expired_alert_is_not_texted_late(crew, gateway):
+    subscribe(crew, "+33639980001", AlertChannel.SMS)
+    alert = send(crew)
+    dispatch.queue_next_chunks()
+    with clock.freeze(alert.expires_at + timedelta(seconds=1)):  # before the task that stops expired alerts
+        sms_jobs.send_all_due()
+    assert gateway.sent == [] and OutgoingSms.objects.exists()
 
 
 def test_queued_messages_stop_sending_people_to_a_shelter_that_has_closed(crew, gateway):
