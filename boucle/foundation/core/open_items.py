@@ -33,6 +33,7 @@ class OpenItem:
     due_at: datetime | None = None
     is_urgent: bool = False
     is_danger: bool | None = None  # whether a person may be in danger, which wakes staff; None: if it is urgent
+    is_guessed: bool = False  # only the danger detector says so, and a declared danger comes first
     author_id: int | None = None  # the member who raised it, and so needs no notification
     summary: str = ""  # Replaces the crisis name and item kind in an urgent SMS. It must hold no personal data.
     owner: str = ""  # empty: unassigned

@@ -7,10 +7,11 @@ from pathlib import Path
 
 from django.conf import settings
 
-from boucle.foundation.danger.engine import builtin, semantic
+from boucle.foundation.danger.engine import builtin, lexicon, semantic
 
 logger = logging.getLogger(__name__)
 BORDERLINE_SCORE = -1.0
+PLAIN_SCORE = 2.0
 
 
 class Grade(Enum):
@@ -22,6 +23,19 @@ class Grade(Enum):
 def may_be_in_danger(text: str) -> bool:
     """Run the built-in detector. It uses no network and takes under a millisecond for a short text."""
     return builtin.score_text(text) > 0
+
+
+def is_plain_danger(text: str) -> bool:
+    """Return whether the words leave little doubt. Such a flag is seldom a false alarm."""
+    return builtin.score_text(text) > PLAIN_SCORE
+
+
+def reports_danger(text: str) -> bool:
+    """Return whether a text is flagged for what it says, not only for its tone, like "pas avant minuit"."""
+    if not may_be_in_danger(text):
+        return False
+    concepts = lexicon.find_concepts(lexicon.normalize(text))
+    return is_plain_danger(text) or "peril" in concepts or "rescue" in concepts
 
 
 def grade_text(text: str) -> Grade:

@@ -365,7 +365,7 @@ def _send_task_assigned(task: Task, by: User | None, step: int) -> None:
         events.task_assigned.send(Task, task=task, step=step)
 
 
-def forward_alarming_note(*, task: Task, note: str) -> bool:
+def forward_alarming_note(*, task: Task, note: str, by: User | None = None) -> bool:
     """Forward a task's note to the crisis room if it suggests danger, and return whether it was forwarded.
 
     A team in the field may report an emergency in a note, because it often has no other form open.
@@ -373,5 +373,5 @@ def forward_alarming_note(*, task: Task, note: str) -> bool:
     note = text.clean(note)
     is_alarming = bool(note) and task.situation is not None and detector.may_be_in_danger(note)
     if is_alarming:
-        events.danger_noted.send(sender=None, task=task, note=note)
+        events.danger_noted.send(sender=None, task=task, note=note, user=by)
     return is_alarming

@@ -8,7 +8,7 @@ task_ended = Signal()
 # Sent with `task` and the `step` number when a user assigns a task to somebody else, inside the transaction.
 task_assigned = Signal()
 
-# Sent with `task` and `note` when a note on a situation's task may mean that a life is in danger.
+# Sent with `task`, `note` and, if a member wrote it, `user`, when a note on a situation's task may report a danger.
 danger_noted = Signal()
 
 # Sent for every step after a task's creation, inside the transaction. The arguments are `task`, `source` (its former

@@ -69,7 +69,7 @@ def task_detail(request: MemberRequest, uid: UUID) -> HttpResponse:
 def update_task(request: MemberRequest, uid: UUID) -> HttpResponseBase:
     """Start, finish, drop, reopen or assign a task, then redirect back."""
     task, command = _get_visible_task_or_404(request, uid), CommandForm.parse(request)
-    _forward_alarming_note(request, task, command)
+    _forward_alarming_note(request, task, command, request.user)
     action, next_url = command["do"], _get_redirect_url(request, task, command["next"])
     if action not in TASK_ACTIONS:
         messages.error(request, _("Unknown command: go back to the task and try again."))
@@ -170,8 +170,8 @@ def _update_as_contact(request: HttpRequest, contact: Contact) -> HttpResponse:
     return redirect(request.path)
 
 
-def _forward_alarming_note(request: HttpRequest, task: Task, command: dict[str, Any]) -> None:
-    if actions.forward_alarming_note(task=task, note=command["evidence"] or command["reason"]):
+def _forward_alarming_note(request: HttpRequest, task: Task, command: dict[str, Any], by: User | None = None) -> None:
+    if actions.forward_alarming_note(task=task, note=command["evidence"] or command["reason"], by=by):
         messages.warning(request, _("If anyone is in danger, call 112 now. Your note is passed to the crisis room."))
 
 

@@ -21,7 +21,9 @@ ADDED_COLUMNS: dict[str, dict[str, Any]] = {
     "watch.StatusUpdate": {"asks_visit": False},
     "watch.Household": {"case_id": None, "replaced_by_id": None},
     "watch.AlertCall": {"case_id": None, "due_since": None},
-    **{label: {"case_id": None} for label in ("watch.Message", "exchange.Need", "exchange.Callee")},
+    "watch.Signal": {"is_guessed": False},
+    "watch.Message": {"case_id": None, "read_at": None},
+    **{label: {"case_id": None} for label in ("exchange.Need", "exchange.Callee")},
 }
 
 

@@ -137,10 +137,10 @@ POLICIES = {
     "watch.Signal": Policy(
         _site_wins("holder_id held_until certainty messages_count source_count")
         | dict.fromkeys(("urgency", "last_at", "is_sorted", "is_borderline"), _greatest)
-        | dict.fromkeys(("first_at", "unread_since", "attention_at"), _least)
+        | dict.fromkeys(("first_at", "unread_since", "attention_at", "is_guessed"), _least)
     ),
     "watch.Message": Policy(
-        {"is_unread": _greatest, "is_urgent": _greatest, "copies_id": keep_site, "case_id": _least},
+        {"is_unread": _greatest, "is_urgent": _greatest, "copies_id": keep_site, "case_id": _least, "read_at": _least},
         is_duplicate_same=True,
     ),
     "watch.Reply": BOOKKEEPING,

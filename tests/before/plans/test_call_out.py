@@ -15,7 +15,7 @@ from boucle.before.town.importing.row_parser import RowParser
 from boucle.before.town.records import on_call
 from boucle.during.crisis.actions import get_or_create_room
 from boucle.during.crisis.handover import actions as handover
-from boucle.during.crisis.models import Signal
+from boucle.during.crisis.models import Message, Signal
 from boucle.foundation import files
 from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -138,6 +138,26 @@ def test_a_longer_reply_is_shown_and_becomes_a_signal(gateway):
     work(gateway)
     reply("Non, je suis coincé dans ma voiture et l'eau monte", HOLDER)
     assert "coincé dans ma voiture" in get_board(activation).text and Signal.objects.get().urgency == 2
+
+
+@pytest.mark.parametrize(
+    ("texts", "signals"),
+    [
+        (["Pas avant minuit, je suis à Bordeaux"], 0),
+        (["Je suis à l'hôpital avec ma fille, pas ce soir", "C'est où le PC ?"], 0),
+        (["Le feu arrive chez moi", "12 rue Haute"], 2),
+        (["aide"], 1),
+        (["Je rentre de vacances. " * 10], 1),
+    ],
+)
+def test_an_answer_in_other_words_stays_on_the_roll_call_unless_it_may_call_for_help(gateway, texts, signals):
+    activation = activate()
+    work(gateway)
+    for text in texts:
+        reply(text, HOLDER)
+    assert list_to_call(activation) == ["Logistique"] and Message.objects.count() == signals
+    [source] = open_items.list_item_sources()
+    assert all(text[:100] in source.build(source.rows[0]).person.title for text in texts)
 
 
 def test_an_unclear_reply_voids_an_earlier_yes_but_thanks_do_not(gateway):

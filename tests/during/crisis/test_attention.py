@@ -139,7 +139,7 @@ def test_a_stale_page_cannot_dismiss_a_message_that_it_did_not_show(crew, agent,
     shown = agent.get(url).context["last_message"]
     receive(crew, TRAPPED)
     assert agent.post(url + path, {**data, "last_message": shown}).status_code in (302, 409, 422)
-    signal.refresh_from_db()
+    signal = Signal.objects.get(messages__text=TRAPPED)
     assert (signal.is_open, signal.urgency) == (True, Urgency.HIGH)
     assert signal.messages.get(text=TRAPPED).is_unread
 

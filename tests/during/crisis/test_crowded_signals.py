@@ -40,7 +40,7 @@ def test_every_message_and_its_contact_can_be_reached(crew, mayor):
     crew.room.messages.update(signal=signal, is_urgent=False)
     Signal.objects.filter(pk=signal.pk).update(messages_count=56)
     first = mayor.get(link("signal", signal)).text
-    assert f"{link('signal', signal)}?page=2" in first and 'name="outcome"' not in first
+    assert f"{link('signal', signal)}?page=2" in first
     second = mayor.get(link("signal", signal), {"page": 2}).text
     assert set(re.findall(r'name="last_message" value="(\d+)"', second)) == {"0"}
     assert "tel:" in (page := mayor.get(html.unescape(re.search(r'href="([^"]*who=1[^"]*)', second)[1])).text)

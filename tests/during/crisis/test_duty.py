@@ -12,6 +12,7 @@ from boucle.during.crisis.handover.actions import take_over_role
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.log.actions.submission import submit_entry
 from boucle.during.crisis.models import Signal
+from boucle.during.crisis.open_items import ringing
 from boucle.during.crisis.open_items.actions import escalation
 from boucle.during.crisis.signals.actions import ingest
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
@@ -112,10 +113,10 @@ def test_a_rush_of_emergencies_is_grouped_and_none_is_left_out(crew, gateway):
         with later(second / 60):
             receive(crew.room, f"{place}{second} {place}", is_urgent=True)
             work()
-    assert len(gateway.sent) == escalation.RUSH_COUNT
+    assert len(gateway.sent) == ringing.RUSH_COUNT
     with later(1.2):
         work()
-    assert len(gateway.sent) == escalation.RUSH_COUNT + 1 and "3 en attente" in gateway.sent[-1][1]
+    assert len(gateway.sent) == ringing.RUSH_COUNT + 1 and "3 en attente" in gateway.sent[-1][1]
 
 
 def test_a_log_entry_that_looks_urgent_asks_its_author_and_rings_nobody(crew):

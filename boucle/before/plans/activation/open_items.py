@@ -3,7 +3,7 @@
 from datetime import timedelta
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q
+from django.db.models import Case, Exists, OuterRef, Q, When
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -34,7 +34,9 @@ def list_item_sources() -> list[ItemSource]:
         ItemSource(
             kind="recipient",
             label=_("Calls to make to the crisis team"),
-            rows=rows.annotate(was_texted=has_sms).select_related("activation__situation", "user", "contact"),
+            rows=rows.annotate(was_texted=has_sms)
+            .select_related("activation__situation", "user", "contact")
+            .order_by(Case(When(reply="", then=1), default=0), "pk"),
             build=_build_recipient_item,
             territory_field="activation__situation__territory",
             situation_field="activation__situation",
@@ -65,6 +67,7 @@ def _build_person(recipient: Recipient) -> Person:
     name = str(recipient.user or "") or (recipient.contact.name if recipient.contact else "")
     who = ", ".join(dict.fromkeys(filter(None, [name, recipient.function]))) or recipient
     title = _("Call %(who)s") % {"who": who}
+    title = " · ".join(filter(None, [title, recipient.reply]))
     return Person(title=title, phone=recipient.phone, record=recipient)
 
 

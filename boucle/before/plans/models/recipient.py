@@ -40,7 +40,7 @@ class Recipient(models.Model):
     took_over_at = models.DateTimeField(null=True, blank=True)
     answer = models.CharField(max_length=11, choices=CallOutAnswer.choices, blank=True)
     arrives_at = models.DateTimeField(null=True, blank=True)
-    reply = models.CharField(max_length=200, blank=True)  # their last SMS, unless it was a plain yes or no
+    reply = models.CharField(max_length=200, blank=True)  # their SMS since the last plain yes or no
 
     class Meta:
         ordering = ["id"]

@@ -30,13 +30,14 @@ class Classification:
     urgency: Urgency
     certainty: float  # 0 to 1: margin over the next best category
     is_borderline: bool = False  # the danger detector nearly flagged it
+    is_guessed: bool = False  # an emergency that nobody declared
 
-    def as_emergency(self) -> "Classification":
+    def as_emergency(self, *, is_guessed: bool = False) -> "Classification":
         """Return a copy with the highest urgency. If the category is "offer" or "noise", change it to "request"."""
         category = (
             MessageCategory.REQUEST if self.reading in (MessageCategory.OFFER, MessageCategory.NOISE) else self.reading
         )
-        return replace(self, reading=category, urgency=Urgency.HIGH)
+        return replace(self, reading=category, urgency=Urgency.HIGH, is_guessed=is_guessed)
 
 
 @dataclass(frozen=True)
@@ -52,10 +53,13 @@ class GeocodedPlace:
 def classify_with_danger(messages: Sequence[str]) -> list[Classification]:
     """Classify texts and run the danger detector on each. Only the detector can assign the highest urgency."""
     pairs = zip(classify_texts(messages), map(detector.grade_text, messages), strict=True)
-    return [
-        result.as_emergency() if grade == Grade.DANGER else replace(result, is_borderline=grade == Grade.BORDERLINE)
-        for result, grade in pairs
-    ]
+    return [_apply_grade(result, grade) for result, grade in pairs]
+
+
+def _apply_grade(result: Classification, grade: Grade) -> Classification:
+    if grade == Grade.DANGER:
+        return result.as_emergency(is_guessed=True)
+    return replace(result, is_borderline=grade == Grade.BORDERLINE)
 
 
 def classify_texts(messages: Sequence[str]) -> list[Classification]:

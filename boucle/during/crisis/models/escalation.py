@@ -17,6 +17,7 @@ class Escalation(models.Model):
     territory = models.ForeignKey(Territory, models.CASCADE, related_name="+")
     unattended_since = models.DateTimeField()
     is_urgent = models.BooleanField()  # `OpenItem.wakes`
+    is_guessed = models.BooleanField(default=False)  # `OpenItem.is_guessed`
     is_with_author = models.BooleanField(default=False)  # nobody was notified: the only member on duty raised it
     rounds = models.PositiveIntegerField()  # notifications since `unattended_since`
     notified_at = models.DateTimeField()

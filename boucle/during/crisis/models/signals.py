@@ -55,10 +55,12 @@ class Signal(models.Model):
     # Staff are notified at this time unless somebody acts first. Null only in situations that predate this column.
     attention_at = models.DateTimeField(null=True, blank=True)
     is_borderline = models.BooleanField(default=False)  # the danger detector nearly flagged one of its messages
+    is_guessed = models.BooleanField(default=False)  # an emergency only because the danger detector says so
     # Set while it holds a single report that the worker has not compared with other signals yet.
     ungrouped_since = models.DateTimeField(null=True, blank=True)
 
     last_seen_message: int | None = None  # set by views: the id of the newest message when the page was loaded
+    continued_in: "Signal | None" = None  # set on closing: the new signal of the messages that the page did not show
 
     class Meta:
         ordering = ["-last_at", "-id"]
@@ -135,6 +137,7 @@ class Message(models.Model):
     copies = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="+", db_index=False)
     photo = models.BinaryField(null=True)  # re-encoded without metadata
     is_unread = models.BooleanField(default=False)
+    read_at = models.DateTimeField(null=True, blank=True)  # first read by a member; null in older messages
     # True if the author or a detector says that somebody may be in danger.
     is_urgent = models.BooleanField(default=False)
 
@@ -154,6 +157,11 @@ class Message(models.Model):
 
     def __str__(self) -> str:
         return self.text[:60]
+
+    @property
+    def is_dispatch(self) -> bool:
+        """Whether it only records that a team was sent to a case. Older ones have no id."""
+        return self.origin == Origin.LOG and self.external_id.partition(":")[0] in ("", "case")
 
 
 class Reply(models.Model):

@@ -80,8 +80,10 @@ def rank_items(groups: Iterable[ItemGroup]) -> list[RankedItem]:
     return sorted(rows, key=_build_sort_key)
 
 
-def _build_sort_key(row: RankedItem) -> tuple[Severity, bool, bool, bool, float]:
+def _build_sort_key(row: RankedItem) -> tuple[Severity, bool, bool, bool, bool, float]:
     # At the same severity, what somebody reported or asked for comes before the crisis team's own work.
     deadline = row.late_since or row.item.due_at
     when = deadline.timestamp() if deadline else float("inf")
-    return row.severity, row.is_elsewhere, row.late_since is None, row.group.kind not in REPORTED_KINDS, when
+    is_own_work = row.group.kind not in REPORTED_KINDS
+    is_attended = row.late_since is None
+    return row.severity, row.is_elsewhere, is_attended, is_own_work, row.item.is_guessed, when

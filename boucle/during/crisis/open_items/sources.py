@@ -3,12 +3,15 @@
 from datetime import timedelta
 from typing import Any
 
-from django.db.models import Case, Exists, F, OuterRef, Q, Subquery, When
+from django.db.models import Case as Switch
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
+from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import OPEN_ENTRY_KINDS, EntryKind, MessageCategory, Origin, Priority, Urgency
 from boucle.during.crisis.models import LogEntry, Message, Room, Signal
 from boucle.during.crisis.signals import queries as signals_queries
@@ -35,8 +38,11 @@ def build_signal_source() -> ItemSource:
     is_followed = Q(room__situation__closed_at=None) | Q(attention_at__isnull=False)
     tasks = Task.objects.open().filter(signals=OuterRef("pk"), is_refused=False)
     latest = Message.objects.filter(signal=OuterRef("pk"), received_at__gte=OuterRef("attention_at")).order_by("-pk")
-    signals = Signal.objects.filter(queue.OPEN, is_followed).annotate(
+    logged = LogEntry.objects.filter(signal=OuterRef("pk"), written_at__gte=OuterRef("attention_at")).order_by("pk")
+    signals = Signal.objects.filter(queue.OPEN, is_followed).exclude(pk__in=_select_repeats())
+    signals = signals.annotate(
         typed_by=Subquery(latest.values("entered_by")[:1]),
+        logged_by=Subquery(logged.values("written_by")[:1]),
         has_task=Exists(tasks),
         has_done_task=Exists(Task.objects.filter(signals=OuterRef("pk"), status=TaskStatus.DONE)),
         has_refused_task=Exists(Task.objects.filter(signals=OuterRef("pk"), is_refused=True)),
@@ -59,24 +65,32 @@ def build_signal_source() -> ItemSource:
     )
 
 
+def _select_repeats() -> QuerySet[Any, Any]:
+    """Select the ids of the emergencies for which another one stands, because it is about the same case.
+
+    The one that stands is unread, or else the latest, so that nothing new is hidden. A signal that is also about
+    somebody else is never a repeat.
+    """
+    merged = Case.objects.filter(merged_into__isnull=False).order_by()
+    linked = merged.values("pk").union(merged.values("merged_into"), all=True)
+    root = OuterRef(OuterRef("root"))
+    same_case = Case.objects.filter(Q(pk=root) | Q(merged_into=root)).values("pk")
+    is_emergency = Exists(Signal.objects.filter(queue.OPEN, queue.URGENT, pk=OuterRef("signal")))
+    alarms = Message.objects.filter(is_emergency).alias(
+        is_waiting=Switch(When(signal__unread_since=None, then=0), default=1), last_at=F("signal__last_at")
+    )
+    is_later = Q(last_at__gt=OuterRef("last_at")) | Q(last_at=OuterRef("last_at"), signal__gt=OuterRef("signal"))
+    stands = Q(is_waiting__gt=OuterRef("is_waiting")) | (Q(is_waiting=OuterRef("is_waiting")) & is_later)
+    others = alarms.filter(stands, case__in=same_case, signal__room=OuterRef("room"))
+    strangers = Message.objects.filter(Q(is_urgent=True) | Q(case__isnull=False), signal=OuterRef("signal"))
+    repeats = alarms.filter(case__in=linked).alias(root=Coalesce("case__merged_into", "case"))
+    return repeats.filter(Exists(others), ~Exists(strangers.exclude(case__in=same_case))).values("signal")
+
+
 def _build_signal_item(signal: Any) -> OpenItem:
     is_urgent = signal.urgency == Urgency.HIGH
     is_unanswered = (is_urgent or signal.reading == MessageCategory.REQUEST) and not signal.has_task
     due_at = signal.attention_at if signal.unread or is_unanswered else None
-    if signal.is_withdrawn:
-        status = _("withdrawn by its author, to check")
-    elif signal.unread:
-        status = _("unread")
-    elif signal.has_task:
-        status = _("a task was assigned")
-    elif signal.has_refused_task:
-        status = _("could not be done, to be reassigned")
-    else:
-        status = (
-            _("the team has finished: check, then close")
-            if signal.has_done_task
-            else signal.get_verification_level_display()
-        )
     title = Truncator(signal.unread[0].text if signal.unread else signal.title).chars(MAX_TITLE)
     if signal.unread and signal.unread[0].origin == Origin.FIELD and signal.has_refused_task:
         title = f"{signal.title} · {title}"  # the team's note does not say what the emergency is
@@ -84,7 +98,7 @@ def _build_signal_item(signal: Any) -> OpenItem:
     return OpenItem(
         key=f"signal:{signal.pk}",
         title=f"{title} ({place})" if place and place not in title else title,
-        status=status,
+        status=_format_signal_status(signal),
         url=reverse("crisis:signal", args=[signal.room_id, signal.pk]),
         territory_id=signal.room.situation.territory_id,
         situation_id=signal.room_id,
@@ -92,10 +106,27 @@ def _build_signal_item(signal: Any) -> OpenItem:
         due_at=None if is_urgent and signal.unread else due_at,  # an unread emergency is due at once
         is_urgent=is_urgent,
         is_danger=is_urgent or (signal.is_borderline and bool(signal.unread)),
-        author_id=signal.unread[0].entered_by_id if signal.unread else signal.typed_by,
+        is_guessed=signal.is_guessed if is_urgent else signal.is_borderline and bool(signal.unread),
+        author_id=signal.unread[0].entered_by_id if signal.unread else signal.typed_by or signal.logged_by,
         owner=str(signal.holder) if signals_queries.is_claimed(signal) else signal.task_role or "",
         unattended_since=if_past(due_at),
     )
+
+
+def _format_signal_status(signal: Any) -> str:
+    if signal.is_withdrawn:
+        return _("withdrawn by its author, to check")
+    if signal.unread and signal.unread[0].origin == Origin.FIELD and signal.has_done_task:
+        return _("the team has finished: read its note")
+    if signal.unread:
+        return _("unread")
+    if signal.has_task:
+        return _("a task was assigned")
+    if signal.has_refused_task:
+        return _("could not be done, to be reassigned")
+    if signal.has_done_task:
+        return _("the team has finished: check, then close")
+    return str(signal.get_verification_level_display())
 
 
 def _build_task_source() -> ItemSource:
@@ -185,7 +216,7 @@ def _build_log_entry_source() -> ItemSource:
         .annotate(is_urgent=Q(priority=Priority.URGENT, written_by__isnull=False))
         .order_by(
             "-is_urgent",
-            Case(When(IS_ALARMING, then=0), default=1),
+            Switch(When(IS_ALARMING, then=0), default=1),
             "-priority",
             F("due_at").asc(nulls_last=True),
             "number",
@@ -214,6 +245,8 @@ def _build_log_entry_item(entry: LogEntry) -> OpenItem:
         due_at=due_at,
         is_urgent=entry.priority == Priority.URGENT and entry.written_by_id is not None,
         is_danger=bool(entry.is_danger_asked),
+        is_guessed=bool(entry.is_danger_asked),
+        author_id=entry.written_by_id if entry.is_danger_asked else None,
         owner=entry.role,
         unattended_since=if_past(due_at) or (entry.written_at if is_about_alert else None),
     )

@@ -67,7 +67,8 @@ def _list_reported(
 
 def _load_reported(source: ItemSource, situation: Situation) -> _Reported:
     groups = _load_groups([source], situation)
-    waiting = [row for row in rank_items(groups) if row.item.is_urgent and row.late_since and not row.is_elsewhere]
+    declared = [row for row in rank_items(groups) if row.item.is_urgent and not row.item.is_guessed]
+    waiting = [row for row in declared if row.late_since and not row.is_elsewhere]
     return _Reported(groups, prepare_urgent_count(source, situation), is_full=len(waiting) >= queue.PAGE_SIZE)
 
 

@@ -13,7 +13,7 @@ from django.utils.translation import gettext_lazy, ngettext
 from boucle.during.cases import engine, queries
 from boucle.during.cases.engine.mentions import MESSAGE
 from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
-from boucle.during.cases.models import Case, Listing
+from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Message, Signal, Zone
 from boucle.during.crisis.signals import queue
@@ -49,11 +49,14 @@ def _build_case_source() -> ItemSource:
     for items in (alarms, requests):
         roots = items.filter(case__isnull=False).order_by().values_list(Coalesce("case__merged_into", "case"))
         cases = cases.exclude(pk__in=roots)
+    group = Case.objects.filter(Q(pk=OuterRef(OuterRef("pk"))) | Q(merged_into=OuterRef(OuterRef("pk"))))
+    latest = StatusUpdate.objects.filter(case__in=group, status=OuterRef("status"), at=OuterRef("status_at"))
     gravest = Switch(*(When(status=status, then=at) for at, status in enumerate(engine.GRAVE)))
     return ItemSource(
         kind="party",
         label=_("Households and sites in difficulty"),
         rows=cases.filter(Q(situation__closed_at=None) | Q(status__in=engine.EMERGENCIES))
+        .annotate(entered_by=Subquery(latest.values("user")[:1]))
         .select_related("situation__territory", "taken_by")
         .order_by(Switch(When(IS_URGENT, then=0), default=1), gravest, "status_at", "pk"),
         build=_build_case_item,
@@ -65,7 +68,7 @@ def _build_case_source() -> ItemSource:
     )
 
 
-def _build_case_item(case: Case) -> OpenItem:
+def _build_case_item(case: Any) -> OpenItem:
     assert case.status_at is not None
     is_urgent = case.status in engine.EMERGENCIES
     due_at = case.taken_until or (case.status_at if is_urgent else case.status_at + REFUSAL_DELAY)
@@ -87,6 +90,7 @@ def _build_case_item(case: Case) -> OpenItem:
         since=case.status_at,
         due_at=due_at if case.taken_until or not is_urgent else None,
         is_urgent=is_urgent,
+        author_id=case.entered_by if is_urgent and not case.taken_until else None,
         owner=str(case.taken_by or ""),
         unattended_since=if_past(due_at),
     )

@@ -7,7 +7,7 @@ from django.db.models import QuerySet
 
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.models import Case
-from boucle.during.crisis.enums import VerificationLevel
+from boucle.during.crisis.enums import MessageCategory, Urgency, VerificationLevel
 from boucle.during.crisis.models import Household, Message, Signal
 from boucle.during.crisis.signals.engine import independence
 from boucle.foundation.core import clock
@@ -20,6 +20,18 @@ DECIDED_LEVELS = (VerificationLevel.CONFIRMED, VerificationLevel.DENIED)
 
 def is_claimed(signal: Signal) -> bool:
     return signal.holder_id is not None and signal.held_until is not None and signal.held_until > clock.now()
+
+
+def is_rescue(signal: Signal) -> bool:
+    """Return whether somebody is to be helped, rather than a claim checked. A member may say that it is a rumour."""
+    is_rumour = signal.is_sorted and signal.reading == MessageCategory.RUMOUR
+    if is_rumour or signal.verification_level != VerificationLevel.REPORTED:
+        return False
+    is_urgent = signal.urgency == Urgency.HIGH
+    is_request = signal.reading == MessageCategory.REQUEST
+    if is_urgent and is_request:
+        return True
+    return (is_urgent or is_request) and select_rows(signal).exists()
 
 
 def select_rows(signal: Signal) -> QuerySet[Case]:

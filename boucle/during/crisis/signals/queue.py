@@ -34,6 +34,7 @@ OPEN = Q(ended_at=None, merged_into=None) & ~DISMISSED
 UNREAD = Q(unread_since__isnull=False)
 UNGROUPED = Q(ungrouped_since__isnull=False)
 URGENT = Q(urgency=Urgency.HIGH)
+IS_TASK_NOTE = Q(external_id__startswith="task:")  # of a message
 CLAIM_LABELS = {"nobody": _("nobody"), "me": _("me"), "somebody": _("somebody")}
 
 
@@ -85,9 +86,9 @@ class QueuePage:
 
     @property
     def is_full(self) -> bool:
-        """Whether unread emergencies fill the page, so that a new one would go on a later page."""
+        """Whether unread declared emergencies fill the page, so that a new one would go on a later page."""
         return self.page < self.pages and all(
-            row.urgency == Urgency.HIGH and row.unread_since and row.is_open for row in self.rows
+            row.urgency == Urgency.HIGH and not row.is_guessed and row.unread_since and row.is_open for row in self.rows
         )
 
     @property
@@ -101,7 +102,9 @@ def build_order() -> tuple[Any, ...]:
     is_late = Q(attention_at__lte=clock.now()) & (UNREAD | (Q(reading=MessageCategory.REQUEST) & ~has_task))
     rank = Case(
         When(DISMISSED, then=7),
-        When(URGENT & UNREAD, then=0),
+        When(URGENT & UNREAD & Q(is_guessed=False), then=-2),
+        When(URGENT & UNREAD, then=-1),
+        When(URGENT & Q(is_guessed=False), then=0),
         When(URGENT, then=1),
         When(UNREAD & Q(is_borderline=True), then=2),
         When(is_late, then=3),

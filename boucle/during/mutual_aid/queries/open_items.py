@@ -46,7 +46,10 @@ from boucle.during.mutual_aid.queries.needs import (
 )
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import ItemSource, OpenItem, Person, if_past
+from boucle.foundation.lifecycle.enums import Origin
+from boucle.foundation.lifecycle.models import Transition
 
+SAME_ENTRY = timedelta(seconds=2)  # an alarm this close to a request's creation came with it
 MAX_CAMPAIGN_IDLE = timedelta(hours=2)
 ALL_ROWS = Q(pk__isnull=False)
 
@@ -70,10 +73,13 @@ def build_need_source() -> ItemSource:
     is_urgent = Q(urgent_since__isnull=False)
     # Or the emergencies that staff have taken on could fill the list, and hide a new one.
     rank = Case(When(is_urgent, attention_at__isnull=False, then=0), When(is_urgent, then=1), default=2)
+    typed = Transition.objects.filter(contribution=OuterRef("pk"), number=1, contribution__origin=Origin.STAFF)
+    typist = typed.filter(at__gte=OuterRef("attention_at") - SAME_ENTRY).values("actor")
+    needs = annotate_warnings(select_open_needs()).annotate(typed_by=Subquery(typist))
     return ItemSource(
         kind="need",
         label=_("Requests for help"),
-        rows=annotate_warnings(select_open_needs()).order_by(rank, "needs_review", "due_at", "pk"),
+        rows=needs.order_by(rank, "needs_review", "due_at", "pk"),
         build=lambda need: _build_need_item(
             need,
             key=f"need:{need.pk}",
@@ -81,6 +87,7 @@ def build_need_source() -> ItemSource:
             since=need.contribution.created_at,
             due_at=need.deadline,
             is_urgent=need.is_urgent,
+            author_id=need.typed_by,
             unattended_since=get_unattended_since(need),
         ),
         territory_field="contribution__territory",

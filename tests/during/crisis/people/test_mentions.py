@@ -148,11 +148,13 @@ def test_no_news_keeps_somebody_open_and_a_false_alarm_does_not(crew, mayor):
     assert mentions.catch_up() == 0 and Case.objects.get().name == "Paul Ortiz"
 
 
-def test_a_colleagues_new_call_stops_a_closing_from_an_older_page(crew, mayor):
+def test_a_colleagues_new_call_outlives_a_closing_from_an_older_page(crew, mayor):
     first = call(mayor, crew, **ORTIZ)
+    shown = read_hidden(mayor.get(page(first.signal)).text)
     assert call(client_for(crew.phone), crew, **ORTIZ).signal == first.signal
-    end(mayor, first.signal, "left", last_message=first.pk)
-    assert Signal.objects.get().is_open and tally(crew).people == {"transport": 1}
+    end(mayor, first.signal, "left", **shown)
+    assert Signal.objects.get(ended_at=None).unread_since and count_urgent(crew) == 1
+    assert tally(crew).people == {"transport": 1}
 
 
 def test_a_status_ends_no_signal_that_is_unread_or_about_somebody_else(crew, mayor):

@@ -28,6 +28,7 @@ from boucle.foundation.tasks import queries as tasks_queries
 ANSWER_SIGNER = tokens.TokenSigner("boucle.plans.call-out")
 CALL_OUT_PERIOD = timedelta(hours=12)  # after this, call-out SMS are not sent and replies are ignored
 STAND_DOWN_BATCH = "stand-down:"
+MAX_REPLY_LENGTH = 200  # of `Recipient.reply`
 IS_REAL = Q(activation__situation__nature__in=PUBLIC_NATURES)
 
 
@@ -270,8 +271,8 @@ def record_sms_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
     A real call-out takes precedence over that of an exercise. A courtesy such as "thanks" is handled and changes
     nothing.
 
-    Any other text clears the earlier answer, so that staff phone the sender. The result is then False, so that the
-    crisis room also gets the SMS, which may be a call for help.
+    Any other text goes on the roll call and clears the earlier answer, so that staff phone the sender. Unless it is
+    only an answer, the result is False, so that the crisis room gets it too.
     """
     called = _select_called([message.number])
     newest_first = called.order_by("-sms__sent_at")
@@ -285,15 +286,28 @@ def record_sms_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
         return True
     if reply is None:
         voided = {"answer": "", "arrives_at": None, "reached_at": None, "reached_by": None}
-        Recipient.objects.filter(pk__in=same_person.values("pk")).update(
-            reply=text.clean_line(message.text)[:200], **voided
-        )
-        return False
-    if reply == replies.Reply(True) and not _get_last_batch(message.number).startswith("activated:"):
+        words = " / ".join(filter(None, [latest.reply, text.clean_line(message.text)]))
+        Recipient.objects.filter(pk__in=same_person.values("pk")).update(reply=words[:MAX_REPLY_LENGTH], **voided)
+        return _is_only_an_answer(message, latest, words)
+    if reply == replies.Reply(True) and not _was_last_sent_call_out(message.number):
         return False  # a bare "OK" may be the reply to a later SMS, such as an alert
     for recipient in same_person:
         record_answer(recipient=recipient, is_coming=reply.is_coming, minutes=reply.minutes)
     return True
+
+
+def _is_only_an_answer(message: IncomingSms, recipient: Recipient, words: str) -> bool:
+    """Return whether the roll call is enough for an SMS. `words` also holds the sender's earlier unclear replies."""
+    if not message.text or len(words) > MAX_REPLY_LENGTH:
+        return False
+    if replies.may_call_for_help(message.text) or replies.may_call_for_help(recipient.reply):
+        return False  # the address often comes in a second SMS
+    is_first = not recipient.has_responded and not recipient.reply
+    return is_first or _was_last_sent_call_out(message.number)
+
+
+def _was_last_sent_call_out(number: str) -> bool:
+    return _get_last_batch(number).startswith("activated:")
 
 
 def _select_called(numbers: list[str]) -> QuerySet[Recipient]:

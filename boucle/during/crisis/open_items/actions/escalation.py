@@ -5,9 +5,10 @@ Danger to a person goes by SMS and email at once. Late work goes in an emailed d
 
 import hashlib
 from collections import Counter, defaultdict
-from datetime import timedelta
+from dataclasses import replace
+from datetime import datetime, timedelta
 from functools import cache, partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from django.conf import settings
 from django.db import transaction
@@ -16,7 +17,7 @@ from django.utils import formats, timezone, translation
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis.models import Escalation
-from boucle.during.crisis.open_items import duty, queries
+from boucle.during.crisis.open_items import duty, queries, ringing
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, sms
 from boucle.foundation.core.open_items import OpenItem
@@ -31,19 +32,18 @@ from boucle.foundation.sms.enums import ErrorType
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories.models import Territory
 
-# The delay before each successive reminder. The last delay repeats.
-DANGER_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (10, 20, 30, 60, 120, 240))
-DELAYS = tuple(timedelta(hours=hours) for hours in (1, 4, 12, 24))
 # The gap after a member's first, second and later digests of a shift.
 DIGEST_GAPS, SHIFT = tuple(timedelta(hours=hours) for hours in (1, 2, 4)), timedelta(hours=12)
-# After this many messages about danger within RUSH_WINDOW, a territory's next ones are grouped for RUSH_GAP.
-RUSH_COUNT, RUSH_WINDOW, RUSH_GAP = 5, timedelta(minutes=10), timedelta(minutes=1)
 DANGER_KEY, DIGEST_KEY = "urgent:", "late:"
 RETENTION = timedelta(days=30)
 MAX_SMS_SENTENCES = 4
 MAX_LINKS = 10
 
-DueItem = tuple[str, OpenItem, int]  # the label of its kind, the item, the number of this round
+
+class DueItem(NamedTuple):
+    label: str  # of its kind
+    item: OpenItem
+    round: int  # 1 for the first notification
 
 
 def escalate_emergencies() -> int:
@@ -54,10 +54,15 @@ def escalate_items(*, urgent_only: bool = False) -> int:
     """Notify staff of the items that are due, with one message per member and level. Return the number of items."""
     with translation.override(settings.LANGUAGE_CODE):
         due = _list_due(urgent_only=urgent_only)
-        dangers = [each for each in due if each[1].wakes]
-        is_grouping = cache(_is_grouping)
-        count = _notify_staff([each for each in dangers if not is_grouping(each[1].territory_id)], wakes=True)
-        return count + _notify_staff([each for each in due if not each[1].wakes], wakes=False)
+        list_recent = cache(_list_recent_dangers)
+        now = clock.now()
+        dangers = [
+            each
+            for each in due
+            if each.item.wakes and not ringing.waits_in_rush(each.item, list_recent(each.item.territory_id, now), now)
+        ]
+        late = [each for each in due if not each.item.wakes]
+        return _notify_staff(dangers, wakes=True) + _notify_staff(late, wakes=False)
 
 
 def purge_escalations() -> int:
@@ -72,25 +77,19 @@ def _list_due(*, urgent_only: bool) -> list[DueItem]:
     known = Escalation.objects.in_bulk([item.key for _source, item in unattended], field_name="key")
     due = []
     for source, item in unattended:
-        previous = known.get(item.key)
-        rounds = previous.rounds if previous and previous.still_applies_to(item) else 0
-        delays = DANGER_DELAYS if item.wakes else DELAYS
-        # Ignore a notification time in the future. It came from a wrong clock, and must not stop the reminders.
-        if previous and rounds and now - delays[min(rounds, len(delays)) - 1] < previous.notified_at <= now:
-            continue
+        round_ = ringing.find_due_round(item, known.get(item.key), now)
+        is_new_danger = item.wakes and round_ == 1
         # Reminders wait for the general pass, which groups those of the same minute.
-        if not urgent_only or (item.wakes and not rounds):
-            due.append((source.label, item, rounds + 1))
-    return sorted(due, key=lambda each: not each[1].is_urgent)
+        if round_ and (is_new_danger or not urgent_only):
+            due.append(DueItem(source.label, item, round_))
+    return sorted(due, key=lambda each: (not each.item.is_urgent, each.item.is_guessed))
 
 
-def _is_grouping(territory_id: int) -> bool:
-    now = clock.now()
+def _list_recent_dangers(territory_id: int, now: datetime) -> list[tuple[datetime, bool]]:
     recent = Escalation.objects.filter(
-        territory=territory_id, is_urgent=True, notified_at__range=(now - RUSH_WINDOW, now)
+        territory=territory_id, is_urgent=True, notified_at__range=(now - ringing.RUSH_WINDOW, now)
     )
-    times = list(recent.order_by().values_list("notified_at", flat=True).distinct())
-    return len(times) >= RUSH_COUNT and now - max(times) < RUSH_GAP
+    return list(recent.order_by().values_list("notified_at", "is_guessed").distinct())
 
 
 def _is_ready_for_digest(user: User, is_urgent: bool) -> bool:
@@ -108,21 +107,16 @@ def _notify_staff(due: list[DueItem], *, wakes: bool) -> int:
     load_duty, is_ready = cache(duty.load_duty), cache(_is_ready_for_digest)
     can_be_texted = cache(_can_be_texted)
     by_user: dict[User, list[DueItem]] = defaultdict(list)
-    handled: list[tuple[DueItem, list[User]]] = []
+    handled: list[tuple[DueItem, ringing.Audience]] = []
     for each in due:
-        _label, item, round_ = each
-        on_duty, can_ring = load_duty(item.territory_id), partial(can_be_texted, territory_id=item.territory_id)
-        users = on_duty.list_recipients(round_, wakes=wakes, on_call=on_duty.keep_on_duty(list(item.list_on_call())))
-        is_with_author = round_ == 1 and any(user.pk == item.author_id for user in users)
-        if wakes and not is_with_author and not any(map(can_ring, users)):
-            # An email wakes nobody, so go straight on to the nearest members whose phone can ring.
-            users = users + next(filter(None, ([*filter(can_ring, group)] for group in on_duty.list_groups())), [])
-        ready = [user for user in users if wakes or is_ready(user, item.is_urgent)]
-        if ready or not users:
-            handled.append((each, ready))
+        item = each.item
+        can_ring = partial(can_be_texted, territory_id=item.territory_id)
+        audience = ringing.choose_audience(item, each.round, load_duty(item.territory_id), can_ring)
+        ready = [user for user in audience.users if wakes or is_ready(user, item.is_urgent)]
+        if ready or not audience.users:
+            handled.append((each, replace(audience, users=ready)))
         for user in ready:
-            if round_ > 1 or user.pk != item.author_id:
-                by_user[user].append(each)
+            by_user[user].append(each)
     if handled:
         _send_and_record(by_user, handled, wakes=wakes)
     return len(handled)
@@ -137,27 +131,25 @@ def _can_be_texted(user: User, territory_id: int) -> bool:
 
 @transaction.atomic
 def _send_and_record(
-    by_user: dict[User, list[DueItem]], handled: list[tuple[DueItem, list[User]]], *, wakes: bool
+    by_user: dict[User, list[DueItem]], handled: list[tuple[DueItem, ringing.Audience]], *, wakes: bool
 ) -> None:
     sent, now = {user: _notify_member(user, items, wakes=wakes) for user, items in by_user.items()}, clock.now()
-    told = {
-        item.key: [user for user in users if round_ > 1 or user.pk != item.author_id]
-        for (_label, item, round_), users in handled
-    }
+    told = {each.item.key: audience.users for each, audience in handled}
     escalations = {
         item.key: Escalation(
             key=item.key,
             territory_id=item.territory_id,
             unattended_since=item.unattended_since or now,
             is_urgent=item.wakes,
-            is_with_author=bool(users) and not told[item.key],
+            is_guessed=item.is_guessed,
+            is_with_author=audience.is_with_author,
             rounds=round_,
             notified_at=now,
         )
-        for (_label, item, round_), users in handled
+        for (_label, item, round_), audience in handled
     }
     # In bulk, because thousands of items fall due together after a rush, and forms wait for this transaction.
-    fields = ["territory", "unattended_since", "is_urgent", "is_with_author", "rounds", "notified_at"]
+    fields = ["territory", "unattended_since", "is_urgent", "is_guessed", "is_with_author", "rounds", "notified_at"]
     saved = Escalation.objects.bulk_create(
         escalations.values(), update_conflicts=True, unique_fields=["key"], update_fields=fields
     )
@@ -204,9 +196,9 @@ def _notify_member(user: User, due: list[DueItem], *, wakes: bool) -> messages_a
     return messages_actions.notify(
         to=[user],
         key=(DANGER_KEY if wakes else DIGEST_KEY) + hashlib.sha256(rounds.encode()).hexdigest()[:40],
-        territory=Territory.objects.get(pk=due[0][1].territory_id),
+        territory=Territory.objects.get(pk=due[0].item.territory_id),
         text=sms.compose_message([_("URGENT"), *_summarize_items(due)]) if wakes else "",
-        path=due[0][1].url if len(due) == 1 else reverse("crisis:open_items"),
+        path=due[0].item.url if len(due) == 1 else reverse("crisis:open_items"),
         email=messages_actions.Email(template=Template.OPEN_ITEMS, context=context),
         is_urgent=wakes,
     )

@@ -58,6 +58,5 @@ def _flag_message(pk: int) -> None:
     room = actions.lock_room(Room(pk=message.room_id))
     if (message := unread.first()) is not None:  # somebody may have read the message while we waited for the lock
         message.signal.room = room
-        attention.mark_message_as_new(
-            message, message.signal, classifier.classify_texts([message.text])[0].as_emergency()
-        )
+        guess = classifier.classify_texts([message.text])[0].as_emergency(is_guessed=True)
+        attention.mark_message_as_new(message, message.signal, guess)

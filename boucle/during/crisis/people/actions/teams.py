@@ -61,5 +61,6 @@ def _create_signal(case: Case, room: Room, user: User) -> Signal:
         **place,
     )
     dates = {"said_at": now, "received_at": now}
-    signal.messages.create(room=room, origin=Origin.LOG, text=text, case=case, entered_by=user, **dates, **place)
+    about = {"case": case, "external_id": f"case:{case.pk}:{signal.pk}"}  # the debrief reads the id after the purge
+    signal.messages.create(room=room, origin=Origin.LOG, text=text, entered_by=user, **about, **dates, **place)
     return signal

@@ -111,7 +111,7 @@ def check_in(
         household = Household(shelter=locked, arrived_at=now, left_at=now if has_left else None, form_key=key)
         _copy_draft_fields(household, draft)
         household.save()
-        _report_danger(household, draft)
+        _report_danger(household, draft, user)
         saved.append(household)
     if count := sum(household.size for household in saved):
         events.stays_changed.send(Household, situation=locked.room.situation, stays=saved, user=user)
@@ -137,9 +137,9 @@ def _copy_draft_fields(household: Household, draft: HouseholdDraft) -> None:
     household.phone, household.address, household.needs = draft.phone, draft.address, draft.needs
 
 
-def _report_danger(household: Household, draft: HouseholdDraft) -> None:
+def _report_danger(household: Household, draft: HouseholdDraft, user: User | None) -> None:
     if draft.may_be_in_danger:
-        _send_emergency(household.shelter, draft, uuid5(household.form_key, draft.needs))
+        _send_emergency(household.shelter, draft, uuid5(household.form_key, draft.needs), user)
 
 
 @transaction.atomic
@@ -154,7 +154,7 @@ def report_unsaved_danger(*, shelter: Shelter, drafts: Sequence[HouseholdDraft])
     return bool(alarming)
 
 
-def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID) -> None:
+def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID, user: User | None = None) -> None:
     """Send a check-in note to the crisis room as an urgent message, with the household's contact details."""
     details = lifecycle_actions.ContactDetails(name=draft.name[:80], phone=draft.phone[:30], street=draft.address[:200])
     contact = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
@@ -168,6 +168,7 @@ def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID) -> None:
         place=draft.address[:200],
         contact=contact,
         is_urgent=True,
+        entered_by=user,
     )
     ingest.ingest_messages(room=shelter.room, drafts=[message])
 
@@ -184,7 +185,7 @@ def lock_household(household: Household) -> Household:
 def update_household(*, household: Household, user: User | None, draft: HouseholdDraft) -> None:
     locked = lock_household(household)
     if draft.is_urgent or draft.needs != locked.needs:
-        _report_danger(locked, draft)
+        _report_danger(locked, draft, user)
     _copy_draft_fields(locked, draft)
     locked.save()
     events.stays_changed.send(Household, situation=locked.shelter.room.situation, stays=[locked], user=user)

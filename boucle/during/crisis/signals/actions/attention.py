@@ -6,7 +6,8 @@ room's lock.
 
 from datetime import timedelta
 
-from django.db.models import Min, QuerySet
+from django.db.models import Min, Q, QuerySet, Value
+from django.db.models.functions import Coalesce
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import events
@@ -14,8 +15,9 @@ from boucle.during.crisis.classification.classifier import Classification
 from boucle.during.crisis.enums import CLAIM_DURATION, MessageCategory, Origin, Priority, Urgency, VerificationLevel
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Check, Message, Signal
-from boucle.during.crisis.signals.queue import MAX_SHOWN, UNREAD_ORDER
+from boucle.during.crisis.signals.queue import IS_TASK_NOTE, MAX_SHOWN, OPEN, UNREAD_ORDER, URGENT
 from boucle.foundation.core import clock
+from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 
@@ -32,6 +34,7 @@ FIELDS = (
     "unread_since",
     "attention_at",
     "is_borderline",
+    "is_guessed",
 )
 
 
@@ -43,13 +46,13 @@ def apply_new_information(signal: Signal, suggested: Classification, origin: str
     """
     now = clock.now()
     is_waiting = signal.unread_since is not None and signal.attention_at is not None
-    is_raised = suggested.urgency > signal.urgency
+    is_graver = rank_danger(suggested) > rank_danger(signal)
+    if is_graver:
+        signal.is_guessed = suggested.is_guessed
     signal.urgency = max(signal.urgency, suggested.urgency)
-    delay = READ_WATCHED_WITHIN if origin == Origin.WATCHED else READ_WITHIN
-    if suggested.is_borderline:
-        signal.is_borderline, delay = True, READ_BORDERLINE_WITHIN
-    due_at = now if signal.urgency == Urgency.HIGH else now + delay
-    if is_waiting and signal.attention_at and not (is_raised and signal.urgency == Urgency.HIGH):
+    signal.is_borderline = signal.is_borderline or suggested.is_borderline
+    due_at = now + _choose_delay(signal, suggested, origin)
+    if is_waiting and signal.attention_at and not is_graver:
         due_at = min(due_at, signal.attention_at)  # further messages must not postpone the escalation
     signal.attention_at, signal.unread_since = due_at, signal.unread_since or now
     if signal.reading == MessageCategory.NOISE or (
@@ -59,6 +62,22 @@ def apply_new_information(signal: Signal, suggested: Classification, origin: str
     signal.ended_at = None
     if signal.verification_level == VerificationLevel.DENIED:
         reopen_denied(signal)
+
+
+def rank_danger(item: Signal | Classification) -> tuple[bool, bool]:
+    """A danger that somebody declared outranks the detector's guess, which outranks anything else."""
+    is_emergency = item.urgency == Urgency.HIGH
+    return is_emergency, is_emergency and not item.is_guessed
+
+
+def _choose_delay(signal: Signal, suggested: Classification, origin: str) -> timedelta:
+    """Any word about an emergency rings at once, except a team's calm news."""
+    is_calm_team_news = origin == Origin.FIELD and suggested.urgency != Urgency.HIGH
+    if signal.urgency == Urgency.HIGH and not is_calm_team_news:
+        return timedelta()
+    if suggested.is_borderline:
+        return READ_BORDERLINE_WITHIN
+    return READ_WATCHED_WITHIN if origin == Origin.WATCHED else READ_WITHIN
 
 
 def reopen_denied(signal: Signal) -> None:
@@ -85,7 +104,7 @@ def mark_message_as_new(message: Message, signal: Signal, suggested: Classificat
 
 def mark_read(signal: Signal) -> None:
     """Mark the messages that the user's page showed as read. The others stay unread."""
-    Message.objects.filter(pk__in=list(_select_shown(signal).values_list("pk", flat=True))).update(is_unread=False)
+    _save_as_read(Message.objects.filter(pk__in=_list_shown(signal)))
     recompute_unread_since(signal)
     if signal.unread_since is None:
         signal.attention_at = clock.now() + (CLAIM_DURATION if signal.urgency == Urgency.HIGH else ANSWER_WITHIN)
@@ -101,7 +120,8 @@ def mark_typed(message: Message) -> None:
     if signal.tasks.open().exists():
         return
     message.is_unread = False
-    message.save(update_fields=["is_unread"])
+    message.read_at = clock.now()
+    message.save(update_fields=["is_unread", "read_at"])
     recompute_unread_since(signal)
     if signal.unread_since is None and signal.urgency != Urgency.HIGH:
         signal.attention_at = clock.now() + ANSWER_WITHIN
@@ -114,16 +134,56 @@ def raise_to_emergency(message: Message) -> None:
     message.save(update_fields=["is_urgent"])
     signal = message.signal
     signal.urgency, signal.reading, signal.attention_at = Urgency.HIGH, MessageCategory.REQUEST, message.received_at
-    signal.save(update_fields=["urgency", "reading", "attention_at"])
+    signal.is_guessed = False
+    signal.save(update_fields=["urgency", "reading", "attention_at", "is_guessed"])
+
+
+def wait_for_check(signal: Signal) -> None:
+    """Leave staff the time to close an emergency that a team has just finished, before it rings again."""
+    if signal.urgency == Urgency.HIGH and signal.unread_since is None:
+        signal.attention_at = clock.now() + READ_WITHIN
+        signal.save(update_fields=["attention_at"])
+
+
+def ring_again(signals: QuerySet[Signal]) -> None:
+    signals.filter(OPEN, URGENT).update(attention_at=clock.now())
+
+
+def accept_good_news(signal: Signal) -> None:
+    """Apply to a team's notes its answer that everybody is accounted for.
+
+    A calm note needs no more reading. One that the detector flags stays unread, as a question that rings nobody, unless
+    it plainly reports a danger.
+    """
+    notes = signal.messages.filter(IS_TASK_NOTE, is_unread=True)
+    _save_as_read(notes.filter(is_urgent=False))
+    recompute_unread_since(signal)
+    flagged = list(notes.values_list("text", flat=True))
+    if not flagged or any(map(_is_plain_note, flagged)):
+        return
+    if not signal.messages.filter(Q(is_unread=True) | Q(case=None, is_urgent=True)).exclude(IS_TASK_NOTE).exists():
+        signal.urgency = Urgency.SOON
+        signal.is_borderline = False
+        signal.attention_at = clock.now() + READ_WITHIN
+        signal.save(update_fields=["urgency", "is_borderline", "attention_at"])
+
+
+def _is_plain_note(text: str) -> bool:
+    """The last line names the task, whose title often describes the emergency that has just ended."""
+    return detector.is_plain_danger(text.rpartition("\n")[0])
 
 
 def check_all_seen(signal: Signal) -> None:
     """Raise NotAllowedError if the signal has unread messages, or a colleague's call, that the page did not show."""
-    has_new_call = False
-    if signal.last_seen_message is not None:
-        has_new_call = signal.messages.filter(pk__gt=signal.last_seen_message, entered_by__isnull=False).exists()
-    if has_new_call or signal.messages.filter(is_unread=True).count() > _select_shown(signal).count():
+    if select_unseen(signal).exists():
         raise NotAllowedError(_("This signal has messages that your page did not show. Read them first."))
+
+
+def select_unseen(signal: Signal) -> QuerySet[Message]:
+    is_unseen = Q(is_unread=True) & ~Q(pk__in=_list_shown(signal))
+    if signal.last_seen_message is not None:
+        is_unseen |= Q(pk__gt=signal.last_seen_message, entered_by__isnull=False)
+    return signal.messages.filter(is_unseen)
 
 
 def recompute_unread_since(signal: Signal) -> None:
@@ -132,8 +192,12 @@ def recompute_unread_since(signal: Signal) -> None:
     signal.save(update_fields=["unread_since"])
 
 
-def _select_shown(signal: Signal) -> QuerySet[Message]:
+def _save_as_read(messages: QuerySet[Message]) -> None:
+    messages.update(is_unread=False, read_at=Coalesce("read_at", Value(clock.now())))
+
+
+def _list_shown(signal: Signal) -> list[int]:
     unread = signal.messages.filter(is_unread=True).order_by(*UNREAD_ORDER)
     if signal.last_seen_message is not None:
         unread = unread.filter(pk__lte=signal.last_seen_message)
-    return unread[:MAX_SHOWN]
+    return list(unread.values_list("pk", flat=True)[:MAX_SHOWN])

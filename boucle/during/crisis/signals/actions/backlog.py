@@ -70,6 +70,7 @@ def _analyse_message(room: Room, message: Message) -> ingest.AnalysedDraft:
         Urgency(signal.urgency),
         signal.certainty,
         signal.is_borderline,
+        signal.is_guessed,
     )
     draft = ingest.MessageDraft(
         message.text, Origin(message.origin), place=message.place, lat=message.lat, lon=message.lon

@@ -11,7 +11,7 @@ from boucle.during.crisis import actions, events
 from boucle.during.crisis.enums import Origin, Priority, Urgency
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Signal
-from boucle.during.crisis.signals.actions import ingest
+from boucle.during.crisis.signals.actions import attention, ingest
 from boucle.during.crisis.team.actions import tasks
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -58,7 +58,7 @@ def notify_address_change(*, signal: Signal, former: str) -> None:
         tasks.notify_assignees(task=task, text=entry.text, update=str(entry.number))
 
 
-def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:
+def ingest_task_note(*, task: Task, note: str, user: User | None = None, **kwargs: Any) -> None:
     """Ingest a task note that reports danger as an urgent message, even if the situation is closed.
 
     The message is added to the task's open signal, if there is one.
@@ -71,6 +71,7 @@ def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:
         external_id=f"task:{uuid5(task.uid, note)}",  # a phone on a bad network may send the same note twice
         place=task.signals.values_list("place", flat=True).first() or "",
         is_urgent=True,
+        entered_by=user,
         signal_id=own.values_list("pk", flat=True).first(),
     )
     ingest.ingest_messages(room=actions.get_or_create_room(task.situation), drafts=[draft])
@@ -79,11 +80,14 @@ def ingest_task_note(*, task: Task, note: str, **kwargs: Any) -> None:
 def ingest_rescue_outcome(*, task: Task, user: User | None, note: str, **kwargs: Any) -> None:
     """Add a field team's closing note on a rescue task to the task's signals, as an unread message.
 
-    Staff must read the note, because "done" may mean that nobody was found.
+    Staff must read the note, because "done" may mean that nobody was found. Their phones ring only if they do not.
     """
-    if not (task.is_rescue and task.status == TaskStatus.DONE and note and user is None):
+    if not task.is_rescue or task.status != TaskStatus.DONE:
         return
     for signal in task.signals.filter(ended_at=None, merged_into=None).select_related("room__situation__territory"):
+        attention.wait_for_check(signal)
+        if not note or user is not None:
+            continue
         draft = ingest.MessageDraft(
             text=f"{note}\n({task.role})",
             origin=Origin.FIELD,

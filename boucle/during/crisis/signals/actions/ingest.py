@@ -284,6 +284,7 @@ def _build_signal(room: Room, text: str, classification: classifier.Classificati
         topic=classification.topic,
         reading=classification.reading,
         urgency=classification.urgency,
+        is_guessed=classification.is_guessed,
         certainty=classification.certainty,
         first_at=said_at,
         last_at=said_at,

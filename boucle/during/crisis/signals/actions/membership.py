@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis import actions, events
 from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.enums import CLAIM_DURATION, MessageCategory, Urgency, VerificationLevel
+from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Message, Notice, Room, Signal, SimilarityKey
 from boucle.during.crisis.signals import queries, rules, similarity_index
 from boucle.during.crisis.signals.actions import attention, dispatch, quotations, source_counts
@@ -58,6 +59,7 @@ def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
     absorbed.messages_count = absorbed.source_count = 0
     absorbed.save()
     SimilarityKey.objects.filter(signal=absorbed).delete()
+    target.is_guessed = max(target, absorbed, key=attention.rank_danger).is_guessed
     target.urgency = max(target.urgency, absorbed.urgency)
     target.first_at, target.last_at = min(target.first_at, absorbed.first_at), max(target.last_at, absorbed.last_at)
     if absorbed.ended_at is None:
@@ -68,6 +70,9 @@ def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
         target.lat, target.lon = absorbed.lat, absorbed.lon
     target.save()
     _refresh_signals([target])
+    if target.urgency == Urgency.HIGH:  # it rings again, and this line says whom to spare
+        text = _("Signal %(other)d merged into signal %(number)d.") % {"other": absorbed.pk, "number": target.pk}
+        entries.create_entry(room=target.room, draft=entries.build_internal_draft(text, signal=target), user=user)
     return target
 
 
@@ -122,6 +127,30 @@ def split_message(*, message: Message, user: User) -> Signal:
     return _split_off(signal, message, moved)
 
 
+def split_unseen(locked: Signal) -> Signal | None:
+    """Move the messages that a member's page did not show to a new signal, unread, so that the rest can be closed.
+
+    It is an emergency only if one of them is. Calm words about an emergency must still be read within minutes.
+    """
+    unseen = list(attention.select_unseen(locked).order_by("-is_urgent", "pk").defer("photo"))
+    if not unseen or len(unseen) == locked.messages.count():
+        return None
+    ids = [message.pk for message in unseen]
+    Message.objects.filter(pk__in=ids).update(is_unread=True, copies=None)
+    locked.messages.filter(copies__in=ids).update(copies=None)
+    rest = _split_off(locked, unseen[0], ids)
+    if not rest.place:
+        rest.place, rest.lat, rest.lon = locked.place, locked.lat, locked.lon
+    if locked.urgency == Urgency.HIGH and not unseen[0].is_urgent:
+        rest.urgency = Urgency.SOON
+        rest.is_borderline = True
+    if rest.urgency != Urgency.HIGH:
+        delay = attention.READ_BORDERLINE_WITHIN if rest.is_borderline else attention.READ_WITHIN
+        rest.attention_at = min(message.received_at for message in unseen) + delay
+    rest.save(update_fields=["place", "lat", "lon", "urgency", "is_borderline", "attention_at"])
+    return rest
+
+
 def _split_off(signal: Signal, message: Message, moved: list[int]) -> Signal:
     timestamps = list(Message.objects.filter(pk__in=moved).values_list("said_at", flat=True))
     new_signal = Signal.objects.create(
@@ -130,6 +159,7 @@ def _split_off(signal: Signal, message: Message, moved: list[int]) -> Signal:
         topic=signal.topic,
         reading=signal.reading,
         urgency=signal.urgency,
+        is_guessed=signal.is_guessed,
         place=message.place,
         lat=message.lat,
         lon=message.lon,

@@ -90,14 +90,16 @@ def record_task_news(*, task: Task, news: Mapping[Case, Report]) -> None:
         if saved.status == report.status:
             _read_own_notes(task)
             _settle(saved, report.user, ASKS_FOR_HELP | Q(tasks=task))
+        elif not report.status and report.team:  # the team found nobody
+            attention.ring_again(task.signals.all())
 
 
 def _read_own_notes(task: Task) -> None:
     """A team's note waits for staff because "done" may mean that nobody was found. Its answers say otherwise."""
     for signal in task.signals.all():
-        if not queries.select_cases(signal).exclude(status__in=SETTLED).exists():
-            signal.messages.filter(external_id__startswith="task:", is_urgent=False).update(is_unread=False)
-            attention.recompute_unread_since(signal)
+        cases = queries.select_cases(signal)
+        if cases and all(case.status in SETTLED for case in cases):
+            attention.accept_good_news(signal)
 
 
 def follow_report(*, case: Case, former_status: str, report: Report, **kwargs: Any) -> None:

@@ -119,6 +119,7 @@ def _ingest_in_room(sms: IncomingSms, text: str, situation: Situation, conversat
         external_id=str(sms.pk),
         author=sms.number,
         contact=contact,
+        is_urgent=detector.is_plain_danger(text),  # an SMS has no box to tick, so its words declare the danger
         signal_id=conversation.signal_id if conversation else None,
     )
     [received] = ingest_messages(room=room, drafts=[draft])

@@ -14,7 +14,7 @@ from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import Household, Signal
 from boucle.during.crisis.signals import queries
-from boucle.during.crisis.signals.actions import attention, dispatch
+from boucle.during.crisis.signals.actions import attention, dispatch, membership
 from boucle.during.crisis.signals.locks import lock_signal
 from boucle.during.crisis.team.actions import tasks
 from boucle.foundation.accounts.models import User
@@ -65,14 +65,22 @@ def triage_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> 
             mentions.lift_alarm(rows=queries.select_rows(locked))
     elif locked.urgency == Urgency.HIGH > former_urgency and locked.reading == MessageCategory.NOISE:
         locked.reading = MessageCategory.REQUEST
-    locked.save(update_fields=[*CHOICE_FIELDS, *TEXT_FIELD_LIMITS, "lat", "lon", "is_sorted"])
+    locked.is_guessed = locked.is_guessed and "urgency" not in changes
+    locked.save(update_fields=[*CHOICE_FIELDS, *TEXT_FIELD_LIMITS, "lat", "lon", "is_sorted", "is_guessed"])
     dispatch.notify_address_change(signal=locked, former=former_place)
     attention.mark_read(locked)
     if locked.urgency == Urgency.HIGH > former_urgency:
-        locked.attention_at = clock.now()
-        locked.save(update_fields=["attention_at"])
+        _ring_colleagues(locked, user)
     live_actions.broadcast(locked.room.channel, what="signal", id=locked.pk, count=0)
     return locked
+
+
+def _ring_colleagues(locked: Signal, user: User) -> None:
+    """The log line says who raised the emergency, and so whose phone need not ring."""
+    locked.attention_at = clock.now()
+    locked.save(update_fields=["attention_at"])
+    text = _("Now treated as an emergency: signal %(number)d.") % {"number": locked.pk}
+    entries.create_entry(room=locked.room, draft=entries.build_internal_draft(text, signal=locked), user=user)
 
 
 @transaction.atomic
@@ -152,7 +160,8 @@ def end_signal(*, signal: Signal, user: User, role: str = "", outcome: str = "")
         return locked
     if locked.is_open and locked.urgency == Urgency.HIGH and not core_text.clean_line(outcome):
         raise NotAllowedError(_("Say what was done before ending an emergency."))
-    attention.check_all_seen(locked)
+    locked.continued_in = membership.split_unseen(locked)
+    attention.check_all_seen(locked)  # it still fails if the page showed no message at all
     attention.mark_read(locked)
     return save_end(locked, user=user, role=role, outcome=outcome)
 

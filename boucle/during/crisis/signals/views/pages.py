@@ -24,7 +24,7 @@ from boucle.during.crisis.enums import (
     VerificationLevel,
 )
 from boucle.during.crisis.models import Message, Signal
-from boucle.during.crisis.signals import queue, suggestions
+from boucle.during.crisis.signals import queries, queue, suggestions
 from boucle.during.crisis.signals.actions import calls, sms, triage
 from boucle.during.crisis.signals.forms import CallForm
 from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, render_room, room_view
@@ -178,6 +178,7 @@ def render_signal(
         "message_page": page,
         "refused_command": refused,
         "shows_contacts": "who" in request.GET,
+        "is_rescue": queries.is_rescue(found),
         "similar_signals": suggestions.list_similar_signals(found),
         "first_signals": queue.list_first_signals(ctx.room),
     }
@@ -201,8 +202,6 @@ def _build_signal_context(
         "reply_keys": [] if timeline else _build_reply_keys(ctx, message_rows),
         "max_reply_length": sms.MAX_REPLY_LENGTH,
         "message_page": _paginate_messages(found).page(1),
-        "has_unseen": found.messages_count > queue.MAX_SHOWN
-        and found.messages.filter(is_unread=True).order_by()[queue.MAX_SHOWN :].exists(),
         "has_contacts": any(row.contacts for row in message_rows),
         "lines": lines,
         "point": triage.format_coordinates(found),

@@ -86,7 +86,9 @@ def _end(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> 
     )
     if queries.select_cases(ended).filter(status__in=GRAVE).exists():
         messages.warning(request, _("Somebody is still not accounted for: they stay on the list of people."))
-    return ended
+    if ended.continued_in:
+        messages.warning(request, _("The signal is closed. These messages were not on your page: they stay open."))
+    return ended.continued_in or ended
 
 
 def _disown(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> None:
