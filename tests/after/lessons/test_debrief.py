@@ -131,7 +131,7 @@ def test_the_report_judges_lateness_at_the_end_like_its_figures(activation):
     tasks.task(situation.territory, situation=situation, title="Barrières", due_at=clock.now() + timedelta(hours=1))
     Activation.objects.update(ended_at=clock.now())
     with clock.freeze(clock.now() + timedelta(days=2)):
-        _people, _decisions, missed, *_others = report.build_report(actions.get_or_create_room(situation)).parts
+        missed = report.build_report(actions.get_or_create_room(situation)).parts[4]
     [row] = [row for row in missed.blocks[0].rows if row[0] == "Barrières"]
     assert row[2].lower() == gettext("not yet due at closing")
 
@@ -155,5 +155,5 @@ def test_a_decision_written_only_in_situation_reports_is_listed_once(activation)
         room.reports.create(
             number=number, sentences={"decided": {"text": text}}, written_by=user, signed_by=user, **signed
         )
-    rows = report.build_report(room).parts[1].blocks[0].rows
+    rows = report.build_report(room).parts[3].blocks[0].rows
     assert [row[1] for row in rows if "point de situation" in row[3]] == ["Évacuer la rue Basse", "Fermer le pont"]

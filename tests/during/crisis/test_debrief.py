@@ -7,13 +7,11 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.after.lessons.debrief import shortfalls
-from boucle.during.cases.models import Case
 from boucle.during.crisis.board import delays
-from boucle.during.crisis.enums import EntryKind, Origin, Urgency, VerificationLevel
+from boucle.during.crisis.enums import EntryKind, Origin, VerificationLevel
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
-from boucle.during.crisis.models import Check, Room, Signal
-from boucle.during.crisis.signals.actions import triage
+from boucle.during.crisis.models import Check, Room
 from boucle.during.crisis.signals.actions.ingest import MessageDraft, ingest_messages
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
@@ -21,7 +19,6 @@ from boucle.foundation.tasks import actions as tasks_actions
 from tests import scenes
 from tests.factories import rooms, tasks
 from tests.factories.rooms import Crew
-from tests.roles import read_main
 
 
 @scenes.scene
@@ -81,48 +78,3 @@ def test_a_task_with_evidence_is_not_reported_as_not_done(crew):
     opened, _other = (tasks.task(situation.territory, situation=situation, title=each, due_at=None) for each in "AB")
     tasks_actions.add_evidence(task=opened, evidence="Centre ouvert.")
     assert [each.status for each in shortfalls.list_shortfalls(crew.room)] == ["réalisation non confirmée", "non faite"]
-
-
-def list_missed(crew):
-    return [(each.title, each.status) for each in shortfalls.list_shortfalls(crew.room)]
-
-
-def report_emergency(crew, text):
-    signal = rooms.signal(crew.room, text)
-    Signal.objects.filter(pk=signal.pk).update(urgency=Urgency.HIGH, title=text)
-    return signal
-
-
-def test_an_unanswered_emergency_and_people_not_reached_lead_the_misses(client, crew):
-    situation = crew.room.situation
-    tasks.task(situation.territory, situation=situation, title="Fermer le pont", due_at=None)
-    signal = report_emergency(crew, "Ma voisine ne peut pas sortir")
-    signal.tasks.add(tasks.task(situation.territory, situation=situation, title="Aller voir", due_at=None))
-    for key, status, headcount in (("a", "to_warn", 2), ("b", "to_warn", 1), ("c", "well", 4), ("d", "missing", 1)):
-        Case.objects.create(
-            territory=situation.territory,
-            situation=situation,
-            key=key,
-            kind="household",
-            status=status,
-            headcount=headcount,
-        )
-    assert list_missed(crew) == [
-        ("Ma voisine ne peut pas sortir", "urgence non traitée"),
-        ("1 personne disparue ou à secourir", "mise en sécurité non confirmée"),
-        ("3 personnes à prévenir", "aucun contact établi"),
-        ("Fermer le pont", "non faite"),
-    ]
-    client.force_login(crew.mayor)
-    page = read_main(client.get(reverse("crisis:debrief", args=[crew.room.pk])))
-    assert page.all("listitem")[0].text.startswith("Ma voisine ne peut pas sortir")
-
-
-def test_an_emergency_passed_to_112_or_dealt_with_is_not_a_miss(crew):
-    situation = crew.room.situation
-    passed = report_emergency(crew, "Une voiture est emportée")
-    triage.pass_to_emergency_services(signal=passed, user=crew.mayor)
-    rescue = tasks.task(situation.territory, situation=situation, due_at=None)
-    report_emergency(crew, "Mon père est tombé dans la cave").tasks.add(rescue)
-    tasks_actions.finish_task(task=rescue, by=crew.mayor)
-    assert list_missed(crew) == []

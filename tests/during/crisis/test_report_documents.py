@@ -54,7 +54,7 @@ def test_the_map_shows_only_what_was_public_at_the_time_of_the_figures(crew):
     )
     assert "Gymnase" in text and "Discrète" not in text and "Tardive" not in text
     internal = after_action.build_report(crew.room)
-    assert "Discrète" in repr(internal.parts[1]) and "Fiches" not in read(internal)
+    assert "Discrète" in repr(internal.parts[3]) and "Fiches" not in read(internal)
 
 
 def test_only_a_report_of_an_earlier_release_prints_counters_and_it_gains_no_map(crew):

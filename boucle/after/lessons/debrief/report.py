@@ -11,7 +11,7 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from boucle.after.lessons.debrief import queries, shortfalls
+from boucle.after.lessons.debrief import emergencies, people, queries, shortfalls
 from boucle.after.lessons.models import Change, Decision
 from boucle.before.plans.notes.tasks import queries as task_queries
 from boucle.during.crisis.board import debrief as board_debrief
@@ -33,6 +33,7 @@ from boucle.foundation.tasks import engine as tasks_engine
 from boucle.foundation.tasks.models import EvidenceFile, Task
 
 MAX_TIMELINE_ENTRIES = 1000
+MAX_PEOPLE_ROWS = 1000
 
 
 def build_report(room: Room) -> Document:
@@ -44,6 +45,8 @@ def build_report(room: Room) -> Document:
         title,
         [
             _build_people(room),
+            _build_emergencies(room),
+            *_iter_unreached(room),
             *crisis_map.list_parts(room, room.zones.all(), room.shelters.all()),
             _build_decisions(room),
             _build_shortfalls(room),
@@ -101,6 +104,33 @@ def _build_people(room: Room) -> Part:
         if fact.figure is not None
     ]
     return _build_table(_("Human impact"), {_("Indicator"): 3, _("Value"): 1}, rows)
+
+
+def _build_emergencies(room: Room) -> Part:
+    """The report is passed around, so it gives numbers. The debrief's page has the names."""
+    rows = [[each.label, *people.format_steps(each)] for each in emergencies.list_emergencies(room)]
+    steps = [pgettext("emergency", "Received"), pgettext("emergency", "Read")]
+    steps += [pgettext("emergency", "Passed on"), pgettext("emergency", "Ended")]
+    columns = {pgettext("debrief", "Emergency"): 4} | dict.fromkeys(steps, 3)
+    return _build_people_table(pgettext("debrief", "Emergencies"), columns, rows)
+
+
+def _iter_unreached(room: Room) -> Iterator[Part]:
+    rows = [[each.label, str(each.count), each.outcome] for each in people.list_unreached(room)]
+    columns = {_("Who"): 3, _("People"): 1, _("Outcome"): 3}
+    yield _build_people_table(_("Never reached, or not known to be safe"), columns, rows)
+    if streets := people.list_streets(room):
+        rows = [[each.name, *map(str, (each.unvisited, each.unanswered, each.not_cleared))] for each in streets]
+        columns = {_("Street"): 3, _("Never visited"): 1, _("No answer"): 1, _("Only warned"): 1}
+        yield _build_people_table(_("Doors not cleared"), columns, rows)
+
+
+def _build_people_table(title: str, columns: dict[str, int], rows: list[list[str]]) -> Part:
+    note = ""
+    if len(rows) > MAX_PEOPLE_ROWS:
+        note = _("The first %(shown)d of %(total)d. The debrief’s page has them all.")
+        note %= {"shown": MAX_PEOPLE_ROWS, "total": len(rows)}
+    return _build_table(title, columns, rows[:MAX_PEOPLE_ROWS], note)
 
 
 def _build_shortfalls(room: Room) -> Part:

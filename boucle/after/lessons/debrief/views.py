@@ -9,16 +9,18 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.after.lessons.debrief import actions, queries, report, shortfalls
+from boucle.after.lessons.debrief import actions, emergencies, people, queries, report, shortfalls
 from boucle.before.plans.activation.actions import debriefs
 from boucle.before.plans.activation.forms import DebriefForm
 from boucle.before.plans.activation.views.activations import build_debrief_context
 from boucle.before.plans.models import Activation, Debrief
+from boucle.during.cases.models import Case
 from boucle.during.crisis.board.debrief import build_delay_context
 from boucle.during.crisis.models import SituationReport
+from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.reports import privacy
 from boucle.during.crisis.signals import privacy as signals_privacy
-from boucle.during.crisis.views import get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core.fields import FlagField, LineField, TextField
 from boucle.foundation.core.forms import ButtonForm
@@ -29,6 +31,7 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.models import Situation
 
 MAX_SHORTFALLS = 6
+MAX_PEOPLE = 10  # rows of each table, until all are asked for
 
 
 class PublicationForm(ButtonForm):
@@ -60,6 +63,7 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
         return redirect("crisis:debrief", number)
     context = {
         **(build_debrief_context(activation, is_staff=True) if activation else {}),
+        **_build_people_context(request, ctx),
         **build_delay_context(ctx.room),
         **_build_lesson_context(situation, debrief),
         "form": form,
@@ -70,6 +74,29 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
         "open_count": situation.tasks.open().count(),
     }
     return render_room(request, ctx, "lessons/debrief/debrief.html", context, status=form_actions.get_form_status(form))
+
+
+def _build_people_context(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]:
+    """Names and residents' words are added only for those who may read the list of people."""
+    limit = None if "all" in request.GET else MAX_PEOPLE
+    urgent = emergencies.list_emergencies(ctx.room)
+    unreached = people.list_unreached(ctx.room)
+    shows_names = not ctx.user.is_observer and not getattr(request, "is_read_only", False)
+    if shows_names:
+        shown = [each.case for each in urgent[:limit] if each.case] + [each.case for each in unreached[:limit]]
+        access.log_access(situation=ctx.room.situation, cases=shown, user=ctx.user)
+
+    def describe(case: Case | None, words: str = "") -> str:
+        return (words or people.format_name(case)) if shows_names else ""
+
+    return {
+        "emergencies": [(each, describe(each.case, each.words), people.format_steps(each)) for each in urgent[:limit]],
+        "emergency_count": len(urgent),
+        "unreached": [(each, describe(each.case)) for each in unreached[:limit]],
+        "unreached_count": len(unreached),
+        "streets": people.list_streets(ctx.room),
+        "links_to_cases": shows_names,
+    }
 
 
 def _build_initial(situation: Situation, missed: list[shortfalls.Shortfall]) -> dict[str, str]:

@@ -6,7 +6,7 @@ from uuid import uuid4
 import pytest
 from django.urls import reverse
 
-from boucle.after.lessons.debrief import shortfalls
+from boucle.after.lessons.debrief import people
 from boucle.during.cases import queries
 from boucle.during.cases.actions import crises
 from boucle.during.cases.models import Case, Listing
@@ -284,7 +284,7 @@ def test_the_debrief_counts_a_sites_missing_people_by_head(crew, mayor):
     evacuate(crew, "route de Grimaud")
     mayor.post(url(find(crew, "Camping")), {"expected": 36, "left": 34, "arrived": 0, "missing": 2})
     add(mayor, crew, "Petit", "missing", 2)
-    assert next(shortfalls._iter_residents(crew.room)).title.startswith("4 ")
+    assert sum(each.count for each in people.list_unreached(crew.room)) == 4
 
 
 def test_a_team_is_sent_to_somebody_who_does_not_answer(crew, mayor):
