@@ -14,7 +14,7 @@ from boucle.during.cases import engine
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.actions.mentions import IS_MENTION
 from boucle.during.cases.engine.statuses import RESETS
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import CaseKind, CaseStatus
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.models import Room
 from boucle.foundation.core import formatting
@@ -78,12 +78,9 @@ def _select_open(room: Room) -> QuerySet[Case]:
     news = StatusUpdate.objects.filter(case__in=group).exclude(status="").exclude(source__in=RESETS)
     # Whoever is listed only for having called us was in touch.
     is_silent = Q(status=CaseStatus.TO_WARN) & ~Q(Exists(news)) & ~IS_MENTION
-    is_ordered = ~Q(instruction__in=("", Instruction.RETURN))
-    # A round asks again for news of those who had left.
-    has_left = Q(source=StatusSource.ROUND, evacuated__gt=0)
-    is_inside = is_ordered & Q(status__in=OPEN_STATUSES) & ~has_left
+    is_unaccounted = Q(pk__in=cases_queries.select_unaccounted(room.situation).values("pk"))
     cases = cases_queries.select_all(room.situation).filter(merged_into=None)
-    return cases.filter(Q(status__in=engine.GRAVE) | is_inside | is_silent)
+    return cases.filter(Q(status__in=engine.GRAVE) | is_unaccounted | is_silent)
 
 
 def _count_people(case: Case) -> int:
