@@ -86,7 +86,7 @@ def _iter_signals(room: Room, handoffs: dict[int, list[Handoff]]) -> Iterator[Em
     )
     for signal in rows:
         yield Emergency(
-            label=_("Signal no. %(number)s") % {"number": signal.pk},
+            label=_("Signal no. %(number)s") % {"number": signal.pk} + f" · {signal.get_topic_display()}",
             url=reverse("crisis:signal", args=[room.pk, signal.pk]),
             came_at=signal.came_at,
             read_at=signal.read_at,
@@ -140,7 +140,7 @@ def _has_seen(update: StatusUpdate, case: Case) -> bool:
 
 
 def _describe_episode(room: Room, case: Case, first: StatusUpdate, last: StatusUpdate | None) -> Emergency:
-    number = _("Entry no. %(number)s") % {"number": case.pk}
+    number = _("List of people, no. %(number)s") % {"number": case.pk}
     return Emergency(
         label=f"{number} · {first.get_status_display()} ({first.get_source_display()})",
         url=reverse("crisis:party", args=[room.pk, case.pk]),

@@ -34,7 +34,7 @@ class Unreached:
     @property
     def label(self) -> str:
         """It names nobody."""
-        number = _("Entry no. %(number)s") % {"number": self.case.pk}
+        number = _("List of people, no. %(number)s") % {"number": self.case.pk}
         return f"{number} · {self.case.get_kind_display()}"
 
 

@@ -1,6 +1,7 @@
 """List the crisis room's own items that await action: signals (reported events), tasks and log entries."""
 
 from datetime import timedelta
+from functools import cache
 from typing import Any
 
 from django.db.models import Case as Switch
@@ -65,6 +66,7 @@ def build_signal_source() -> ItemSource:
     )
 
 
+@cache  # never evaluated, and slow to build
 def _select_repeats() -> QuerySet[Any, Any]:
     """Select the ids of the emergencies for which another one stands, because it is about the same case.
 

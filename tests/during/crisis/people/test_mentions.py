@@ -151,6 +151,7 @@ def test_no_news_keeps_somebody_open_and_a_false_alarm_does_not(crew, mayor):
 def test_a_colleagues_new_call_outlives_a_closing_from_an_older_page(crew, mayor):
     first = call(mayor, crew, **ORTIZ)
     shown = read_hidden(mayor.get(page(first.signal)).text)
+    shown.pop("do")
     assert call(client_for(crew.phone), crew, **ORTIZ).signal == first.signal
     end(mayor, first.signal, "left", **shown)
     assert Signal.objects.get(ended_at=None).unread_since and count_urgent(crew) == 1
