@@ -103,7 +103,7 @@ def _iter_cases(room: Room, handoffs: dict[int, list[Handoff]]) -> Iterator[Emer
     alarms = StatusUpdate.objects.filter(case__in=listed.values("pk"), status__in=engine.EMERGENCIES)
     roots = alarms.exclude(source__in=TOLD_BY_SIGNAL).values_list(Coalesce("case__merged_into", "case"))
     rows = Case.objects.filter(Q(pk__in=roots) | Q(merged_into__in=roots))
-    histories = defaultdict(list)
+    histories: dict[int, list[StatusUpdate]] = defaultdict(list)
     for update in StatusUpdate.objects.filter(case__in=rows).annotate(root=Coalesce("case__merged_into", "case")):
         histories[update.root].append(update)
     steps, readings = _list_case_steps(room, handoffs)
@@ -161,7 +161,7 @@ def _list_case_steps(
     room: Room, handoffs: dict[int, list[Handoff]]
 ) -> tuple[dict[int, list[Handoff]], dict[int, list[datetime]]]:
     """Return, by case, to whom it was passed on, and when its requests for help were acknowledged."""
-    steps = defaultdict(list)
+    steps: dict[int, list[Handoff]] = defaultdict(list)
     readings = defaultdict(list)
     root = Coalesce("case__merged_into", "case")
     messages = Message.objects.filter(IS_DISPATCH | Q(case__isnull=False), room=room)

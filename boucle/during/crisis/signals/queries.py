@@ -25,7 +25,9 @@ def is_claimed(signal: Signal) -> bool:
 def is_rescue(signal: Signal) -> bool:
     """Return whether somebody is to be helped, rather than a claim checked. A member may say that it is a rumour."""
     is_rumour = signal.is_sorted and signal.reading == MessageCategory.RUMOUR
-    if is_rumour or signal.verification_level != VerificationLevel.REPORTED:
+    # "The dam has burst" is flagged, and is the very thing to confirm or deny.
+    is_claim = signal.is_guessed and signal.reading in (MessageCategory.RUMOUR, MessageCategory.DAMAGE)
+    if is_rumour or is_claim or signal.verification_level != VerificationLevel.REPORTED:
         return False
     is_urgent = signal.urgency == Urgency.HIGH
     is_request = signal.reading == MessageCategory.REQUEST
