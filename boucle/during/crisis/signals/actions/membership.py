@@ -59,8 +59,6 @@ def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
     absorbed.messages_count = absorbed.source_count = 0
     absorbed.save()
     SimilarityKey.objects.filter(signal=absorbed).delete()
-    target.is_guessed = max(target, absorbed, key=attention.rank_danger).is_guessed
-    target.urgency = max(target.urgency, absorbed.urgency)
     target.first_at, target.last_at = min(target.first_at, absorbed.first_at), max(target.last_at, absorbed.last_at)
     if absorbed.ended_at is None:
         target.ended_at = None
@@ -70,19 +68,26 @@ def merge_signals(*, signal: Signal, other: Signal, user: User) -> Signal:
         target.lat, target.lon = absorbed.lat, absorbed.lon
     target.save()
     _refresh_signals([target])
-    if target.urgency == Urgency.HIGH:  # it rings again, and this line says whom to spare
+    _log_urgent_merge(target, absorbed, user)
+    return target
+
+
+def _log_urgent_merge(target: Signal, absorbed: Signal, user: User) -> None:
+    """A merged emergency rings again, and this line says whose phone to spare."""
+    if target.urgency == Urgency.HIGH:
         text = _("Signal %(other)d merged into signal %(number)d.") % {"other": absorbed.pk, "number": target.pk}
         entries.create_entry(room=target.room, draft=entries.build_internal_draft(text, signal=target), user=user)
-    return target
 
 
 def _merge_unread_and_urgency(target: Signal, absorbed: Signal) -> None:
     """Carry unread messages and urgency over to the merged signal, so that merging dismisses nothing."""
+    target.is_guessed = max(target, absorbed, key=attention.rank_danger).is_guessed
+    target.urgency = max(target.urgency, absorbed.urgency)
     if not absorbed.is_open:
         return
     target.attention_at = min(filter(None, [target.attention_at, absorbed.attention_at]), default=None)
     # If either signal is urgent, notify staff of the merged one at once.
-    if Urgency.HIGH in (target.urgency, absorbed.urgency):
+    if target.urgency == Urgency.HIGH:
         target.attention_at = clock.now()
     if absorbed.unread_since or absorbed.urgency == Urgency.HIGH:
         if target.reading == MessageCategory.NOISE:
