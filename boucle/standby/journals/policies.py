@@ -151,7 +151,8 @@ POLICIES = {
     "watch.Shelter": Policy({"occupancy": keep_site, "peak": _greatest, "closed_at": _least, "fiche_id": keep_site}),
     "watch.Household": Policy({"left_at": _least, "needs_met_at": _least, "case_id": _least}, is_deletion_final=True),
     "watch.Commitment": Policy({"released_at": _least}),
-    "watch.Zone": Policy({"ended_at": _least}),
+    # An order's area is then widened to that of its alerts, from both sides.
+    "watch.Zone": Policy({"ended_at": _least} | _site_wins("title streets geometry"), is_duplicate_same=True),
     # A case's status is computed again from the updates of both sides.
     "cases.Case": Policy(
         dict.fromkeys([*COMPUTED, "similar_to_id", "taken_by_id", "taken_until"], keep_site)

@@ -140,7 +140,7 @@ def _has_seen(update: StatusUpdate, case: Case) -> bool:
 
 
 def _describe_episode(room: Room, case: Case, first: StatusUpdate, last: StatusUpdate | None) -> Emergency:
-    number = _("List of people, no. %(number)s") % {"number": case.pk}
+    number = _("List of people, no. %(number)s") % {"number": case.continued_as_id or case.pk}
     return Emergency(
         label=f"{number} · {first.get_status_display()} ({first.get_source_display()})",
         url=reverse("crisis:party", args=[room.pk, case.pk]),

@@ -34,7 +34,7 @@ class Unreached:
     @property
     def label(self) -> str:
         """It names nobody."""
-        number = _("List of people, no. %(number)s") % {"number": self.case.pk}
+        number = _("List of people, no. %(number)s") % {"number": self.case.continued_as_id or self.case.pk}
         return f"{number} · {self.case.get_kind_display()}"
 
 
@@ -97,7 +97,7 @@ def _format_outcome(case: Case) -> str:
     if case.unanswered:
         text = ngettext("Never reached: %(count)d try", "Never reached: %(count)d tries", case.unanswered)
         return text % {"count": case.unanswered}
-    return _("Never contacted")
+    return _("No call or visit recorded")
 
 
 def format_name(case: Case | None) -> str:

@@ -95,6 +95,8 @@ def _settle_return(case: Case, report: Report) -> Report:
 
 def _is_alarming(case: Case, report: Report) -> bool:
     """Whoever ends an emergency has read it, and may well repeat its words in their note."""
+    if report.is_displaced and case.evacuated >= case.headcount > 0:  # it is about a house that they have left
+        return detector.is_plain_danger(report.note)
     is_judged = report.status in engine.GRAVITY or (case.status in engine.GRAVE and report.seen_at == case.status_at)
     return bool(report.note) and not is_judged and detector.may_be_in_danger(report.note)
 

@@ -112,7 +112,8 @@ def is_asked_again(standing: Standing, facts: Facts) -> bool:
 
 def keep_last_place(standing: Standing, facts: Facts, updates: Sequence[Update]) -> Standing:
     """Somebody who is asked again is probably still where they went."""
-    if not (facts.instruction and is_asked_again(standing, facts)):
+    is_reset = standing.source == "round" or is_asked_again(standing, facts)
+    if not (facts.instruction and is_reset):
         return standing
     places = [each.place for each in updates if each.status and each.place]
     return replace(standing, place=places[-1] if places else "")

@@ -26,6 +26,7 @@ from boucle.foundation.territories.models import Territory
 DEFAULT_HOURS, ALL_CLEAR_HOURS = 6, 2
 SENTENCE_BREAK = re.compile(r"(?<=[.!?…])\s+")
 MAX_HEADLINE_LENGTH = 160  # as the CAP standard advises
+MAX_HEADLINE_PLACES = 3
 MAX_SHELTERS = 3  # an alert must stay short; the public pages list them all
 HEADLINE_SENTENCES = 2  # a preset's first sentences become the headline, and the rest become steps
 
@@ -193,7 +194,10 @@ def build_default_headline(
 
 
 def _format_place(streets: Sequence[str], communes: Sequence[Territory], place: Territory) -> str:
-    return ", ".join(streets[:3] or sorted(each.name for each in communes)[:3]) or place.name
+    """A list that is cut says so, or the fourth street would think itself spared."""
+    names = list(streets) or sorted(each.name for each in communes)
+    cut = "…" if len(names) > MAX_HEADLINE_PLACES else ""
+    return (", ".join(names[:MAX_HEADLINE_PLACES]) + cut) or place.name
 
 
 def _get_custom_headline(alert: PublicAlert, text: dict[str, Any]) -> str:
@@ -201,7 +205,7 @@ def _get_custom_headline(alert: PublicAlert, text: dict[str, Any]) -> str:
     place, communes = alert.room.situation.territory, list(alert.communes.all())
     named = [alert.centre] if alert.polygon and alert.centre else alert.streets
     default = build_default_headline(text["event"], named, communes, place, text["language"])
-    return "" if text["headline"] == default else str(text["headline"])
+    return "" if text["headline"] in (default, default.removesuffix("…")) else str(text["headline"])
 
 
 def _format_custom_steps(text: dict[str, Any], preset_codes: list[str]) -> str:

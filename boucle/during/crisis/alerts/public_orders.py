@@ -134,8 +134,11 @@ class LocalizedOrder:
             return self._standalone.scope
         area = self.orders[0].area
         names = [self.zone.where] if area.is_drawn else area.streets
-        if all(shapes.extract_street_name(name).lower() in self.first.headline.lower() for name in names):
+        others = [each for each in names if shapes.extract_street_name(each).lower() not in self.first.headline.lower()]
+        if not others:
             return ""
+        if len(others) < len(names):
+            return _("And also: %(area)s") % {"area": summarize_names(others, MAX_HEADER_STREETS)}
         return _("Only for: %(area)s") % {"area": summarize_names(names, MAX_HEADER_STREETS)}
 
     @property

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.during.cases import queries as cases_queries
 from boucle.during.cases import tally as cases_tally
 from boucle.during.crisis.board import delays
 from boucle.during.crisis.enums import CapMessageType, VerificationLevel
@@ -157,7 +158,11 @@ def list_people_facts(room: Room) -> list[Fact]:
     safe, total, _oldest_at = cases_tally.count_registered(room.situation)
     if total:
         facts.append(Fact(_("Vulnerable people to call"), total, "", page))
+        # Those who had left are not lost by a later round or by the return, which both ask for news again.
+        safe += cases_queries.select_registered(room.situation).filter(cases_queries.HAS_LEFT).count()
         facts.append(Fact(_("Of these, not known to be safe"), total - safe, "", page))
+    if displaced := tally.rows["displaced"]:
+        facts.append(Fact(_("Households that cannot return"), displaced, "", f"{page}?show=displaced"))
     return facts
 
 

@@ -76,6 +76,8 @@ class Row:
         case = self.case
         if case.instruction == Instruction.CHECK and case.status in (CaseStatus.TO_WARN, CaseStatus.WARNED):
             return self._unchecked_label
+        if case.status == CaseStatus.MISSING and case.kind == CaseKind.SITE and case.counts:
+            return _("Missing: %(count)d") % {"count": self.counts["missing"]}
         if case.is_displaced and case.current == CaseStatus.WELL:
             return str(CaseStatus.WELL.label)
         if case.needs_visit and case.current == CaseStatus.TO_WARN and not case.is_evacuating:
@@ -92,7 +94,7 @@ class Row:
             return _("Not found: %(count)d") % {"count": case.headcount - self.counts["left"]}
         if case.status == CaseStatus.WARNED:
             return _("Stayed, to check")
-        return _("Door to check") if self.is_address else _("Never reached")
+        return _("Door to check") if self.is_address else _("Departure not confirmed")
 
     @property
     def age(self) -> str:

@@ -31,8 +31,9 @@ def describe_safe(tally: Tally) -> str:
     declared = ngettext("%(count)d self-declared", "%(count)d self-declared", count) % {"count": count}
     doubt = _("%(count)d more in doubt") % {"count": tally.in_doubt} if tally.in_doubt else ""
     safe = _("Safe: %(count)d") % {"count": tally.safe}
-    parts = [safe, doubt, declared if count else "", format_age(tally.oldest_at)]
-    return " · ".join(filter(None, parts)) if tally.safe or tally.in_doubt else ""
+    away = _("to tell of the return: %(count)d") % {"count": tally.to_tell} if tally.to_tell else ""
+    parts = [safe, away, doubt, declared if count else "", format_age(tally.oldest_at)]
+    return " · ".join(filter(None, parts)) if tally.safe or tally.in_doubt or away else ""
 
 
 def list_open_figures(room: Room, tally: Tally) -> list[KeyFigure]:

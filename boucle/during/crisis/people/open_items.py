@@ -8,7 +8,7 @@ from django.db.models import Count, Exists, Max, OuterRef, Q, Subquery, When
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy, ngettext
+from django.utils.translation import gettext_lazy
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.engine.mentions import MESSAGE
@@ -131,7 +131,7 @@ def _build_evacuation_source() -> ItemSource:
     )
     return ItemSource(
         kind="evacuation",
-        label=_("Evacuations under way"),
+        label=_("Evacuations and returns under way"),
         rows=zones.select_related("room__situation"),
         build=_build_evacuation_item,
         territory_field="room__situation__territory",
@@ -144,16 +144,16 @@ def _build_evacuation_item(zone: Zone) -> OpenItem:
     cases = zone.cases.filter(continued_as=None)
     found = cases.aggregate(count=Count("pk", filter=IS_WAITING), marked=Max("status_at"), tried=Max("tried_at"))
     due_at = max(filter(None, [zone.created_at, found["marked"], found["tried"]])) + MAX_IDLE
-    status = ngettext("%(count)d door not cleared", "%(count)d doors not cleared", found["count"])
+    count, status = found["count"], _("people and doors still to check: %(count)d")
     if zone.ended_at:
-        unfound = cases.filter(IS_WAITING, instruction=Instruction.CHECK).count()
-        status = _("people and doors still to check: %(count)d") if unfound else _("to tell of the return: %(count)d")
-        found["count"] = unfound or found["count"]
         due_at = max(due_at, zone.ended_at + MAX_IDLE)
+        unfound = cases.filter(IS_WAITING, instruction=Instruction.CHECK).count()
+        status = status if unfound else _("to tell of the return: %(count)d")
+        count = unfound or count
     return OpenItem(
         key=f"evacuation:{zone.pk}",
         title=_("Return home: %(where)s") % {"where": zone.where} if zone.ended_at else zone.title,
-        status=status % {"count": found["count"]},
+        status=status % {"count": count},
         url=reverse("crisis:people", args=[zone.room_id]),
         territory_id=zone.room.situation.territory_id,
         situation_id=zone.room_id,

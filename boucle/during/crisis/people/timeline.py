@@ -8,16 +8,21 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from boucle.during.cases import queries
+from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.enums import Origin
-from boucle.during.crisis.models import Household, Message
-from boucle.during.crisis.people.display import DISPLACED, HABITABLE, get_label
+from boucle.during.crisis.models import Household, Message, Room
+from boucle.during.crisis.people.display import DISPLACED, HABITABLE, Row, get_label
+from boucle.during.crisis.signals.senders import hash_author
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 
 MAX_EVENTS = 50
+MAX_NOTES = 3
+ELSEWHERE = (StatusSource.SIGNAL, StatusSource.SMS)  # a task already quotes its signal's messages
 
 
 @dataclass(frozen=True)
@@ -36,10 +41,20 @@ def list_events(case: Case) -> list[Event]:
     events += _iter_channels(case)
     events += _iter_parts(case)
     if case.zone and case.instruction:
-        events.append(Event(case.zone.created_at, _("Order to evacuate"), case.zone.title))
+        events.append(Event(case.zone.created_at, _("Order to evacuate"), case.street))
     if case.zone and case.zone.ended_at and case.is_lifted:
-        events.append(Event(case.zone.ended_at, _("Order to return"), case.zone.title))
+        events.append(Event(case.zone.ended_at, _("Order to return"), case.street))
     return sorted(dict.fromkeys(events), key=lambda event: event.at, reverse=True)[:MAX_EVENTS]
+
+
+def list_needs(row: Row) -> list[str]:
+    """Return what a team must know before it goes: how many they are, their needs, and what was last said of them."""
+    case = row.case
+    remarks = Case.objects.filter(queries.match_group(case)).exclude(remarks="").values_list("remarks", flat=True)
+    notes = queries.select_history(case).exclude(note="").exclude(source__in=ELSEWHERE).values_list("note", flat=True)
+    size = ngettext("%(count)d person", "%(count)d people", case.headcount) % {"count": case.headcount}
+    is_group = case.headcount > 1 and not case.counts
+    return list(dict.fromkeys([*([size] if is_group else []), *remarks, *notes[:MAX_NOTES]]))
 
 
 def _describe_update(update: StatusUpdate, case: Case) -> Event:
@@ -61,7 +76,7 @@ def _iter_channels(case: Case) -> Iterator[Event]:
     is_about = queries.match_group(case, "case__")
     own = Message.objects.filter(is_about)
     from_teams = Q(signal__in=own.values("signal"), external_id__startswith="task:")
-    messages = Message.objects.filter(Q(pk__in=own.exclude(origin=Origin.LOG)) | from_teams)
+    messages = Message.objects.filter(Q(pk__in=own.exclude(origin=Origin.LOG)) | from_teams | _match_texted(case))
     for message in messages.defer("photo").select_related("entered_by")[:MAX_EVENTS]:
         url = reverse("crisis:signal", args=[message.room_id, message.signal_id])
         title = str(capfirst(message.get_origin_display()))
@@ -73,6 +88,14 @@ def _iter_channels(case: Case) -> Iterator[Event]:
         )
     for stay in Household.objects.filter(is_about).exclude(needs="").select_related("shelter"):
         yield Event(stay.arrived_at, _("Needs noted at the shelter"), stay.needs, stay.shelter.name)
+
+
+def _match_texted(case: Case) -> Q:
+    """Match the SMS from the case's numbers, even those that seemed to be about somebody else."""
+    crises = Room.objects.filter(situation__in=queries.select_crises(case)).select_related("situation__territory")
+    rooms = list(crises) if case.phones else []
+    authors = [hash_author(room, number) for room in rooms for number in case.phones.splitlines()]
+    return Q(room__in=rooms, origin=Origin.SMS, author__in=authors)
 
 
 def _iter_parts(case: Case) -> Iterator[Event]:

@@ -1,9 +1,12 @@
-"""Find the territory that already knows the phone number of an SMS's sender."""
+"""Recognise the sender of a message, and find the territory that already knows their number."""
 
+import re
 from collections.abc import Iterator
 
+from django.utils.crypto import salted_hmac
+
 from boucle.before.town.models import Person
-from boucle.during.crisis.models import AlertSubscriber
+from boucle.during.crisis.models import AlertSubscriber, Room
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import phones
 from boucle.foundation.territories.models import Territory
@@ -30,3 +33,12 @@ def _list_candidates(key: str) -> Iterator[tuple[int, str, str]]:
     columns = ("town", "town__country", "contact__phone", "public_phone")
     for pk, country, *cells in Person.objects.filter(phone_keys__key=key).values_list(*columns):
         yield from ((pk, country, each) for cell in cells for each in phones.split(cell or ""))
+
+
+def hash_author(room: Room, author: str) -> str:
+    """Return a per-room pseudonym, so that a repeat author is recognised but not identified."""
+    normalised = author.strip().lower()
+    # A phone number rather than an account name.
+    if re.search(r"\d\d", normalised) and not re.search(r"@|[a-z]\d|\d[a-z]", normalised):
+        normalised = ",".join(sorted(phones.list_numbers(normalised, room.situation.territory.country))) or normalised
+    return salted_hmac(f"watch.author.{room.pk}", normalised, algorithm="sha256").hexdigest() if normalised else ""

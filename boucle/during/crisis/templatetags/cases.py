@@ -12,6 +12,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.people.display import Row
+from boucle.during.crisis.people.timeline import list_needs
 from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.accounts import rules as accounts_rules
@@ -73,13 +74,13 @@ def outcome_fields(context: template.Context, people: list[Person], may_dismiss:
     for row in (person.row for person in people):
         form = OutcomeForm(case=row.case, may_dismiss=may_dismiss)
         form.keep_answers(context["request"].POST)
-        questions.append((f"{row.title} · {row.status}", form))
+        questions.append((f"{row.title} · {row.status}", [], form))
     return {"questions": questions}
 
 
 @register.inclusion_tag("crisis/people/outcomes.html")
 def task_outcomes(task: Task, user: User | None = None) -> dict[str, Any]:
-    """Ask whoever finishes a task how its people are. They are told whom they are sent to, which is logged."""
+    """Ask whoever finishes a task how its people are. They read whom they are sent to and why, which is logged."""
     if task.situation is None or not (cases := list(signals_queries.select_task_cases(task)[:MAX_PEOPLE])):
         return {"questions": []}
     access.log_access(situation=task.situation, cases=cases, user=user, team="" if user else task.role)
@@ -87,6 +88,7 @@ def task_outcomes(task: Task, user: User | None = None) -> dict[str, Any]:
     prefix = f"task{task.pk}"
     return {
         "questions": [
-            (f"{row.title} · {row.status}", OutcomeForm(case=row.case, prefix=prefix)) for row in map(Row, listed)
+            (f"{row.title} · {row.status}", list_needs(row), OutcomeForm(case=row.case, prefix=prefix))
+            for row in map(Row, listed)
         ]
     }

@@ -24,17 +24,16 @@ def is_superseded_by(situation: Situation, alerts: Iterable[banner.Announcement]
 def list_standing(context: template.Context, situation: Situation, lines: Sequence[str] | str) -> list[str]:
     """Return the `lines` of a situation that still hold.
 
-    "Evacuate only when told to" goes while an order to leave is shown, and "Leave the area" after the return.
+    "Evacuate only when told to" goes while an order to leave is shown. What was written for the danger does not come
+    back once its order is lifted, until a coordinator saves it again.
     """
     alerts, kept = context["alerts_now"], list(filter(None, [lines] if isinstance(lines, str) else lines))
     if situation.nature not in PUBLIC_NATURES:
         return kept
-    if is_superseded_by(situation, alerts):
+    if is_superseded_by(situation, alerts) or _was_written_before_return(situation):
         return []
     if any(each.is_evacuation for each in alerts):
         kept = [each for each in kept if not responses.says_to_await_order(each)]
-    if _was_written_before_return(situation):
-        kept = [each for each in kept if responses.EVACUATE not in responses.detect_responses([each])]
     return kept
 
 
@@ -61,6 +60,17 @@ def yields_to(announcement: banner.Announcement, alerts: Iterable[banner.Announc
 
 
 @register.filter
+def evacuated_streets(announcement: banner.Announcement, alerts: Iterable[banner.Announcement]) -> list[str]:
+    """Return the streets that an order to stay in names, although they must leave."""
+    if not isinstance(announcement, public_orders.LocalizedOrder):
+        return []
+    orders = [each for each in alerts if isinstance(each, public_orders.LocalizedOrder) and each.is_evacuation]
+    leaving = [order.area for each in orders for order in each.orders]
+    own = announcement.orders[0].area
+    return [name for name in own.streets if any(area.touches(own, name) for area in leaving)]
+
+
+@register.filter
 def hazard_label(code: str) -> str:
     return phrases.get_event_label(code, initial_data.get_preset_language())
 
@@ -71,9 +81,9 @@ def street_list(names: Sequence[str]) -> str:
 
 
 def _was_written_before_return(situation: Situation) -> bool:
-    """Return whether the situation's evacuations have all ended, the last one since its texts were reviewed."""
+    """Return whether the situation's orders have all ended, the last one since its texts were reviewed."""
     zones = [each.zone for each in banner.list_orders(situation.territory)]
-    ends = [each.ended_at for each in zones if each.room_id == situation.pk and each.is_evacuation]
+    ends = [each.ended_at for each in zones if each.room_id == situation.pk]
     if not ends or None in ends:
         return False
     return situation.reviewed_at is None or situation.reviewed_at <= max(filter(None, ends))

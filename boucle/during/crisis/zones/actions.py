@@ -100,14 +100,12 @@ def _list_cases(zone: Zone) -> None:
 
 
 @transaction.atomic
-def widen_order(*, zone: Zone, user: User, draft: ZoneDraft, role: str = "") -> None:
+def widen_order(*, zone: Zone, user: User, draft: ZoneDraft) -> None:
     """Give an order a wider area, and list those whom it adds. Those already listed keep their status."""
     rules.check_publish(zone.room, user)
     _lock_open_zone(zone)
     _set_area(zone, draft)
     _list_cases(zone)
-    text = site_gettext("Order widened: “%(title)s”.") % {"title": zone.title}
-    entries.create_entry(room=zone.room, draft=entries.EntryDraft(text, is_follow_up=True), user=user, role=role)
 
 
 @transaction.atomic
@@ -123,12 +121,18 @@ def split_order(*, zone: Zone, kept: ZoneDraft, released: ZoneDraft) -> Zone:
 
 
 @transaction.atomic
-def restore_order(*, zone: Zone) -> None:
+def restore_order(*, zone: Zone, draft: ZoneDraft | None) -> None:
+    """Put an order back in force if it has ended, and give it the area of `draft`."""
+    if zone.ended_at is None and draft is None:
+        return
     if zone.ended_at is not None:
+        returns.undo_return(zone=zone)
         zone.ended_at = None
         zone.save(update_fields=["ended_at"])
-        _list_cases(zone)
-        invalidate_pages(zone.room.situation)
+    if draft is not None:
+        _set_area(zone, draft)
+    _list_cases(zone)
+    invalidate_pages(zone.room.situation)
 
 
 def _set_area(zone: Zone, draft: ZoneDraft) -> None:

@@ -9,20 +9,22 @@ from boucle.before.town.enums import Content
 from boucle.during.cases import queries
 from boucle.during.crisis.alerts.orders.actions import restore_announced_orders
 from boucle.during.crisis.closure.actions import situation as closing
-from boucle.during.crisis.models import MunicipalOrder, PublicAlert, Shelter, Zone
+from boucle.during.crisis.models import MunicipalOrder, PublicAlert, Shelter, Signal, Team, Zone
 from boucle.during.crisis.orders import queries as municipal
-from boucle.during.crisis.people.actions import orders
+from boucle.during.crisis.people.actions import orders, teams
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.unaccounted import load_unaccounted
 from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.foundation.core import clock
+from boucle.foundation.sms.actions import receive
+from boucle.foundation.sms.backends.base import Incoming
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.site.catalogue.engine import Selection
 from boucle.site.catalogue.queries import closures
 from tests.during.crisis.people.test_evacuation import say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
 from tests.during.crisis.subscribers.helpers import subscribe
-from tests.factories import plan_entries, plans
+from tests.factories import plan_entries, plans, situations
 from tests.factories.lesson_pages import client_for
 from tests.factories.orders import approve, draft_order, draft_return, give_order, order_return
 from tests.roles import read_main
@@ -138,7 +140,7 @@ def test_some_streets_return_while_the_others_stay_out(crew, mayor, subscribers)
     zone.refresh_from_db()
     rest = zone.alerts.first()
     assert (zone.streets, zone.ended_at, rest.streets, rest.is_silent) == ([GRIMAUD], None, [GRIMAUD], True)
-    assert COURT not in rest.headline
+    assert COURT not in rest.headline and crew.room.entries.filter(kind="decision").count() == 2  # one for each act
     assert (find(crew, "Aimé").instruction, find(crew, "Camping").instruction) == ("check", "leave")
     assert order_return(mayor, zone).follows == rest
 
@@ -190,7 +192,10 @@ def test_those_who_stay_open_are_closed_by_news_or_by_a_reason(crew, mayor):
     zone = evacuate(crew)
     count_campers(mayor, crew, 236)
     order_return(mayor, zone)
-    assert (Row(find(crew, "Aimé")).label, Row(find(crew, "Félix")).label) == ("Jamais joint", "Jamais joint")
+    assert (Row(find(crew, "Aimé")).label, Row(find(crew, "Félix")).label) == (
+        "Départ non confirmé",
+        "Départ non confirmé",
+    )
     count_campers(mayor, crew, 236, expected=236)
     say(mayor, find(crew, "Aimé"), "well")
     say(mayor, find(crew, "Ehpad"), "left")
@@ -211,10 +216,10 @@ def test_a_household_that_cannot_return_is_never_told_that_it_may(crew, mayor):
     say(mayor, find(crew, "Aimé"), "left", place="Chez sa fille")
     order_return(mayor, zone)
     for name in ("Aimé", "Félix"):
-        say(mayor, find(crew, name), "displaced")
+        say(mayor, find(crew, name), "displaced", note="Maison détruite par l’explosion" * (name == "Aimé"))
     case = find(crew, "Aimé")
     assert (case.is_displaced, case.status, case.place) == (True, "left", "Chez sa fille")
-    assert Row(find(crew, "Félix")).label == "Jamais joint"  # a burnt house says nothing of its people
+    assert Row(find(crew, "Félix")).label == "Départ non confirmé"  # a burnt house says nothing of its people
     assert (tally(crew).rows["displaced"], tally(crew).rows["return"]) == (2, 0)
     assert "vous pouvez rentrer" not in read_main(mayor.get(url(case))).text
     say(mayor, case, "habitable")
@@ -229,11 +234,45 @@ def test_open_data_lists_an_evacuation_while_it_is_in_force(crew, mayor):
     assert not list(closures.iter_rows(place, Selection()))
 
 
-def test_an_order_that_one_side_of_an_outage_ended_and_the_other_renewed_holds(crew, mayor):
+def test_an_order_that_one_side_of_an_outage_ended_and_the_other_widened_holds(crew, mayor):
     zone = give_order(mayor, crew.room, streets=COURT)
-    renewal = draft_order(mayor, crew.room, zone=zone)
+    wider = draft_order(mayor, crew.room, zone=zone, streets=f"{COURT}\n{GRIMAUD}")
+    for name in ("Félix", "1 Chemin"):
+        say(mayor, find(crew, name), "left", place="Chez sa fille")
     order_return(mayor, zone)
-    PublicAlert.objects.filter(pk=renewal.pk).update(sent_at=clock.now(), approved_by=crew.press, proposal=None)
+    say(mayor, find(crew, "Aimé"), "left")
+    PublicAlert.objects.filter(pk=wider.pk).update(sent_at=clock.now(), approved_by=crew.press, proposal=None)
     restore_announced_orders(room=crew.room)
-    assert (Zone.objects.get().ended_at, find(crew, "Aimé").instruction) == (None, "leave")
-    assert order_return(mayor, zone).follows == renewal
+    assert (Zone.objects.get().ended_at, find(crew, "Camping").instruction) == (None, "leave")
+    assert (find(crew, "Aimé").status, find(crew, "1 Chemin").status, tally(crew).evacuated) == ("left", "left", 2)
+    assert Row(find(crew, "Félix")).status.endswith("(Chez sa fille)") and find(crew, "Félix").status == "to_warn"
+    assert order_return(mayor, zone).follows == wider
+
+
+def test_a_street_that_is_added_or_returns_reads_both_of_its_orders(crew, mayor, subscribers, client):
+    give_order(mayor, crew.room, kind="confined", event="industry", streets=f"{TILLEULS}\nrue Haute")
+    zone = give_order(mayor, crew.room, streets=f"{COURT}\n{GRIMAUD}\nrue Basse\n{TILLEULS}")
+    home = f"/t/{crew.room.situation.territory.slug}/"
+    page = read_main(client.get(home)).text
+    assert f"Et aussi : {TILLEULS}" in page and f"devez partir : {TILLEULS}" in page and "Fermez portes" in page
+    sms = list_texts(order_return(mayor, zone))[NUMBERS[TILLEULS]]
+    assert f"{TILLEULS}, rue Haute : Mettez-vous" in sms
+    order_return(mayor, Zone.objects.get(kind="confined"))
+    assert "Regardez l’heure de coupure" not in read_main(client.get(home)).text
+
+
+def test_an_evacuee_s_sms_reaches_their_page_and_the_crisis_that_ordered_them_out(crew, mayor, gateway):
+    evacuate(crew)
+    situations.situation(crew.room.situation.territory, by=crew.mayor, name="Tempête")
+    receive.record_events([Incoming("+33639980001", "Nous sommes partis chez ma soeur, tout va bien", gateway_id="1")])
+    receive.dispatch_incoming()
+    assert Signal.objects.get().room == crew.room
+    assert "chez ma soeur" in read_main(mayor.get(url(find(crew, "Aimé")))).text
+
+
+def test_a_team_reads_what_is_known_of_those_whom_it_is_sent_to(crew, mayor, client):
+    evacuate(crew, TILLEULS)
+    say(mayor, find(crew, "Odile"), "help", note="Son mari est resté avec le chien")
+    teams.send_team(case=find(crew, "Odile"), room=crew.room, user=crew.mayor, title="Aller voir", to="Équipe A")
+    task = read_main(client.get(Team.objects.get().path)).get("region", "Urgences").text
+    assert "sous oxygène" in task and "resté avec le chien" in task

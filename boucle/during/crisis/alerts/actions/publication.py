@@ -186,9 +186,10 @@ def build_cancel_draft(alert: PublicAlert, kept_streets: Sequence[str] = ()) -> 
     order = queries.find_order(alert)
     kept = {fold(shapes.extract_street_name(each)) for each in kept_streets}
     streets = [each for each in alert.streets if fold(each) not in kept]
+    texts = initial_data.build_all_clear_texts(alert, streets if kept else ())
     return replace(
         _copy_draft(alert),
-        texts=initial_data.build_all_clear_texts(alert, streets if kept else ()),
+        texts=proposals.add_stay_steps(texts, order, kept_streets) if order else texts,
         expires_at=initial_data.compute_expiry(initial_data.ALL_CLEAR_HOURS),
         steps=[initial_data.get_end_step(order or alert.zone)],
         streets=streets,
@@ -225,10 +226,9 @@ def _announce_remainder(end: PublicAlert, proposal: Proposal, user: User) -> Non
     draft = replace(
         _copy_draft(former), texts=texts, streets=streets, is_silent=True, proposal=Proposal(proposal.kind, shelter_id)
     )
-    rest = _save_draft(PublicAlert(uid=draft.uid, room=end.room, zone=zone), user, draft)
+    rest = _save_draft(PublicAlert(uid=draft.uid, room=end.room, zone=zone), end.written_by, draft)
     shelter_ids = [each.pk for each in named_shelters.list_named(rest)]
-    reason = site_gettext("The order stays in force for these streets.")
-    approve_alert(alert=rest, user=user, override_reason=reason, accepted_shelter_ids=shelter_ids)
+    approve_alert(alert=rest, user=user, override_reason=end.override_reason, accepted_shelter_ids=shelter_ids)
 
 
 def _request_approval(alert: PublicAlert) -> PublicAlert:
@@ -252,7 +252,10 @@ def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
     If the alert is new, rather than an update or a cancellation, also note it on the task of alerting the public.
     """
     settled = queries.find_reminder(alert.follows) if alert.follows else None
-    if alert.override_reason:
+    is_remainder = (
+        alert.is_silent and alert.follows is None and alert.zone is not None and alert.zone.alerts.count() > 1
+    )
+    if alert.override_reason and not is_remainder:  # the partial return that it completes has logged the exception
         text = _("Published without a second approval: %(what)s") % {"what": alert.texts[0]["headline"]}
         settled = approvers.log_override(
             room=alert.room, user=user, role=role, text=text, reason=alert.override_reason, settles=settled

@@ -78,11 +78,11 @@ def list_usual_steps(event: str) -> list[str]:
     return USUAL_STEPS.get(event, "inside leave avoid").split()
 
 
-def get_order_step(event: str, response: str) -> str:
-    """Return the instruction that gives an order for this event: people flee a wave uphill, and a flood upstairs."""
+def list_order_steps(event: str, response: str) -> list[str]:
+    """Return the instructions that give an order for this event: people flee a wave uphill, and a flood upstairs."""
     steps = load_phrases()["steps"]
-    candidates = (*list_usual_steps(event), "leave", "inside")
-    return next(code for code in candidates if steps[code]["response"] == response)
+    usual = [code for code in list_usual_steps(event) if steps[code]["response"] == response]
+    return usual or [code for code in ("leave", "inside") if steps[code]["response"] == response]
 
 
 def list_step_labels(codes: Sequence[str], language: str) -> list[str]:

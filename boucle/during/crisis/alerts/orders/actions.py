@@ -1,5 +1,8 @@
 """Give, widen or end an order, in the transaction that approves its alert."""
 
+from dataclasses import replace
+from uuid import uuid5
+
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import presets
@@ -24,10 +27,11 @@ def apply_proposal(*, alert: PublicAlert, proposal: Proposal, user: User, role: 
         return
     zone = alert.zone
     if zone is None:
-        draft = proposals.build_zone_draft(alert, proposal.kind)
+        # Derived from the alert, so that both sides of an outage that approve it give the same order.
+        draft = replace(proposals.build_zone_draft(alert, proposal.kind), uid=uuid5(alert.uid, "zone"))
         zone = zones_actions.create_zone(room=alert.room, user=user, draft=draft, is_public=False, role=role)
     elif queries.is_widening(alert):
-        zones_actions.widen_order(zone=zone, user=user, draft=proposals.build_zone_draft(alert, zone.kind), role=role)
+        zones_actions.widen_order(zone=zone, user=user, draft=proposals.build_zone_draft(alert, zone.kind))
     zone.hazard = phrases.find_event_code(alert.event)
     zone.shelter = _open_shelter(alert, proposal, user)
     zone.save(update_fields=["hazard", "shelter"])
@@ -35,10 +39,12 @@ def apply_proposal(*, alert: PublicAlert, proposal: Proposal, user: User, role: 
 
 
 def restore_announced_orders(*, room: Room) -> None:
-    """Put back in force the orders that one side of an outage ended, while the other renewed or widened them."""
+    """After an outage, make each order hold all that an alert in force orders, whatever the other side did to it."""
     for alert in filter(queries.is_in_force, queries.list_room_alerts(room)):
         if alert.zone is not None:
-            zones_actions.restore_order(zone=alert.zone)
+            draft = proposals.build_zone_draft(alert, alert.zone.kind)
+            is_wider = queries.is_widening(alert) if draft.is_drawn else draft.streets != alert.zone.streets
+            zones_actions.restore_order(zone=alert.zone, draft=draft if is_wider else None)
 
 
 def _end_order(alert: PublicAlert, proposal: Proposal, user: User, role: str) -> None:

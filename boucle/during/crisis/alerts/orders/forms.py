@@ -93,7 +93,7 @@ class OrderForm(AlertForm):
         if (set(RESPONSES.values()) - {response}) & given:
             self.add_error("ready", _("An order cannot say both to leave and to stay inside."))
         elif response not in given:
-            data["ready"] = [phrases.get_order_step(data["event"], response), *data["ready"]]
+            data["ready"] = [*phrases.list_order_steps(data["event"], response), *data["ready"]]
 
     def clean_area(self, data: dict[str, Any]) -> None:
         super().clean_area(data)

@@ -1,5 +1,6 @@
 """What approving a draft alert does to an order."""
 
+from collections.abc import Sequence
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
@@ -104,14 +105,28 @@ def list_exclusions(alert: PublicAlert, proposal: Proposal) -> list[evacuations.
     room = alert.room
     own = alert.zone if is_end else build_zone(room, build_zone_draft(alert, proposal.kind))
     assert own is not None
-    others = [each for each in _list_evacuations(room) if each.pk != own.pk and _overlaps(own, each)]
+    others = [each for each in _list_orders(room, ZoneKind.EVACUATED) if each.pk != own.pk and _overlaps(own, each)]
     if proposal.kept_streets and own.is_evacuation:
         others.append(Zone(room=room, streets=proposal.kept_streets))
     return list(map(evacuations.describe_zone, others))
 
 
-def _list_evacuations(room: Room) -> list[Zone]:
-    zones = Zone.objects.filter(kind=ZoneKind.EVACUATED, ended_at=None).select_related("room__situation__territory")
+def add_stay_steps(texts: list[dict[str, Any]], order: Zone, kept_streets: Sequence[str]) -> list[dict[str, Any]]:
+    """Those who go home may find another order there, to stay in, so the return says it."""
+    released = Zone(streets=[each for each in order.streets if each not in kept_streets])
+    released.geometry, released.is_drawn = order.geometry, order.is_drawn
+    staying = [each for each in _list_orders(order.room, ZoneKind.CONFINED) if _overlaps(released, each)]
+    if not (order.is_evacuation and staying):
+        return texts
+    where = ", ".join(each.where for each in staying)
+    for text in texts:
+        [inside] = phrases.list_step_labels(["inside"], text["language"])
+        text["steps"] = [*text["steps"], phrases.join_with_colon(where, inside, text["language"])]
+    return texts
+
+
+def _list_orders(room: Room, kind: ZoneKind) -> list[Zone]:
+    zones = Zone.objects.filter(kind=kind, ended_at=None).select_related("room__situation__territory")
     if is_exercise(room):
         return list(zones.filter(room=room))
     real = Situation.objects.public().filter(match_overlapping(room.situation.territory_id))

@@ -92,8 +92,8 @@ def _build_initial(initial: dict[str, Any], proposal: proposals.Proposal) -> dic
         shelter = f"refuge-{proposal.refuge_id}"
     elif proposal.shelter_id:
         shelter = f"shelter-{proposal.shelter_id}"
-    step = phrases.get_order_step(initial["event"], RESPONSES[proposal.kind])
-    ready = [each for each in initial["ready"] if each != step]
+    steps = phrases.list_order_steps(initial["event"], RESPONSES[proposal.kind])
+    ready = [each for each in initial["ready"] if each not in steps]
     return initial_data.without_shelters(initial) | {"kind": proposal.kind, "shelter": shelter, "ready": ready}
 
 

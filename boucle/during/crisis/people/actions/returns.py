@@ -56,6 +56,17 @@ def order_return(*, zone: Zone) -> bool:
     return any(held)
 
 
+def undo_return(*, zone: Zone) -> None:
+    """Put a zone's cases under its order again, as they are. Those who may have gone home since are asked for news."""
+    rows = zone.cases.filter(continued_as=None)
+    with occupants.follow_shelters(zone.room):
+        rows.update(instruction=Instruction.LEAVE)
+    named = rows.filter(queries.IS_NAMED, merged_into=None)
+    told = named.filter(status=CaseStatus.TO_WARN, source=StatusSource.ORDER)
+    status.ask_again(cases=told, source=StatusSource.ROUND)
+    status.refresh(named.values_list("pk", flat=True))
+
+
 def share_out_cases(*, zone: Zone, part: Zone) -> None:
     """Give `part` the cases of `zone` that its narrower area no longer holds."""
     zone.cases.filter(continued_as=None).update(zone=part)

@@ -1,6 +1,5 @@
 """Classify and geocode incoming messages, and group them into signals (one signal per reported event)."""
 
-import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -9,7 +8,6 @@ from typing import Any
 
 from django.db import connection, transaction
 from django.db.models import QuerySet
-from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions, events
@@ -21,9 +19,10 @@ from boucle.during.crisis.signals import queue, similarity_index
 from boucle.during.crisis.signals.actions import attention, indexing, source_counts
 from boucle.during.crisis.signals.engine.grouping import SignalIndex
 from boucle.during.crisis.signals.engine.tokenizer import TextFeatures
+from boucle.during.crisis.signals.senders import hash_author
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
-from boucle.foundation.core import clock, fast_select, phones
+from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -303,7 +302,7 @@ def _build_message(
         contribution=draft.contribution,
         external_id=draft.external_id,
         text=draft.text,
-        author=_hash_author(room, draft.author),
+        author=hash_author(room, draft.author),
         contact=draft.contact,
         entered_by=draft.entered_by,
         address=draft.address,
@@ -317,12 +316,3 @@ def _build_message(
         is_unread=placement.is_news,
         is_urgent=classification.urgency == Urgency.HIGH,
     )
-
-
-def _hash_author(room: Room, author: str) -> str:
-    """Return a per-room pseudonym, so that a repeat author is recognised but not identified."""
-    normalised = author.strip().lower()
-    # A phone number rather than an account name.
-    if re.search(r"\d\d", normalised) and not re.search(r"@|[a-z]\d|\d[a-z]", normalised):
-        normalised = ",".join(sorted(phones.list_numbers(normalised, room.situation.territory.country))) or normalised
-    return salted_hmac(f"watch.author.{room.pk}", normalised, algorithm="sha256").hexdigest() if normalised else ""

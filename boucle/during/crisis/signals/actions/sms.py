@@ -9,6 +9,7 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.models import Recipient
+from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import AlertSubscriber, Message, Reply, Signal
@@ -50,7 +51,7 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
     if place is None:
         return False
     conversation = _find_conversation(message.number)
-    situation = conversation.room.situation if conversation else _choose_situation(place, text)
+    situation = conversation.room.situation if conversation else _choose_situation(place, message.number, text)
     item: Signal | Need
     if situation is None:
         item = _submit_for_review(place, message.number, text)
@@ -103,8 +104,12 @@ def _find_default_group() -> Territory | None:
     return territories_queries.find_group(newest.territory)
 
 
-def _choose_situation(place: Territory, text: str) -> Situation | None:
-    situation = routing.find_route(place, {"text": text}, situations_queries.list_overlapping(place)).situation
+def _choose_situation(place: Territory, number: str, text: str) -> Situation | None:
+    """An evacuee answers the crisis that ordered them out, even if another has started since."""
+    running = situations_queries.list_overlapping(place)
+    ordered = Case.objects.filter(zone__room__in=[each.pk for each in running], phones__contains=number)
+    chosen = ordered.values_list("zone__room", flat=True).last() if len(running) > 1 else None
+    situation = routing.find_route(place, {"text": text}, running, str(chosen or "")).situation
     return None if situation is None or situation.is_closed else situation
 
 
