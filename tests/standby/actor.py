@@ -296,6 +296,23 @@ class Actor:
         publication.discard_alert(alert=self.room.alerts.get(sent_at=None), user=self.user)
         return []
 
+    def give_order(self, mark):
+        self._approve_order(mark, ["rue Haute"])
+        return []
+
+    def widen_order(self, mark):
+        self._approve_order(mark, ["rue Haute", "rue Basse"], self.room.alerts.get(zone__isnull=False))
+        return []
+
+    def end_order(self, mark):
+        zones.end_zone(zone=self.room.zones.get(hazard="flood"), user=self.user)
+        return []
+
+    def _approve_order(self, mark, streets, follows=None):
+        draft = alert_draft(hours=6, steps=["leave"], streets=streets, is_silent=True)
+        alert = publication.create_alert(draft=draft, follows=follows, **self.common)
+        publication.approve_alert(alert=alert, user=self.user, override_reason=mark)
+
     def call_first(self, mark):
         outcome = Outcome.EMERGENCY if state.is_laptop() else Outcome.FINE
         calls.record_call(callee=Callee.objects.get(pk=1), outcome=outcome, heard=mark, user=self.user)

@@ -30,6 +30,7 @@ def town(tmp_path):
 def test_a_night_on_the_laptop_reaches_the_site_once_whatever_goes_wrong(town):
     """One test, because starting the processes takes most of its time."""
     town.open_crisis()
+    town.operate(town.site, "give_order")
     town.operate(town.site, "draft_alert")
     basemaps = [Path(side.environment["BOUCLE_DATA"]) / "basemap.sqlite3" for side in (town.site, town.laptop)]
     basemaps[0].write_bytes(b"tiles" * 1000)
@@ -84,6 +85,8 @@ def check_sign_in_and_refusals(town):
 
 def work_on_both_sides(town):
     [first_text] = town.site.call("select", "watch.Message", "text", {"pk": 1})
+    town.operate(town.laptop, "widen_order")
+    town.operate(town.site, "end_order")
     town.operate(town.laptop, "discard_draft")
     assert town.operate(town.site, "approve_draft")
     assert town.operate(town.laptop, "call_first") and town.operate(town.site, "call_first")
@@ -102,6 +105,8 @@ def work_on_both_sides(town):
 
 def check_merged_rows(town):
     select = partial(town.site.call, "select")
+    assert select("watch.Zone", "streets", {"hazard": "flood", "ended_at": None}) == [["rue Haute", "rue Basse"]]
+    assert select("cases.Case", "instruction", {"kind": "address", "zone__hazard": "flood"}) == ["leave", "leave"]
     assert select("watch.Shelter", "occupancy", {"name": "Gymnase du Port"}) == [8]
     assert select("watch.Household", "name", {"case__similar_to__name": "Marie Cadic"}) == ["Marie Cadic"]
     assert select("lifecycle.Contribution", "state", {"title__endswith": "du Port"}).count("published") == 1
