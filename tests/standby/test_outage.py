@@ -214,7 +214,7 @@ def check_exchanges(town):
     form = dict(re.findall(r'name="(exchange_key|last_message)" value="([^"]+)"', laptop.read(path)))
     assert "Linked to the site" in town.exchange("sign_report", "check_in")
     assert "has a new number" in laptop.read(f"/room/{town.room}/log/{line}/", form | {"reason": "Erreur"})
-    assert "your page did not show" in laptop.read(f"{path}do/", form | {"do": "end", "outcome": "Cave vidée"})
+    assert "were not on your page" in laptop.read(f"{path}do/", form | {"do": "end", "outcome": "Cave vidée"})
     assert laptop.call("list_violations", town.facts, town.room) == []
     town.wait_for_sms(laptop)
     town.exchange()
