@@ -64,7 +64,7 @@ def test_a_second_reader_costs_few_statements_and_still_needs_the_right(
     read(route)
     other, url = Client(), reverse(route, args=[crew.room.pk])
     other.force_login(crew.mayor)
-    with django_assert_max_num_queries(19):
+    with django_assert_max_num_queries(22):  # four of them list the teams that can be sent
         assert "Cave inondée" in other.get(url).content.decode()
     other.force_login(crew.outsider)
     assert other.get(url).status_code == 403
