@@ -70,7 +70,7 @@ def _list_candidates(case: Case, situation: Situation) -> list[Case]:
 @register.inclusion_tag("crisis/people/outcomes.html", takes_context=True)
 def outcome_fields(context: template.Context, people: list[Person], may_dismiss: bool = False) -> dict[str, Any]:
     """Ask how each person is. The answers of a refused form are shown again."""
-    questions = []
+    questions: list[tuple[str, list[str], OutcomeForm]] = []
     for row in (person.row for person in people):
         form = OutcomeForm(case=row.case, may_dismiss=may_dismiss)
         form.keep_answers(context["request"].POST)
