@@ -72,7 +72,7 @@ def compute_standing(facts: Facts, updates: Sequence[Update], now: datetime) -> 
     standing = _start_from(state, facts)
     standing = keep_last_place(standing, facts, updates)
     standing = treat_well_as_warned(standing, facts)
-    standing = keep_departures(standing, facts)
+    standing = preserve_departures(standing, facts)
     standing = add_sheltered_by_head(standing, facts, now)
     if not state.is_lasting:
         standing = let_good_news_expire(standing, facts)
@@ -126,7 +126,7 @@ def treat_well_as_warned(standing: Standing, facts: Facts) -> Standing:
     return standing
 
 
-def keep_departures(standing: Standing, facts: Facts) -> Standing:
+def preserve_departures(standing: Standing, facts: Facts) -> Standing:
     """After the return, only those of a group who never left are looked for, even once the others have gone home."""
     if facts.instruction != "check" or standing.counts or standing.status not in ("to_warn", "warned"):
         return standing

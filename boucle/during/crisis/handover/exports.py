@@ -71,7 +71,7 @@ def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing, r
 
 
 def _build_unaccounted(room: Room, reader: User) -> Part:
-    found = access.read_unaccounted(situation=room.situation, user=reader, limit=MAX_LINES)
+    found = access.load_and_log_unaccounted(situation=room.situation, user=reader, limit=MAX_LINES)
     streets = ", ".join(f"{street} ({count})" for street, count in found.streets)
     lines = [Line(found.summary, streets), *(Line(row.heading, row.status) for row in found.rows)] if found else []
     return _build_section(_("Not accounted for"), lines, len(lines) + found.hidden_count, weight=3)

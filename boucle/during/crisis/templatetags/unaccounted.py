@@ -15,5 +15,5 @@ MAX_ROWS = 8
 @register.inclusion_tag("crisis/people/unaccounted_card.html", takes_context=True)
 def unaccounted(context: template.Context, situation: Situation, zone: Zone | None = None) -> dict[str, Any]:
     request = context["request"]
-    found = access.read_unaccounted(situation=situation, user=request.user, zone=zone, limit=MAX_ROWS)
+    found = access.load_and_log_unaccounted(situation=situation, user=request.user, zone=zone, limit=MAX_ROWS)
     return {"found": found, "room": Room(pk=situation.pk), "zone": zone, "request": request}

@@ -34,7 +34,7 @@ def log_access(
             register_actions.log_view(people=people, user=user)
 
 
-def read_unaccounted(*, situation: Situation, user: User, zone: Zone | None = None, limit: int) -> Unaccounted:
+def load_and_log_unaccounted(*, situation: Situation, user: User, zone: Zone | None = None, limit: int) -> Unaccounted:
     """Return who is not accounted for. Names are for those who may read the list of people, and are logged."""
     may_read = accounts_rules.can(user, Right.OPERATE, territory_id=situation.territory_id, theme_id=None)
     found = load_unaccounted(situation, zone=zone, limit=limit if may_read else 0)

@@ -1,5 +1,7 @@
 """The people who were not found and the doors that were not visited, during an evacuation and after it."""
 
+from functools import partial
+
 from django.http import HttpRequest, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -22,6 +24,7 @@ def unaccounted_list(request: HttpRequest, number: int) -> HttpResponseBase:
     ctx = get_room_context(request, number)
     situation = ctx.room.situation
     streets = queries.select_unchecked_doors(situation).order_by("street").values_list("street", flat=True).distinct()
+    load = partial(access.load_and_log_unaccounted, situation=situation, user=ctx.user, limit=MAX_ROWS)
     return form_actions.form_page(
         request,
         ReleaseForm,
@@ -31,7 +34,7 @@ def unaccounted_list(request: HttpRequest, number: int) -> HttpResponseBase:
         next_url=reverse("crisis:unaccounted", args=[number]),
         template="crisis/people/unaccounted.html",
         title=_("Not accounted for"),
-        get_context=lambda: {"found": access.read_unaccounted(situation=situation, user=ctx.user, limit=MAX_ROWS)},
+        get_context=lambda: {"found": load()},
         **build_page_context(ctx),
     )
 
