@@ -17,10 +17,12 @@ from django.urls import reverse
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.accounts import events, rules
+from boucle.foundation.accounts import events, queries, rules
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.core import clock, ids, text
+from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
 
 INVITATION_DAYS = 7
@@ -158,10 +160,21 @@ def sign_up_with_invitation(*, invitation_id: int, name: str, password: str | No
 def _redeem_invitation(invitation: Invitation, user: User) -> Scope:
     invitation.accepted_at, invitation.accepted_by = clock.now(), user
     invitation.save(update_fields=["accepted_at", "accepted_by"])
+    is_joining = _is_commune_joining(invitation)
     scope = grant_scope(user=user, offer=build_offer(invitation))
+    if is_joining:
+        territories_actions.set_group_access(commune=scope.territory, access=GroupAccess.FIGURES, is_chosen=False)
     events.invitation_closed.send(sender=None, invitation=invitation)
     events.member_joined.send(sender=None, scope=scope)
     return scope
+
+
+def _is_commune_joining(invitation: Invitation) -> bool:
+    """A commune joins its group's site with its first coordinator. One that has already chosen keeps its choice."""
+    commune = invitation.territory
+    is_hosted = commune.level == Level.COMMUNE and not commune.is_open
+    is_first = invitation.post == Post.COORDINATOR and not queries.has_own_coordinator(commune.pk)
+    return is_hosted and is_first and commune.access_chosen_at is None
 
 
 def build_offer(row: Invitation | Scope) -> rules.ScopeOffer:

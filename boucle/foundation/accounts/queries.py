@@ -22,9 +22,9 @@ from boucle.foundation.core import clock, fast_select, identity, ids, text
 from boucle.foundation.core.identity import Identity
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Theme
-from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory, Within
-from boucle.foundation.territories.queries import match_within
+from boucle.foundation.territories.queries import match_granting, select_granting_ids
 
 AnyUser = User | AnonymousUser
 MATCH_NOTHING = Q(pk__in=[])
@@ -64,11 +64,19 @@ def match_present(on: date | None = None) -> Q:
     return Q(user__is_active=True) & (Q(absent_until__isnull=True) | Q(absent_until__lt=day))
 
 
-def match_covering(territory_id: int, theme_id: int | None) -> Q:
-    """Match the scopes that include this territory and theme. A wider territory or a parent theme includes them too."""
+def get_needed_access(right: Right) -> GroupAccess:
+    """Return what a commune must grant for the members of its group to have a right in it."""
+    return GroupAccess.NAMES if right == Right.SEE else GroupAccess.ACT
+
+
+def match_covering(territory_id: int, theme_id: int | None, access: GroupAccess = GroupAccess.ACT) -> Q:
+    """Match the scopes that include this territory and theme.
+
+    A parent theme includes them too, and so does a wider territory if the commune grants it `access`.
+    """
     if max(territory_id, theme_id or 0) > MAX_ID:
         return MATCH_NOTHING
-    place = Q(territory__inward__inside=territory_id)
+    place = Q(territory__in=Within.objects.granting(access).filter(inside=territory_id).values("outside"))
     if theme_id is None:
         return place & Q(theme__isnull=True)
     theme = Q(theme__isnull=True) | Q(theme__in=RawSQL(THEME_ANCESTORS_SQL, [theme_id]))
@@ -87,10 +95,11 @@ def build_permission_filter(
     for scope in list_scopes(user).filter(match_right(right)):
         themes_to_places[scope.theme_id].add(scope.territory_id)
     below = _map_theme_descendants(held for held in themes_to_places if held)
+    access = get_needed_access(right)
     condition = MATCH_NOTHING
     for held, places in themes_to_places.items():
-        inside = Within.objects.filter(outside__in=places).values("inside")
-        here = Q(match_within(places, territory)) if of_few else Q(**{f"{territory}__in": inside})
+        inside = select_granting_ids(places, access)
+        here = Q(match_granting(places, access, territory)) if of_few else Q(**{f"{territory}__in": inside})
         condition |= here if held is None else here & Q(**{f"{theme}__in": below[held]})
     return condition
 
@@ -113,16 +122,16 @@ def _list_theme_ancestors(theme_id: int | None, parents: Mapping[int, int | None
 
 def list_permitted_territories(user: AnyUser, right: Right, *, post: Post | None = None) -> QuerySet[Territory]:
     held = list_scopes(user).filter(match_right(right))
-    return list_covered_territories(held.filter(post=post) if post else held)
+    return list_covered_territories(held.filter(post=post) if post else held, get_needed_access(right))
 
 
 def list_coordinated_territories(user: AnyUser) -> QuerySet[Territory]:
     return list_covered_territories(list_scopes(user).filter(post=Post.COORDINATOR))
 
 
-def list_covered_territories(scopes: QuerySet[Scope]) -> QuerySet[Territory]:
-    outside = scopes.order_by().select_related(None).values("territory")
-    return Territory.objects.filter(id__in=Within.objects.filter(outside__in=outside).values("inside"))
+def list_covered_territories(scopes: QuerySet[Scope], access: GroupAccess = GroupAccess.ACT) -> QuerySet[Territory]:
+    outside = scopes.order_by().select_related(None).values_list("territory", flat=True)
+    return Territory.objects.filter(id__in=select_granting_ids(outside, access))
 
 
 def list_assignees(
@@ -169,15 +178,21 @@ def map_escalation_chains(
 @fast_select.cache_values_sql
 def _list_deciding_scopes(territory_id: int, on: date) -> QuerySet[Scope, tuple[str, int, str, int, int | None]]:
     return (
-        Scope.objects.filter(match_present(on), match_right(Right.DECIDE), territory__inward__inside=territory_id)
+        Scope.objects.filter(match_present(on), match_right(Right.DECIDE), _match_around(territory_id, GroupAccess.ACT))
         .annotate(distance=F("territory__inward__distance"))
         .order_by()
         .values_list("post", "distance", "territory__level", "territory", "theme")
     )
 
 
+def _match_around(territory_id: int, access: GroupAccess) -> Q:
+    """Like `match_covering` for any theme, with a join from which `territory__inward__distance` can be read."""
+    is_granted = Q(territory=territory_id) | Q(territory__inward__inside__group_access__gte=access)
+    return Q(territory__inward__inside=territory_id) & is_granted
+
+
 def list_territory_scopes(territory_id: int) -> QuerySet[Scope]:
-    return _sort_scopes(Scope.objects.filter(territory__outward__outside=territory_id))
+    return _sort_scopes(Scope.objects.filter(territory__in=select_granting_ids([territory_id], GroupAccess.ACT)))
 
 
 def list_coordinated_scopes(user: AnyUser) -> QuerySet[Scope]:
@@ -188,6 +203,11 @@ def _sort_scopes(scopes: QuerySet[Scope]) -> QuerySet[Scope]:
     theme_order = F("theme__rank").asc(nulls_first=True)
     order = ("territory__name", "territory", theme_order, "theme", "is_deputy", "id")
     return scopes.filter(user__is_active=True).select_related("user", "territory", "theme").order_by(*order)
+
+
+def has_own_coordinator(territory_id: int) -> bool:
+    """Return whether a commune has joined the site: somebody coordinates it, and not through its group."""
+    return Scope.objects.filter(territory=territory_id, post=Post.COORDINATOR, user__is_active=True).exists()
 
 
 def list_solely_coordinated(user: User) -> list[Territory]:
@@ -265,12 +285,12 @@ def get_invitee_details(invitation: Invitation) -> dict[str, str]:
     return {"name": own.name or listed.name, "phone": own.phone or listed.phone}
 
 
-def list_responsible(territory_id: int, *conditions: Q) -> list[list[User]]:
+def list_responsible(territory_id: int, *conditions: Q, access: GroupAccess = GroupAccess.ACT) -> list[list[User]]:
     """Return the active members whose scope covers a territory and meets `conditions`, in groups of equal rank.
 
     The nearest territory comes first, and its regular holders come before their deputies.
     """
-    scopes = Scope.objects.filter(*conditions, user__is_active=True, territory__inward__inside=territory_id)
+    scopes = Scope.objects.filter(*conditions, _match_around(territory_id, access), user__is_active=True)
     ranked = scopes.annotate(distance=F("territory__inward__distance")).select_related("user")
     ranks: dict[User, tuple[int, bool]] = {}
     for scope in ranked.order_by("distance", "is_deputy", "id"):
@@ -285,5 +305,7 @@ def list_nearest_coordinators(territory_id: int) -> list[User]:
 
 def list_outsiders(user: AnyUser, place: Territory | None = None) -> list[User]:
     """Return the people who have no scope in the coordinator's territories, but facilitate or own something there."""
-    places = Territory.objects.filter(outward__outside=place) if place else list_coordinated_territories(user)
+    places = list_coordinated_territories(user)
+    if place:
+        places = places.filter(outward__outside=place)
     return [each for provider in registry.OUTSIDER_PROVIDERS for each in provider(places)]

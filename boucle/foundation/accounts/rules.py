@@ -14,6 +14,7 @@ from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.core import clock, fast_select, tokens
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.situations.models import Theme
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 
 SIGN_IN_LINK_MAX_AGE = timedelta(days=1)
@@ -48,7 +49,7 @@ class ScopeOffer:
 
 
 def can(user: queries.AnyUser, right: Right, *, territory_id: int, theme_id: int | None) -> bool:
-    return _holds(user, queries.match_right(right), territory_id, theme_id)
+    return _holds(user, queries.match_right(right), territory_id, theme_id, queries.get_needed_access(right))
 
 
 def check_right(user: queries.AnyUser, right: Right, *, territory_id: int, theme_id: int | None) -> None:
@@ -57,18 +58,34 @@ def check_right(user: queries.AnyUser, right: Right, *, territory_id: int, theme
 
 
 def can_coordinate(user: queries.AnyUser, territory_id: int) -> bool:
-    return _holds(user, Q(post=Post.COORDINATOR), territory_id, None)
+    return _holds(user, Q(post=Post.COORDINATOR), territory_id, None, GroupAccess.ACT)
 
 
-def _holds(user: queries.AnyUser, condition: Q, territory_id: int, theme_id: int | None) -> bool:
+def can_see_figures(user: queries.AnyUser, territory_id: int) -> bool:
+    return _holds(user, queries.match_right(Right.SEE), territory_id, None, GroupAccess.FIGURES)
+
+
+def can_speak_for(user: queries.AnyUser, commune_id: int) -> bool:
+    """Only a commune's own coordinators choose what its group may do, or leave it."""
+    return queries.list_scopes(user).filter(territory=commune_id, post=Post.COORDINATOR).exists()
+
+
+def check_speak_for(user: queries.AnyUser, commune_id: int) -> None:
+    if not can_speak_for(user, commune_id):
+        raise PermissionDenied(_("This page is for the commune's own coordinators."))
+
+
+def _holds(user: queries.AnyUser, condition: Q, territory_id: int, theme_id: int | None, access: GroupAccess) -> bool:
     if not (user.is_authenticated and user.is_active) or max(abs(territory_id), abs(theme_id or 0)) > queries.MAX_ID:
         return False
-    return bool(_find_scope(user.pk, condition, territory_id, theme_id))
+    return bool(_find_scope(user.pk, condition, territory_id, theme_id, access))
 
 
 @fast_select.cache_values_sql
-def _find_scope(user_id: int, condition: Q, territory_id: int, theme_id: int | None) -> QuerySet[Any, Any]:
-    held = Scope.objects.filter(condition, queries.match_covering(territory_id, theme_id), user=user_id)
+def _find_scope(
+    user_id: int, condition: Q, territory_id: int, theme_id: int | None, access: GroupAccess
+) -> QuerySet[Any, Any]:
+    held = Scope.objects.filter(condition, queries.match_covering(territory_id, theme_id, access), user=user_id)
     return held.order_by().values_list("pk")[:1]
 
 

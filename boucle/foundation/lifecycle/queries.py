@@ -161,7 +161,9 @@ def list_with_related() -> QuerySet[Contribution]:
 
 def get_user_posts(contribution: Contribution, user: User, right: Right) -> set[str]:
     """Return the posts ("referent", "coordinator") in which the user has this right on the contribution."""
-    place = accounts_queries.match_covering(contribution.territory_id, contribution.theme_id)
+    place = accounts_queries.match_covering(
+        contribution.territory_id, contribution.theme_id, accounts_queries.get_needed_access(right)
+    )
     return set(
         accounts_queries.list_scopes(user)
         .filter(accounts_queries.match_right(right))

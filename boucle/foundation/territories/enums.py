@@ -1,4 +1,4 @@
-"""Territory levels (widest first), reference datasets and their loading statuses."""
+"""Territory levels (widest first), what a commune grants its group, and reference datasets."""
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -11,6 +11,15 @@ class Level(models.TextChoices):
     EPCI = "epci", _("intermunicipal authority")
     BASIN = "basin", _("basin: communes that share a risk")
     COMMUNE = "commune", _("commune")
+
+
+class GroupAccess(models.IntegerChoices):
+    """What a commune lets the members of the territories around it do. Each level includes those before it."""
+
+    NONE = 0, _("Nothing")  # the commune has left the site
+    FIGURES = 1, _("See figures")
+    NAMES = 2, _("See names")
+    ACT = 3, _("Act for the commune")
 
 
 class Dataset(models.TextChoices):

@@ -9,7 +9,7 @@ from typing import Self
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from boucle.foundation.territories.enums import Dataset, Level, LoadStatus
+from boucle.foundation.territories.enums import Dataset, GroupAccess, Level, LoadStatus
 
 
 class TerritoryQuerySet(models.QuerySet["Territory"]):
@@ -31,6 +31,11 @@ class Territory(models.Model):
     is_open = models.BooleanField(default=False)  # the site serves it, and every territory inside it
     logo = models.CharField(max_length=64, blank=True, default="", db_default="")  # the key of its `Logo`
     tools = models.CharField(max_length=300, blank=True, default="", db_default="")  # keys, separated by spaces
+    # A group acts for a commune that has no staff of its own. Joining lowers this to FIGURES.
+    group_access = models.PositiveSmallIntegerField(
+        choices=GroupAccess.choices, default=GroupAccess.ACT, db_default=GroupAccess.ACT
+    )
+    access_chosen_at = models.DateTimeField(null=True, blank=True)  # null: the commune has yet to confirm it
     # See `bump_revisions`. ETags, caches and static copies depend on it.
     revision = models.PositiveBigIntegerField(default=0)
 
@@ -76,11 +81,19 @@ class Logo(models.Model):
         return str(self.pk)
 
 
+class WithinQuerySet(models.QuerySet["Within"]):
+    def granting(self, access: GroupAccess) -> Self:
+        """Keep the pairs in which the members of `outside` have this access to `inside`."""
+        return self.filter(models.Q(distance=0) | models.Q(inside__group_access__gte=access))
+
+
 class Within(models.Model):
     inside = models.ForeignKey(Territory, models.CASCADE, related_name="outward")
     outside = models.ForeignKey(Territory, models.CASCADE, related_name="inward")
     # The number of levels between the two territories, or 0 if they are the same. Items escalate in this order.
     distance = models.PositiveSmallIntegerField()
+
+    objects = WithinQuerySet.as_manager()
 
     class Meta:
         constraints = [models.UniqueConstraint(fields=["inside", "outside"], name="within_once")]

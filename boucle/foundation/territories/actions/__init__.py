@@ -6,6 +6,7 @@ from boucle.foundation.territories.actions.administration import (
     bump_revisions,
     open_territory,
     save_basin,
+    set_group_access,
     set_logo,
     switch_tool,
 )
@@ -21,6 +22,7 @@ __all__ = [
     "load_territories",
     "open_territory",
     "save_basin",
+    "set_group_access",
     "set_logo",
     "switch_tool",
 ]

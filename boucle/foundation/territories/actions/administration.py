@@ -11,7 +11,7 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.core.images import EncodedImage
 from boucle.foundation.territories import events
 from boucle.foundation.territories.engine import names
-from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Logo, PostalName, Territory, Within
 from boucle.foundation.territories.queries import hierarchy
 
@@ -104,6 +104,16 @@ def set_logo(*, territory: Territory, logo: EncodedImage | None) -> None:
     territory.logo = logo.key if logo else ""
     territory.save(update_fields=["logo"])
     bump_revision(territory_id=territory.pk)
+
+
+@transaction.atomic
+def set_group_access(*, commune: Territory, access: GroupAccess, is_chosen: bool = True) -> None:
+    """Set what the group may do in a commune. `is_chosen` is False for a default, which the commune is then shown."""
+    commune.group_access = access
+    commune.access_chosen_at = clock.now() if is_chosen else None
+    commune.save(update_fields=["group_access", "access_chosen_at"])
+    bump_revision(territory_id=commune.pk)
+    events.group_access_changed.send(sender=Territory, commune=commune)
 
 
 @transaction.atomic

@@ -20,8 +20,10 @@ from boucle.foundation.territories.queries.hierarchy import (
     list_descendant_ids,
     list_open_territories,
     match_containing,
+    match_granting,
     match_overlapping,
     match_within,
+    select_granting_ids,
     select_overlapping_ids,
 )
 from boucle.foundation.territories.queries.reverse_geocoder import contains_point, estimate_reach, find_commune_at
@@ -52,8 +54,10 @@ __all__ = [
     "list_descendant_ids",
     "list_open_territories",
     "match_containing",
+    "match_granting",
     "match_overlapping",
     "match_within",
     "search_places",
+    "select_granting_ids",
     "select_overlapping_ids",
 ]

@@ -8,7 +8,7 @@ from django.db.models.functions import Lower
 
 from boucle.foundation.core import fast_select
 from boucle.foundation.territories.engine import codes, names
-from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import PostalName, Territory, Within
 
 COMMUNE_SEPARATOR = re.compile(r",|(?<=\s)\d{4,5}\s")
@@ -40,6 +40,16 @@ def match_within(outside: Iterable[int], path: str = "territory") -> Exists:
     every descendant.
     """
     return Exists(Within.objects.filter(inside=OuterRef(path), outside__in=list(outside)))
+
+
+def select_granting_ids(outside: Iterable[int], access: GroupAccess) -> QuerySet[Within, int]:
+    """Select these territories, and those inside them that grant them this access."""
+    return Within.objects.granting(access).filter(outside__in=outside).values_list("inside", flat=True)
+
+
+def match_granting(outside: Iterable[int], access: GroupAccess, path: str = "territory") -> Exists:
+    """Like `match_within`, without the communes that refuse this access. Use it for whatever is not public."""
+    return Exists(Within.objects.granting(access).filter(inside=OuterRef(path), outside__in=list(outside)))
 
 
 def match_containing(inside: int, path: str = "territory") -> Exists:
