@@ -211,6 +211,7 @@ class Refuge(Record):
     hours_without_power = models.FloatField(null=True, blank=True)  # hours for which it stays heated and lit
     access = models.CharField(max_length=500, blank=True)  # steps, doors, parking
     contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")  # keyholder
+    is_offered = models.BooleanField(default=False, db_default=False)  # to the other communes of its group
 
     class Meta(Record.Meta):
         db_table = "plans_refuge"
