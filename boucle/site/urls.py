@@ -4,6 +4,7 @@ from django.urls import path
 
 from boucle.site.data_rights import views as data_rights_views
 from boucle.site.departures.views import end_access
+from boucle.site.group_access.views import edit_group_access
 from boucle.site.setup.datasets.views import dataset_list
 from boucle.site.setup.views import administration, api_keys, checklist, logos, settings, themes
 from boucle.site.views import home, languages, legal, pages, tools
@@ -15,6 +16,7 @@ urlpatterns = [
     path("t/<slug:slug>/", home.territory_home, name="territory"),
     path("t/<slug:slug>/personal-data/", data_rights_views.person_data, name="person_data"),
     path("t/<slug:slug>/personal-data/record/", data_rights_views.processing_record, name="processing_record"),
+    path("t/<slug:slug>/group-rights/", edit_group_access, name="group_access"),
     path("t/<slug:slug>/tools/", tools.tool_list, name="tools"),
     path("language/<str:code>/", languages.set_language, name="language"),
     path("about/", pages.about, name="about"),

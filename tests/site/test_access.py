@@ -57,6 +57,7 @@ from tests.factories import (
 
 OPEN = (Access.PUBLIC, Access.LINK, Access.ACCOUNT)
 WRITE = re.compile(r'(?:INSERT (?:OR \w+ )?INTO|UPDATE|DELETE FROM) "?(\w+)')
+VALIDATE_FIRST = {"bulk", "move", "attachments", "decide"}  # their actions check the territory
 READING_TRACES = re.compile("session|cache|reading|access")
 
 
@@ -174,8 +175,7 @@ def test_an_observer_reads_and_writes_nowhere(town: Town, works_elsewhere: bool,
         accepted = {url for access, url in urls if access != Access.READ and not is_refused(client.post(url))}
     written = {found[1] for each in statements if (found := WRITE.match(each["sql"]))}
     assert {table for table in written if not READING_TRACES.search(table)} == set()
-    validate_first = {"bulk", "move", "attachments", "decide"}  # their actions check the territory
-    assert {url.split("/")[-2] for url in accepted} == (validate_first if works_elsewhere else set())
+    assert {url.split("/")[-2] for url in accepted} == (VALIDATE_FIRST if works_elsewhere else set())
     private = (Access.EXPORT, Access.DOCUMENT, Access.OPERATE)
     assert [url for access, url in urls if access in private and not is_refused(client.get(url))] == []
 

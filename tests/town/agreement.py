@@ -5,7 +5,7 @@ import re
 from django.urls import reverse
 from lxml import html
 
-from boucle.during.cases import queries
+from boucle.during.cases import queries, tally
 from boucle.during.crisis.reports import figures
 from boucle.foundation.situations.models import Situation
 from tests.town import checks, orders
@@ -45,6 +45,10 @@ def check_figures_agree(night: Night, crisis: Situation) -> None:
         checks.read_text(secretary.get(reverse(f"crisis:{name}", args=[crisis.pk]))) for name in ("board", "handover")
     )
     report = {each.name: each.value for each in figures.build_people_figures(crisis.room, None)}
+    if crisis.territory == night.town.group:
+        check_group_total(night, crisis, report)
+        own = tally.count_cases(crisis)  # its overview and handover are about its own list
+        report = {"people.unaccounted": own.open_people, "people.addresses": own.open_addresses}
     people = {
         "handover": _find_count(r"(\d+) personnes? à suivre", handover),
         "report": report.get("people.unaccounted") or 0,
@@ -57,6 +61,23 @@ def check_figures_agree(night: Night, crisis: Situation) -> None:
         if label in overview:
             counts["overview"] = _find_count(rf"{label}\D*(\d+)", overview)
         assert len(set(counts.values())) == 1, f"{crisis} disagrees with itself on “{label}”: {counts}."
+
+
+def check_group_total(night: Night, crisis: Situation, report: dict) -> None:
+    """The group's board and report agree, its rows add up, and whoever is on any room's list counts once."""
+    board = html.fromstring(night.get_secretary(crisis).get(reverse("crisis:group_board", args=[crisis.pk])).text)
+    *rows, total = (
+        [_find_count(r"(\d+)", cell.text_content()) for cell in row.xpath("td")[:4]]
+        for row in board.xpath("//tbody/tr")
+    )
+    reported = [report[f"people.{name}"] or 0 for name in ("deceased", "hospital", "missing", "unaccounted")]
+    assert total == reported, f"The group's board says {total}, and its report {reported}."
+    assert total == [sum(row[at] for row in rows) for at in range(4)], f"The group's rows {rows} do not make {total}."
+    lists = [queries.select_open(each).filter(queries.IS_NAMED) for each in night.crises]
+    people = {case.continued_as_id or case.pk: case for cases in lists for case in cases}
+    if not any(case.counts for case in people.values()) and not any(each.is_closed for each in night.crises):
+        heads = sum(case.headcount for case in people.values())
+        assert total[-1] == heads, f"The rooms look for {heads} people, and the group's total says {total[-1]}."
 
 
 def _find_count(pattern: str, text: str) -> int:

@@ -4,6 +4,7 @@ import pytest
 from django.db.models import Q
 
 from boucle.during.cases import queries
+from boucle.during.crisis.group import queries as group_queries
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.people import unaccounted
 from boucle.foundation.core import clock
@@ -87,3 +88,15 @@ def test_each_check_fails_if_the_product_breaks(front, now, monkeypatch):
         agreement.check_address(night, household)
     with pytest.raises(AssertionError, match="order hid no"):
         agreement.check_nobody_is_hidden(night, before)
+
+
+def test_the_groups_total_counts_once_whom_two_rooms_look_for_and_its_check_can_fail(front, now, monkeypatch):
+    night = build_night(front, 1)
+    group = night.crises[1]
+    for crisis in night.crises:
+        orders.give(night, crisis, "evacuated")
+        settle(night)
+    agreement.check_figures_agree(night, group)
+    monkeypatch.setattr(group_queries, "list_commune_crises", lambda situation: [])
+    with pytest.raises(AssertionError, match="The rooms look for"):
+        agreement.check_figures_agree(night, group)

@@ -1,9 +1,11 @@
 """Select and search the cases of a crisis."""
 
+from collections.abc import Collection
+from datetime import datetime
 from typing import Any
 
 from django.db.models import Case as Switch
-from django.db.models import Count, F, Q, QuerySet, Value, When
+from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Value, When
 from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine
@@ -13,7 +15,8 @@ from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories.queries import match_containing, match_within
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.queries import match_containing, match_granting
 
 # Somebody who was told to evacuate is not accounted for until they have left.
 IS_OPEN = Q(current__in=(*engine.GRAVE, CaseStatus.TO_WARN)) | Q(
@@ -22,6 +25,7 @@ IS_OPEN = Q(current__in=(*engine.GRAVE, CaseStatus.TO_WARN)) | Q(
 IN_EMERGENCY = Q(status__in=engine.EMERGENCIES)
 IS_ADDRESS = Q(kind=CaseKind.ADDRESS)
 IS_NAMED = Q(kind__in=(CaseKind.PERSON, CaseKind.HOUSEHOLD, CaseKind.SITE))  # not negated, so that it uses the index
+IS_REGISTERED = Q(kind=CaseKind.PERSON, key__startswith="register:")
 # Nobody can tell an empty house that it may come back: the alert does that. Its row stays, for marks sent late.
 IS_RELEASED = (
     IS_ADDRESS
@@ -50,7 +54,11 @@ def match_listed(situation: Situation, path: str = "") -> Q:
 
 def with_current(cases: QuerySet[Case], situation: Situation) -> QuerySet[Case]:
     """Annotate `current`, the status now: it expires on time even if no worker runs."""
-    is_expired = Q(expires_at__lte=situation.closed_at or clock.now())
+    return _with_status_at(cases, situation.closed_at or clock.now())
+
+
+def _with_status_at(cases: QuerySet[Case], at: datetime | Coalesce) -> QuerySet[Case]:
+    is_expired = Q(expires_at__lte=at)
     current = Switch(When(is_expired, then=Value(CaseStatus.TO_WARN.value)), default=F("status"))
     annotated: QuerySet[Case] = cases.annotate(current=current)
     return annotated
@@ -61,16 +69,35 @@ def select_all(situation: Situation) -> QuerySet[Case]:
     return with_current(Case.objects.filter(match_listed(situation)), situation)
 
 
+def match_latest(crisis_ids: Collection[int]) -> Q:
+    """Leave out what a closed crisis keeps of somebody whom another of these crises follows, or has listed again."""
+    closed = Situation.objects.filter(pk__in=crisis_ids, closed_at__isnull=False).values_list("pk", flat=True)
+    closed_ids = list(closed)
+    if not closed_ids:
+        return Q()
+    same = Case.objects.filter(situation__in=crisis_ids, key=OuterRef("key"), territory=OuterRef("territory"))
+    is_repeated = Q(continued_as__situation__in=crisis_ids) | Q(Exists(same.filter(pk__gt=OuterRef("pk"))))
+    return ~(Q(situation__in=closed_ids) & is_repeated)
+
+
+def select_held(crisis_ids: Collection[int], at: datetime) -> QuerySet[Case]:
+    """Select the rows that these crises hold, with `current`. News stops expiring when its crisis closes."""
+    held = Case.objects.filter(match_latest(crisis_ids), situation__in=crisis_ids)
+    return _with_status_at(held, Coalesce("situation__closed_at", Value(at)))
+
+
 def _match_left_open(situation: Situation, condition: Q) -> Q:
     """Match the cases of the territory's closed real crises that meet `condition`, and still have their name."""
     if situation.nature not in PUBLIC_NATURES:
         return Q(pk__in=[])
-    closed = Situation.objects.public().filter(match_within([situation.territory_id]), closed_at__isnull=False)
+    closed = Situation.objects.public().filter(
+        match_granting([situation.territory_id], GroupAccess.ACT), closed_at__isnull=False
+    )
     return condition & Q(situation__in=closed, continued_as=None) & ~Q(key__contains=":purged:")
 
 
 def _match_known(situation: Situation) -> Q:
-    is_ours = Q(match_within([situation.territory_id]), situation__in=select_overlapping(situation))
+    is_ours = Q(match_granting([situation.territory_id], GroupAccess.ACT), situation__in=select_overlapping(situation))
     return match_listed(situation) | is_ours | _match_left_open(situation, IN_EMERGENCY)
 
 
@@ -94,8 +121,14 @@ def select_findable(situation: Situation) -> QuerySet[Case]:
 
 
 def select_current(situation: Situation) -> QuerySet[Case]:
-    """Select the rows that may be the same people as this crisis's. They are compared, and never shown."""
+    """Select the rows that may be the same people as this crisis's, and that it may list or link."""
     ids = [situation.pk, *select_overlapping(situation).values_list("pk", flat=True)]
+    return Case.objects.filter(Q(situation__in=ids) | _match_left_open(situation, IN_EMERGENCY))
+
+
+def select_compared(situation: Situation) -> QuerySet[Case]:
+    """Like `select_current`, with the rows of communes that keep their names, whose staff then settle any doubt."""
+    ids = [situation.pk, *select_overlapping(situation, GroupAccess.FIGURES).values_list("pk", flat=True)]
     return Case.objects.filter(Q(situation__in=ids) | _match_left_open(situation, IN_EMERGENCY))
 
 
@@ -148,7 +181,7 @@ def is_open(status: str, instruction: str) -> bool:
 
 def select_registered(situation: Situation) -> QuerySet[Case]:
     """Select one row for each person of the register of vulnerable people who is on the list."""
-    return select_all(situation).filter(kind=CaseKind.PERSON, key__startswith="register:")
+    return select_all(situation).filter(IS_REGISTERED)
 
 
 def match_settled(path: str = "") -> Q:
@@ -185,12 +218,13 @@ def search(situation: Situation, query: str) -> QuerySet[Case]:
     return rank(with_current(Case.objects.filter(pk__in=found), situation).exclude(IS_RELEASED))
 
 
-def select_overlapping(situation: Situation) -> QuerySet[Situation]:
-    """Select the other open real crises that may list the same people. An exercise has none."""
+def select_overlapping(situation: Situation, access: GroupAccess = GroupAccess.ACT) -> QuerySet[Situation]:
+    """Select the other open real crises that may list the same people. An exercise has none.
+
+    A group's crisis has only those of the communes that grant it `access`.
+    """
     place = situation.territory_id
-    others = Situation.objects.public().filter(
-        match_within([place], "territory") | match_containing(place, "territory")
-    )
+    others = Situation.objects.public().filter(match_granting([place], access) | match_containing(place))
     return (
         others.filter(closed_at=None).exclude(pk=situation.pk) if situation.nature in PUBLIC_NATURES else others.none()
     )

@@ -1,7 +1,7 @@
 """Count the people and the doors of a crisis's list."""
 
 from collections import Counter, defaultdict
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
@@ -17,14 +17,18 @@ from boucle.during.cases.queries import (
     IS_ADDRESS,
     IS_AWAY,
     IS_NAMED,
+    IS_REGISTERED,
     IS_RELEASED,
     is_open,
+    match_latest,
     match_listed,
     select_cases,
+    select_held,
     select_registered,
 )
 from boucle.foundation.situations.models import Situation
 
+DOOR_COLUMNS = ("status", "instruction", "is_displaced")
 IS_BY_HEAD = Q(kind=CaseKind.SITE) | Q(counts__isnull=False)  # or a household of which only some are in a shelter
 
 
@@ -63,34 +67,64 @@ class Tally:
 
 
 def count_cases(situation: Situation) -> Tally:
-    tally, cases = Tally(), select_cases(situation).filter(IS_NAMED).order_by()
+    tally = Tally()
     # Addresses are many, but never expire or merge, so the index alone counts them.
-    doors = (
-        Case.objects.filter(IS_ADDRESS, ~IS_RELEASED).order_by().values_list("status", "instruction", "is_displaced")
-    )
+    doors = _select_doors().values_list(*DOOR_COLUMNS)
     shared = doors.filter(listings__situation=situation).exclude(situation=situation)
     held = doors.filter(situation=situation)
-    for status, instruction, is_displaced, count in held.annotate(count=Count("*")).union(
-        shared.annotate(count=Count("*")), all=True
-    ):
-        tally.rows[_get_tab(status, instruction)] += count
-        tally.rows["displaced"] += count * is_displaced
-        tally.addresses += count
-        tally.open_addresses += count * is_open(status, instruction)
-        tally.grave_addresses[status] += count * (status in engine.GRAVITY)
-    columns = ("current", "instruction", "source", "is_displaced")
-    evacuated = Sum("evacuated", filter=_match_evacuated_by(situation), default=0)
-    totals = {"rows": Count("id"), "people": Sum("headcount"), "evacuated": evacuated, "at": Min("status_at")}
+    for row in held.annotate(count=Count("*")).union(shared.annotate(count=Count("*")), all=True):
+        _add_doors(tally, *row)
+    cases = select_cases(situation).filter(IS_NAMED).order_by()
+    _add_people(cases, _match_evacuated_by(situation), tally, defaultdict(Tally))
+    return tally
+
+
+def count_by_commune(crisis_ids: Collection[int], at: datetime) -> tuple[Tally, dict[int, Tally]]:
+    """Count the cases of several crises: in all, and by the id of their commune.
+
+    A case has one holder and one commune, so it counts once however many lists it is on.
+    """
+    total, by_commune = Tally(), defaultdict[int, Tally](Tally)
+    doors = _select_doors().filter(situation__in=crisis_ids).values_list("territory", *DOOR_COLUMNS)
+    current = doors.filter(match_latest(crisis_ids))
+    for commune_id, *row in current.annotate(count=Count("*")):
+        _add_doors(total, *row)
+        _add_doors(by_commune[commune_id], *row)
+    _add_people(select_held(crisis_ids, at).filter(IS_NAMED, merged_into=None).order_by(), Q(), total, by_commune)
+    return total, dict(by_commune)
+
+
+def _select_doors() -> QuerySet[Case]:
+    return Case.objects.filter(IS_ADDRESS, ~IS_RELEASED).order_by()
+
+
+def _add_doors(tally: Tally, status: str, instruction: str, is_displaced: bool, count: int) -> None:
+    tally.rows[_get_tab(status, instruction)] += count
+    tally.rows["displaced"] += count * is_displaced
+    tally.addresses += count
+    tally.open_addresses += count * is_open(status, instruction)
+    tally.grave_addresses[status] += count * (status in engine.GRAVITY)
+
+
+def _add_people(cases: QuerySet[Case], is_evacuated: Q, total: Tally, by_commune: defaultdict[int, Tally]) -> None:
+    columns = ("territory", "current", "instruction", "source", "is_displaced")
+    evacuated = Sum("evacuated", filter=is_evacuated, default=0)
+    sums = {"rows": Count("id"), "people": Sum("headcount"), "evacuated": evacuated, "at": Min("status_at")}
     flags = {"is_by_head": IS_BY_HEAD, "is_away": IS_AWAY}
     groups = cases.values(*columns, **{name: ExpressionWrapper(each, BooleanField()) for name, each in flags.items()})
-    for group in groups.annotate(similar=Count("similar_to"), **totals):
-        _add_group(tally, group)
-    for case in cases.filter(IS_BY_HEAD) if tally.has_head_counts else ():
-        _add_by_head(tally, case)
-    tally.open_people -= tally.to_tell
-    if tally.rows["similar"]:
-        _take_lower_reading(tally, cases)
-    return tally
+    for group in groups.annotate(similar=Count("similar_to"), **sums):
+        _add_group(total, group)
+        _add_group(by_commune[group["territory"]], group)
+    for case in cases.filter(IS_BY_HEAD) if total.has_head_counts else ():
+        _add_by_head(total, case)
+        _add_by_head(by_commune[case.territory_id], case)
+    for tally in (total, *by_commune.values()):
+        tally.open_people -= tally.to_tell
+    if total.rows["similar"]:
+        doubtful = _list_doubtful(cases)
+        _take_lower_reading(total, doubtful)
+        for commune_id in {case.territory_id for case in doubtful}:
+            _take_lower_reading(by_commune[commune_id], [each for each in doubtful if each.territory_id == commune_id])
 
 
 def _add_by_head(tally: Tally, case: Any) -> None:
@@ -107,11 +141,14 @@ def _match_evacuated_by(situation: Situation) -> Q:
     return Q(zone=None) | ~Q(pk__in=only_followed)
 
 
-def _take_lower_reading(tally: Tally, cases: QuerySet[Case]) -> None:
+def _list_doubtful(cases: QuerySet[Case]) -> list[Case]:
+    asking = cases.exclude(similar_to=None)
+    return list(cases.filter(Q(similar_to__isnull=False) | Q(pk__in=asking.values("similar_to"))))
+
+
+def _take_lower_reading(tally: Tally, doubtful: list[Case]) -> None:
     """Until somebody answers, count possible duplicates as the same people wherever that gives the lower figure."""
-    doubtful = cases.exclude(similar_to=None)
-    rows = cases.filter(Q(similar_to__isnull=False) | Q(pk__in=doubtful.values("similar_to")))
-    entries = list(map(_describe_doubt, rows))
+    entries = list(map(_describe_doubt, doubtful))
     tally.in_doubt = doubts.count_doubtfully_safe(entries)
     tally.evacuated -= min(tally.evacuated, doubts.count_evacuated_twice(entries))
 
@@ -151,10 +188,14 @@ def _get_tab(status: str, instruction: str) -> str:
 
 
 def count_registered(situation: Situation) -> tuple[int, int, datetime | None]:
-    """Return (vulnerable people safe or in hospital, those on the list, the date of the oldest such news)."""
+    return count_vulnerable(select_registered(situation))
+
+
+def count_vulnerable(cases: QuerySet[Case]) -> tuple[int, int, datetime | None]:
+    """Return (vulnerable people safe or in hospital, those among the cases, the date of the oldest such news)."""
     is_safe = Q(current__in=(*engine.SAFE, CaseStatus.HOSPITAL))
     counts = (
-        select_registered(situation)
+        cases.filter(IS_REGISTERED)
         .exclude(status=CaseStatus.DECEASED)
         .aggregate(safe=Count("id", filter=is_safe), total=Count("id"), oldest=Min("status_at", filter=is_safe))
     )

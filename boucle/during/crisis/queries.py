@@ -1,27 +1,36 @@
 """Queries on crisis rooms, their situations, and who holds which role (a seat)."""
 
-from django.db.models import F
+from django.db.models import F, QuerySet
 
 from boucle.during.crisis.models import Room, Seat
 from boucle.during.mutual_aid.board import queries as board_queries
 from boucle.foundation.accounts import queries as accounts_queries
+from boucle.foundation.accounts.models import Scope
 from boucle.foundation.core import fast_select
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 
 MAX_ROOMS = 100
 
 
+def select_room_scopes(user: accounts_queries.AnyUser) -> QuerySet[Scope]:
+    """A crisis room is for the members who see every theme."""
+    return accounts_queries.list_scopes(user).filter(can_see=True, theme=None)
+
+
 def list_visible_territories(user: accounts_queries.AnyUser) -> list[Territory]:
-    return [scope.territory for scope in accounts_queries.list_scopes(user).filter(can_see=True, theme=None)]
+    return [scope.territory for scope in select_room_scopes(user)]
 
 
 def list_situations(scope_territories: list[Territory]) -> list[Situation]:
-    inside = Situation.objects.filter(
-        territories_queries.match_within([place.pk for place in scope_territories], "territory")
-    )
+    """Return the crises in these territories. Those whose room is closed to their members have `can_enter` False."""
+    ids = [place.pk for place in scope_territories]
+    can_enter = territories_queries.match_granting(ids, GroupAccess.NAMES)
+    inside = Situation.objects.filter(territories_queries.match_granting(ids, GroupAccess.FIGURES))
+    inside = inside.annotate(can_enter=can_enter)
     return list(inside.select_related("territory").order_by(F("closed_at").desc(nulls_first=True), "-pk")[:MAX_ROOMS])
 
 

@@ -1,9 +1,14 @@
 """Permissions in a crisis room, and how long it may keep names."""
 
 from boucle.during.crisis.models import Room
+from boucle.during.crisis.queries import select_room_scopes
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.enums import GroupAccess, Level
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import match_granting
 
 
 def check_operate(room: Room, user: accounts_queries.AnyUser) -> None:
@@ -22,3 +27,10 @@ def can_publish(room: Room, user: accounts_queries.AnyUser) -> bool:
 
 def check_publish(room: Room, user: accounts_queries.AnyUser) -> None:
     accounts_rules.check_right(user, Right.DECIDE, territory_id=room.situation.territory_id, theme_id=None)
+
+
+def find_following_commune(situation: Situation, user: accounts_queries.AnyUser) -> Territory | None:
+    """Return the member's own commune, if it lies in the group whose crisis this is."""
+    inside = match_granting([situation.territory_id], GroupAccess.FIGURES)
+    scope = select_room_scopes(user).filter(inside, territory__level=Level.COMMUNE).first()
+    return scope.territory if scope and scope.territory_id != situation.territory_id else None

@@ -132,12 +132,13 @@ def room_list(request: HttpRequest) -> HttpResponseBase:
     layout.set_page_context(request, territories[0], None)
     situations = queries.list_situations(territories)
     running = [each for each in situations if not each.is_closed]
-    watched = dict.fromkeys([*territories, *(each.territory for each in running)])
+    watched = dict.fromkeys([*territories, *(each.territory for each in running if vars(each)["can_enter"])])
     context = {
         "places": list(watched),
         "running": sorted(running, key=lambda each: layout.is_exercise_or_test(each.nature)),
         "closed": [each for each in situations if each.is_closed],
         "enclosing": [each for each in situations_queries.list_overlapping(territories[0]) if each not in running],
+        "around": territories_queries.list_ancestor_ids(territories[0].pk),
         "coordinated": set(accounts_queries.list_coordinated_territories(request.user).values_list("pk", flat=True)),
         "today": clock.today(),
     }

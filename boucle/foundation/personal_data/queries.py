@@ -13,7 +13,9 @@ from boucle.foundation.core import phones
 from boucle.foundation.core.identity import Identity
 from boucle.foundation.personal_data import engine, patterns, registry
 from boucle.foundation.personal_data.registry import Role, Rows, Table
-from boucle.foundation.territories.models import Territory, Within
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import select_granting_ids
 
 MAX_RESULTS = 450  # of records, and of mentions: a form can post 1,000 fields
 MAX_FOLLOWED = 5  # with more people than this, their other numbers and spellings are not looked up
@@ -225,7 +227,7 @@ def _cut(text: str, spans: Sequence[engine.Span]) -> str:
 
 
 def _select_inside(territory: Territory) -> Any:
-    return Within.objects.filter(outside=territory).values("inside")
+    return select_granting_ids([territory.pk], GroupAccess.ACT)
 
 
 def _select_resembling(table: Table, territory: Territory, alternatives: list[list[str]]) -> Any:

@@ -139,7 +139,7 @@ DECLARED = {
             "add_party alert_calls call change_alert confirm_signal deny_signal door_streets field_staff"
             " import_entries import_messages offers party_correct party_same party_split party_team pass_on round"
             " shelter_settings team_sheet write_alert write_report"
-            " change_order end_order give_order"
+            " change_order end_order give_order escalated"
         ),
     },
     Access.EXPORT: {

@@ -18,6 +18,7 @@ from boucle.foundation.personal_data.enums import Operation
 from boucle.foundation.personal_data.models import Access, PendingErasure
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 from boucle.site.data_rights.forms import PersonForm, SelectionForm
 from boucle.site.views import legal
@@ -66,7 +67,7 @@ def _get_territory(request: MemberRequest, slug: str) -> Territory:
 
 
 def _build_history(request: MemberRequest, territory: Territory) -> dict[str, Any]:
-    is_here = territories_queries.match_within([territory.pk])
+    is_here = territories_queries.match_granting([territory.pk], GroupAccess.ACT)
     pending = [
         (each, sorted(set(map(str, queries.find_holds([*each.keys, *each.watched]).values()))))
         for each in PendingErasure.objects.filter(is_here)

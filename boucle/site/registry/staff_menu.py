@@ -26,8 +26,9 @@ from boucle.foundation.core.counts import count_together
 from boucle.foundation.core.navigation import NavLink
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import match_within
+from boucle.foundation.territories.queries import match_granting, match_within
 from boucle.site.registry import navigation, tools
 
 Scopes = Sequence[Scope]
@@ -40,6 +41,11 @@ def _can_decide(scopes: Scopes) -> bool:
 
 def _is_coordinator(scopes: Scopes) -> bool:
     return any(scope.post == Post.COORDINATOR for scope in scopes)
+
+
+def _speaks_for_hosted_commune(scopes: Scopes) -> bool:
+    own = [scope.territory for scope in scopes if scope.post == Post.COORDINATOR]
+    return bool(own) and all(each.level == Level.COMMUNE and not each.is_open for each in own)
 
 
 def _is_member(scopes: Scopes) -> bool:
@@ -177,6 +183,13 @@ STAFF_MENU = (
             StaffMenuItem(_("Site set-up"), "site:setup", lambda scopes: True, is_for_administrators=True),
             StaffMenuItem(_("Members"), "accounts:people", _is_coordinator),
             _build_coordinator_item(_("Logo"), "site:territory_logo", is_public=True),
+            StaffMenuItem(
+                _("Rights of the group"),
+                "site:group_access",
+                _speaks_for_hosted_commune,
+                in_territory=True,
+                is_public=True,
+            ),
             _build_coordinator_item(_("Personal data"), "site:person_data"),
             StaffMenuItem(_("State of this site"), "server:state", _is_coordinator),
             StaffMenuItem(_("Export"), "moderation:export", _can_export),
@@ -241,7 +254,9 @@ def _count_waiting(
             "tasks:mine": Task.objects.open().filter(owner=user),
             "crisis:rooms": Situation.objects.running().filter(match_within(visible)),
             "town:overview": select_pending_holders(place) if place else Holder.objects.none(),
-            "mutual_aid:board": select_open_needs().filter(match_within(visible, "contribution__territory")),
+            "mutual_aid:board": select_open_needs().filter(
+                match_granting(visible, GroupAccess.NAMES, "contribution__territory")
+            ),
         },
         tested=records,
     )

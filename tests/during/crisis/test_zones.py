@@ -126,6 +126,17 @@ def test_a_drawing_finds_people_sites_subscribers_and_failures_and_acts_on_them(
     initial = client.get(url).context["form"].initial
     client.post(url, {**initial, "expires_at": initial["expires_at"].isoformat()})
     assert PublicAlert.objects.get().polygon
+
+
+def test_a_drawing_is_on_the_overview_and_its_public_map_shows_nothing_else(client, crew):
+    place = crew.room.situation.territory
+    addresses.load(HOUSES)
+    dominos.town(place)
+    section = plan_entries.section(Content.STAKES, plans.plan(place))
+    plan_entries.entry(section, name="Ehpad du Moulin", address="3 rue du Moulin", lat=None, lon=None)
+    post_zone(client, crew, drawing=SQUARE, publish=1)
+    zone = Zone.objects.get()
+    client.post(reverse("crisis:zone", args=[crew.room.pk, zone.pk]), {"role": "Voirie"})
     crew.room.shelters.create(territory=place, name="Gymnase", lat=45.731, lon=4.912, opened_at=clock.now())
     board = client.get(reverse("crisis:board", args=[crew.room.pk])).text
     assert all(f'class="{name}"' in board for name in ("street", "zone flood", "spot-task", "spot-shelter"))

@@ -12,6 +12,7 @@ from boucle.foundation.lifecycle.enums import LinkType, State
 from boucle.foundation.lifecycle.models import Contribution, KindQuerySet, Link
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 
 MAX_EVENTS = 30
@@ -74,14 +75,16 @@ def _select_territory_lessons(place: Territory) -> KindQuerySet[Lesson]:
 
 
 def list_open_lessons(place: Territory) -> QuerySet[Lesson]:
-    lessons = _select_territory_lessons(place).exclude(stage__in=[Stage.VERIFIED, Stage.REFUSED])
+    is_readable = Q(territories_queries.match_granting([place.pk], GroupAccess.NAMES, "contribution__territory"))
+    lessons = _select_territory_lessons(place).filter(is_readable | Q(contribution__state=State.PUBLISHED))
+    lessons = lessons.exclude(stage__in=[Stage.VERIFIED, Stage.REFUSED])
     return lessons.exclude(contribution__state=State.WITHDRAWN).order_by("observed_on", "pk")
 
 
 def list_unused_testimonies(place: Territory) -> QuerySet[Testimony]:
     """Return the territory's testimonies from which no lesson has been drawn yet."""
     used = Link.objects.filter(type=LinkType.LEARNT_FROM, source__kind="lesson").values("target")
-    inside = territories_queries.list_descendant_ids(place)
+    inside = territories_queries.select_granting_ids([place.pk], GroupAccess.NAMES)
     testimonies = select_testimonies().filter(contribution__territory__in=inside, contribution__state__in=OPEN_STATES)
     return testimonies.exclude(pk__in=used).order_by("pk")
 

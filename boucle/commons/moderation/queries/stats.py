@@ -15,6 +15,7 @@ from boucle.foundation.lifecycle.models import Contribution, Transition
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory, Within
 
 WEEK = timedelta(days=7)
@@ -181,5 +182,6 @@ def select_stuck(scope: Scope) -> QuerySet[Contribution]:
     waiting, returned = Contribution.objects.filter(WAITING), Contribution.objects.filter(state=State.RETURNED)
     candidate_ids = waiting.order_by().values("pk").union(returned.order_by().values("pk"), all=True)
     rows = select_contributions(scope).filter(pk__in=candidate_ids).annotate(since=_build_since_subquery())
-    joined = rows.filter(_match_stuck(scope)).select_related("territory", "theme", "held_by", "situation")
+    is_readable = territories_queries.match_granting([scope.territory.pk], GroupAccess.NAMES)
+    joined = rows.filter(_match_stuck(scope), is_readable).select_related("territory", "theme", "held_by", "situation")
     return joined.order_by(F("since").asc(), "id")

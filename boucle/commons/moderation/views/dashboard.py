@@ -20,7 +20,9 @@ from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import select_granting_ids
 
 ALL_SITUATIONS = "tout"  # value of `?situation=`
 MAX_SHORTAGES_SHOWN = 6  # the dispatchers' board shows a longer list
@@ -137,5 +139,5 @@ def send_reminder(request: MemberRequest, slug: str, reference: str) -> HttpResp
 
 
 def _get_fiche_or_404(territory: Territory, reference: str) -> Contribution:
-    contributions = Contribution.objects.filter(territory__outward__outside=territory)
+    contributions = Contribution.objects.filter(territory__in=select_granting_ids([territory.pk], GroupAccess.ACT))
     return get_object_or_404(contributions.select_related("territory", "theme", "situation"), reference=reference)

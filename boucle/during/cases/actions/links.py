@@ -46,7 +46,7 @@ def propose_links(situation: Situation, cases: Sequence[Case]) -> None:
 
 
 def _iter_listed(situation: Situation, wanted: list[lookalikes.Entry]) -> Iterator[lookalikes.Entry]:
-    named = queries.select_current(situation).filter(queries.IS_NAMED, continued_as=None).order_by()
+    named = queries.select_compared(situation).filter(queries.IS_NAMED, continued_as=None).order_by()
     columns = ("pk", "merged_into", "key", "kind", "name", "name_key", "phones", "address")
     for pk, root_id, key, kind, name, name_key, phones, address in named.values_list(*columns):
         is_site = kind == CaseKind.SITE
@@ -60,7 +60,7 @@ def _show_to_those_who_search(cases: list[Case]) -> None:
     lookalikes = Case.objects.in_bulk([case.similar_to_id for case in cases])
     for case in cases:
         for situation in queries.select_crises(lookalikes[case.similar_to_id]).exclude(pk=case.situation_id):
-            sharing.share(situation=situation, case_ids=[case.root_id])
+            sharing.share_if_granted(situation=situation, case=case)
 
 
 @transaction.atomic

@@ -1,12 +1,18 @@
 """Let several crises list one case, and choose the one whose room is in charge."""
 
 from collections.abc import Iterable
+from typing import Any
 
+from django.db import transaction
 from django.db.models import Q
 
 from boucle.during.cases.actions import closing, status
+from boucle.during.cases.enums import MUST_BE_FOUND
 from boucle.during.cases.models import Case, Listing
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import list_refusing, match_containing
 
 
 def share(*, situation: Situation, case_ids: Iterable[int]) -> None:
@@ -30,6 +36,32 @@ def share(*, situation: Situation, case_ids: Iterable[int]) -> None:
             closing.leave_crisis(former)
         closing.hand_over(rows.filter(Q(pk__in=own) | Q(merged_into__in=own)), situation.pk)
         status.announce(situation.pk)
+
+
+def share_if_granted(*, situation: Situation, case: Case) -> bool:
+    """Share a case on a guess, unless the commune that holds it keeps its names from this group. Return whether."""
+    refusing = list_refusing(situation.territory, GroupAccess.ACT)
+    is_granted = case.situation.territory not in refusing
+    if is_granted:
+        share(situation=situation, case_ids=[case.root_id])
+    return is_granted
+
+
+@transaction.atomic
+def take_back(*, commune: Territory, **kwargs: Any) -> None:
+    """A commune that no longer lets its group act takes its own cases off the group's running lists.
+
+    Those that the group holds stay there, because nobody else may be following them.
+    """
+    if commune.group_access == GroupAccess.ACT:
+        return
+    groups = Situation.objects.running().filter(match_containing(commune.pk)).exclude(territory=commune)
+    # A row that is linked to one of the group's is the only place where the group reads news of that person.
+    linked = Case.objects.filter(situation__in=groups, merged_into__isnull=False).values("merged_into")
+    own = Case.objects.filter(situation__territory=commune).exclude(pk__in=linked).exclude(merged_into__in=linked)
+    ordered = own.filter(zone__room__situation__in=groups, instruction__in=MUST_BE_FOUND)
+    Listing.objects.filter(situation__in=groups, case__in=own).exclude(case__in=ordered).delete()
+    status.announce(*groups.values_list("pk", flat=True))
 
 
 def mark_ordered(*, situation: Situation, case_ids: Iterable[int]) -> None:

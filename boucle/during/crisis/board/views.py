@@ -1,12 +1,14 @@
 """The room's wall dashboard."""
 
+from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import render
+from django.shortcuts import redirect, render
 from django.template.loader import render_to_string
 from django.views.decorators.http import require_safe
 
-from boucle.during.crisis import queries
+from boucle.during.crisis import queries, rules
 from boucle.during.crisis.board import key_figures, overview
+from boucle.during.crisis.group import queries as group_queries
 from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import Room
 from boucle.during.crisis.open_items import summary
@@ -19,6 +21,7 @@ from boucle.during.crisis.team import queries as team_queries
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import clock, ids
 from boucle.foundation.live.summaries import Reader
+from boucle.foundation.situations.models import Situation
 
 MAX_MAP_SIGNALS = 100  # more would cover the small map, which every screen reloads each second in a rush
 
@@ -27,7 +30,12 @@ MAX_MAP_SIGNALS = 100  # more would cover the small map, which every screen relo
 @room_view
 def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show a room's dashboard. With `?part`, return only the fragment that the browser reloads on a live update."""
-    ctx = get_room_context(request, number)
+    try:
+        ctx = get_room_context(request, number)
+    except PermissionDenied:
+        if rules.find_following_commune(Situation.objects.get(pk=number), request.user):
+            return redirect("crisis:group_board", number)
+        raise
     room, reader = ctx.room, Reader(request, ctx.room.channel, ctx.last_event_id)
     groups, rows, latest = summary.load_summary(reader, room.situation)
     changes = reader.get("changes", lambda: overview.list_changes(room))
@@ -69,6 +77,7 @@ def _render_picture(ctx: RoomContext) -> str:
         "warnings": sources_queries.list_alerts_in_force(territory),
         "gauges": gauges_queries.list_gauges(territory),
         "coverage": coverage.get_coverage(territory),
+        "event": group_queries.load_event(room.situation) if group_queries.is_group(territory) else None,
         "figures": key_figures.list_key_figures(room),
         "alerts": overview.list_alerts_in_force(room),
         "places": shown,

@@ -17,10 +17,10 @@ from django.utils.translation import gettext_lazy
 from boucle.commons.maps import engine as maps_engine
 from boucle.commons.maps.queries import background, streets
 from boucle.commons.maps.queries.background import Background, Point
-from boucle.during.crisis.enums import Topic, Urgency, VerificationLevel
+from boucle.during.crisis.enums import Topic, Urgency, VerificationLevel, ZoneKind
 from boucle.during.crisis.maps import address_base
 from boucle.during.crisis.maps.engine import shapes as maps_shapes
-from boucle.during.crisis.models import Notice, Room, Signal, Zone
+from boucle.during.crisis.models import Notice, Room, Shelter, Signal, Zone
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.signals import queue
 from boucle.during.mutual_aid.board import queries as board_queries
@@ -34,8 +34,9 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.basemap import tile_source
 from boucle.foundation.territories.engine import outlines
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import match_within
+from boucle.foundation.territories.queries import match_granting
 
 WIDTH, HEIGHT = 480, 400
 MAX_HELP_POINTS, MAX_ZONE_POINTS = 300, 5_000
@@ -131,10 +132,25 @@ def list_places(room: Room, needs: list[board_queries.Shortage], *, max_signals:
     return sorted(places, key=lambda place: order.index(place.shape))
 
 
+def list_event_places(crisis_ids: list[int]) -> list[Place]:
+    """Return what several rooms may show each other: their zones and open shelters. An outage may name a site."""
+    zones = Zone.objects.filter(room__in=crisis_ids, ended_at=None).exclude(kind=ZoneKind.OUTAGE)
+    shelters = Shelter.objects.filter(room__in=crisis_ids, closed_at=None).values_list("name", "lat", "lon")
+    places = [
+        *filter(None, map(locate_zone, zones.select_related("service"))),
+        *(
+            Place("shelter", _("shelter"), name, "", lat, lon)
+            for name, lat, lon in shelters
+            if lat is not None and lon is not None
+        ),
+    ]
+    return sorted(places, key=lambda place: list(SYMBOLS).index(place.shape))
+
+
 def _select_zones(room: Room) -> QuerySet[Zone]:
     """Select the room's zones in force. For a real crisis, add the zones of the territory's other real crises."""
     is_shared = Q(
-        match_within([room.situation.territory_id], "room__situation__territory"),
+        match_granting([room.situation.territory_id], GroupAccess.NAMES, "room__situation__territory"),
         room__situation__nature__in=PUBLIC_NATURES,
     )
     is_shown = Q(room=room) if is_exercise(room) else is_shared

@@ -1,6 +1,6 @@
 """Query the open items (anything awaiting staff action) for the dashboard, handover, staff home and closing page."""
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import compress
 from typing import Any
@@ -33,6 +33,7 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import GroupAccess
 
 MAX_URGENT_SHOWN = 50  # emergencies may exceed their group's limit, up to this number
 CHUNK_SIZE = 500  # rows in memory; thousands are late after a rush
@@ -180,6 +181,16 @@ def count_open(situation: Situation, kind: str, *conditions: Q) -> ScopedCount:
     return ScopedCount(counts["all"] - counts["other"], counts["other"])
 
 
+def count_in_event(group_id: int, crises: Sequence[Situation], kind: str, *conditions: Q) -> int:
+    """Count the open items of a group's crises and, if they are real, those of its communes that have no crisis."""
+    [source] = _find_sources(kind)
+    is_counted = Q(**{f"{source.situation_field}__in": crises})
+    if crises[0].nature in PUBLIC_NATURES and not crises[0].is_closed:
+        is_inside = territories_queries.match_granting([group_id], GroupAccess.FIGURES, source.territory_field)
+        is_counted |= Q(is_inside, **{f"{source.situation_field}__isnull": True})
+    return source.rows.filter(is_counted, *conditions).count()
+
+
 def count_emergencies(groups: Iterable[ItemGroup]) -> ScopedCount:
     """Count the emergencies. Urgent tasks are skipped, because their signals are already counted."""
     return sum((group.scoped_urgent for group in groups if group.kind != "task"), ScopedCount())
@@ -226,12 +237,16 @@ def list_visible_territory_ids(user: accounts_queries.AnyUser) -> list[int]:
     return list(scopes.values_list("territory", flat=True))
 
 
-def list_unattended(*, urgent_only: bool = False) -> Iterator[tuple[ItemSource, OpenItem]]:
-    """Yield the unattended items of the whole site, except those of exercises."""
+def list_unattended(
+    *, urgent_only: bool = False, territory_ids: Collection[int] = ()
+) -> Iterator[tuple[ItemSource, OpenItem]]:
+    """Yield the unattended items of these territories, or else of the whole site, except those of exercises."""
     now = clock.now()
     watched = [each for each in _list_sources() if each.unattended and (each.urgent or not urgent_only)]
     for source in compress(watched, exist_together([each.rows for each in watched])):
         rows = _select_rows(source, None, None).filter(source.unattended)
+        if territory_ids:
+            rows = rows.filter(**{f"{source.territory_field}__in": territory_ids})
         if urgent_only and source.attention_field:
             key = Concat(Value(f"{source.kind}:"), Cast(OuterRef("pk"), CharField()))
             notified = Escalation.objects.filter(key=key, is_urgent=True)
@@ -256,18 +271,24 @@ def _select_rows(source: ItemSource, situation: Situation | None, territory_ids:
     rows = (
         source.rows
         if territory_ids is None
-        else source.rows.filter(territories_queries.match_within(territory_ids, source.territory_field))
+        else source.rows.filter(
+            territories_queries.match_granting(territory_ids, GroupAccess.NAMES, source.territory_field)
+        )
     )
     if situation is None:
         if source.holder_field and territory_ids is not None:
-            rows = rows.exclude(territories_queries.match_within(territory_ids, source.holder_field))
+            rows = rows.exclude(
+                territories_queries.match_granting(territory_ids, GroupAccess.NAMES, source.holder_field)
+            )
         return rows.filter(has_none | is_real)
     if source.is_routine:
         return rows.none()
     is_own = Q(**{path: situation.pk})
     if situation.is_closed or situation.nature not in PUBLIC_NATURES or source.holder_field:
         return rows.filter(is_own)
-    is_inside = Q(territories_queries.match_within([situation.territory_id], source.territory_field))
+    is_inside = Q(
+        territories_queries.match_granting([situation.territory_id], GroupAccess.NAMES, source.territory_field)
+    )
     is_left_over = is_real & Q(**{f"{path}__closed_at__isnull": False})
     is_shared = is_real & ((source.urgent or NO_ROWS) | (source.shared or NO_ROWS))
     return rows.filter(is_own | (is_inside & (has_none | is_left_over | is_shared)))

@@ -23,6 +23,7 @@ from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import GroupAccess, Level
 
 PAGE_SIZE = 25
 OVERVIEW_SIZE = 5  # of each kind, on the page that lists them all
@@ -60,18 +61,20 @@ def load_inbox(user: Any) -> dict[str, Any]:
         "rows": readings.name_people(ranking.rank_items(groups)[:INBOX_ITEMS], user),
         "entries": moderation_queue.list_queue_entries(waiting[:INBOX_FICHES], user),
         "urgent_count": queries.count_emergencies(groups),
+        "reader": user,
         "fiche_count": len(waiting),
         "inbox_count": len(waiting) + sum(group.count for group in groups),
     }
 
 
 def load_summary(user: accounts_queries.AnyUser) -> dict[str, Any]:
-    own = list(accounts_queries.list_scopes(user).values_list("territory", flat=True))
+    own = dict(accounts_queries.list_scopes(user).values_list("territory", "territory__level"))
     visible = queries.list_visible_territory_ids(user)
     running = Situation.objects.running().select_related("territory")
-    related = running.filter(territories_queries.match_within(own)) | running.filter(territory__inward__inside__in=own)
+    inside = running.filter(territories_queries.match_granting(own, GroupAccess.FIGURES))
+    related = inside | running.filter(territory__inward__inside__in=list(own))
     situations = (
-        related.annotate(can_enter=territories_queries.match_within(visible))
+        related.annotate(can_enter=territories_queries.match_granting(visible, GroupAccess.NAMES))
         .distinct()
         .order_by("-activated_at", "-id")
     )
@@ -79,6 +82,7 @@ def load_summary(user: accounts_queries.AnyUser) -> dict[str, Any]:
         "situations": sorted(situations, key=lambda situation: layout.is_exercise_or_test(situation.nature)),
         "groups": queries.list_open_items(user=user, limit=INBOX_ITEMS),
         "sees_everything": bool(visible),
+        "has_communes": any(level != Level.COMMUNE for level in own.values()),
     }
 
 

@@ -21,7 +21,8 @@ from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.core import phones
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
-from boucle.foundation.territories.queries import match_within
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.queries import match_granting
 
 
 def describe_calls(case: Case) -> dict[str, Any]:
@@ -59,7 +60,7 @@ def list_similar_requests(case: Case) -> list[tuple[Need, Contact]]:
     territory = case.situation.territory
     if case.situation.nature not in PUBLIC_NATURES or not (case.name or case.phones):
         return []
-    inside = select_open_needs().filter(match_within([territory.pk], "contribution__territory"))
+    inside = select_open_needs().filter(match_granting([territory.pk], GroupAccess.ACT, "contribution__territory"))
     needs = {need.pk: need for need in inside.filter(case=None)}
     numbers = set(case.phones.split("\n"))
     return [

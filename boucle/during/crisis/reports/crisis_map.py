@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.printing import annexes
 from boucle.commons.maps.queries import drawing
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.group.queries import list_commune_crises
 from boucle.during.crisis.models import Room, Shelter, Zone
 from boucle.during.crisis.queries import is_exercise
 from boucle.foundation.documents.blocks import Part
@@ -19,8 +20,9 @@ PUBLIC_STATES = (State.PUBLISHED, State.ARCHIVED)
 
 def list_public_parts(room: Room, at: datetime) -> list[Part]:
     """Map what was in force and announced to the public at that time."""
-    zones = room.zones.filter(created_at__lte=at).exclude(ended_at__lte=at)
-    shelters = room.shelters.filter(opened_at__lte=at).exclude(closed_at__lte=at)
+    ids = [room.pk, *(each.pk for each in list_commune_crises(room.situation))]
+    zones = Zone.objects.filter(room__in=ids, created_at__lte=at).exclude(ended_at__lte=at)
+    shelters = Shelter.objects.filter(room__in=ids, opened_at__lte=at).exclude(closed_at__lte=at)
     if is_exercise(room):  # nothing is announced, but an outage may still show a real sensitive site
         return list_parts(room, zones.exclude(kind=ZoneKind.OUTAGE), shelters)
     zones = zones.filter(notice__contribution__state__in=PUBLIC_STATES, notice__contribution__created_at__lte=at)

@@ -15,9 +15,11 @@ from django.utils.text import format_lazy
 from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 
+from boucle.during.cases import queries as cases_queries
 from boucle.during.cases import tally as cases_tally
 from boucle.during.crisis import queries
 from boucle.during.crisis.enums import EntryKind, MessageCategory, Priority, Topic, VerificationLevel
+from boucle.during.crisis.group import queries as group_queries
 from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.models import Room, SituationReport
 from boucle.during.crisis.open_items.queries import count_emergencies, count_open, list_open_items
@@ -33,7 +35,8 @@ from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.enums import OPEN_STATUSES, TaskStatus
 
 PEOPLE = "people"  # the group of figures shown separately at the top of a report
-PRINTED_PREFIXES = ("people.", "open.", "needs.", "tasks.late")
+COMMUNES = "communes"  # the cells of a group's table, named `communes.<code>.<column>`
+PRINTED_PREFIXES = ("people.", "communes.", "open.", "needs.", "tasks.late")
 GROUP_TITLES = {
     "open": _("Open items"),
     "log": _("Log"),
@@ -55,6 +58,14 @@ CASUALTY_LABELS = {
     "deceased": _("Deaths recorded"),
     "hospital": _("Injured people recorded"),
     "missing": _("Missing people recorded"),
+}
+COMMUNE_COLUMNS = {
+    "deceased": _("Deaths"),
+    "hospital": _("Injured"),
+    "missing": _("Missing people"),
+    "unaccounted": _("To account for"),
+    "evacuated": _("Evacuees"),
+    "sheltered": _("In shelters"),
 }
 MAX_HIGHLIGHTS = 5  # figures quoted in the email
 
@@ -87,6 +98,9 @@ class ComparedFigure:
 
     @property
     def full_label(self) -> str:
+        if self.figure.group == COMMUNES:
+            column = COMMUNE_COLUMNS.get(self.figure.name.rpartition(".")[2], gettext("No news"))
+            return f"{self.label} · {column}"
         if self.figure.group != "topics":
             return self.label
         return gettext("%(subject)s (automatic estimate)") % {"subject": self.label}
@@ -129,7 +143,7 @@ def compute_figures(
 ) -> list[Figure]:
     """Compute the current figures, for a user who may see everything in the room."""
     counts: list[Callable[[], Iterable[Figure]]] = [
-        lambda: build_people_figures(room, evacuated),
+        lambda: build_people_figures(room, evacuated, with_communes=True),
         lambda: build_open_item_figures(room),
         lambda: _build_log_figures(room, since, now),
         lambda: _build_task_figures(room, since, now),
@@ -171,6 +185,8 @@ def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
     if declared is not None:
         return _build_figure("people.evacuated", _("People evacuated"), declared, page)
     count = people.count_evacuated(room, cases_tally.count_cases(room.situation))
+    if group_queries.list_commune_crises(room.situation):
+        count = group_queries.load_event(room.situation).total.evacuated
     return _build_figure("people.evacuated", _("People evacuated"), count, page, _("or more"))
 
 
@@ -193,11 +209,53 @@ def _build_tally_figures(room: Room) -> Iterator[Figure]:
         yield _build_figure("people.age", _("Longest time since a person was confirmed safe"), max(hours, 1), page, "h")
 
 
-def build_people_figures(room: Room, evacuated: int | None) -> Iterator[Figure]:
+def build_people_figures(room: Room, evacuated: int | None, *, with_communes: bool = False) -> Iterator[Figure]:
+    """Yield the figures at the top of a report. A group's include those of its communes' rooms."""
+    event = group_queries.load_event(room.situation) if group_queries.is_group(room.situation.territory) else None
+    yield build_evacuated_figure(room, evacuated)
+    yield from _build_event_figures(room, event) if event and event.crises[1:] else _build_own_figures(room)
+    if event and with_communes:
+        yield from _build_commune_figures(room, event)
+
+
+def _build_event_figures(room: Room, event: group_queries.Event) -> Iterator[Figure]:
+    total, page = event.total, reverse("crisis:group_board", args=[room.pk])
+    held = cases_queries.select_held(event.crisis_ids, room.situation.closed_at or clock.now())
+    safe, registered, _oldest_at = cases_tally.count_vulnerable(held)
+    values = {
+        **{name: (label, getattr(total, name)) for name, label in CASUALTY_LABELS.items()},
+        "unaccounted": (_("Listed people not accounted for"), total.unaccounted),
+        "addresses": (_("Doors to check"), total.tally.open_addresses if total.tally.addresses else None),
+        "sheltered": (_("People in shelters"), total.sheltered),
+        "reached": (_("Vulnerable people reached and safe"), safe if registered else None),
+        "not_reached": (_("Vulnerable people not reached or not yet safe"), registered - safe if registered else None),
+        "unmet": (_("Unmet needs (open requests)"), people.count_event_requests(event)),
+    }
+    for name, (label, value) in values.items():
+        yield _build_figure(f"people.{name}", format_lazy(_("{label}, all communes"), label=label), value, page)
+    if event.doubts:
+        yield _build_figure("people.doubts", _("Possible duplicates, not settled yet"), event.doubts, page)
+
+
+def _build_commune_figures(room: Room, event: group_queries.Event) -> Iterator[Figure]:
+    page = reverse("crisis:group_board", args=[room.pk])
+    heard = [row for row in event.communes if row.has_news]
+    for row in [*heard, event.total]:
+        code, label = row.place.code, row.place.name
+        if row is event.total:
+            code, label = "all", _("All communes")
+        elif row.place == event.total.place:
+            label = _("Commune not known")
+        for column in COMMUNE_COLUMNS:
+            yield _build_figure(f"{COMMUNES}.{code}.{column}", label, getattr(row, column), page)
+    for place in [*(row.place for row in event.communes if not row.has_news), *event.silent]:
+        yield _build_figure(f"{COMMUNES}.{place.code}.silent", place.name, None, page)
+
+
+def _build_own_figures(room: Room) -> Iterator[Figure]:
     counts, shelters = people.count_people(room), reverse("crisis:shelters", args=[room.pk])
     items = f"{reverse('crisis:open_items')}?situation={room.pk}"
     calls = reverse("crisis:people", args=[room.pk])
-    yield build_evacuated_figure(room, evacuated)
     yield from _build_tally_figures(room)
     yield _build_figure(
         "people.sheltered", _("People in shelters"), counts.sheltered, shelters, other=counts.other_sheltered
@@ -368,7 +426,7 @@ def _subtract(figure: Figure, before: Figure | None) -> float | None:
     instead.
     """
     if before is None:
-        return None if figure.group == PEOPLE else figure.value
+        return None if figure.group in (PEOPLE, COMMUNES) else figure.value
     if figure.value is None or before.value is None or (figure.group == PEOPLE and figure.unit != before.unit):
         return None
     return figure.value - before.value
@@ -380,7 +438,7 @@ def list_people_figures(rows: Iterable[ComparedFigure]) -> list[ComparedFigure]:
 
 def list_highlights(rows: Iterable[ComparedFigure], limit: int = MAX_HIGHLIGHTS) -> list[ComparedFigure]:
     """Return the figures that changed most since the last report or, if none changed, the first non-zero ones."""
-    known = {row.figure.name: row for row in rows if row.figure.group not in ("more", "topics", PEOPLE)}
+    known = {row.figure.name: row for row in rows if row.figure.group not in ("more", "topics", PEOPLE, COMMUNES)}
     if (new := known.get("signals.reported")) and new.value == known["signals.unheld"].value:
         del known["signals.unheld"]  # redundant
     now = {name: row.figure.value or 0 for name, row in known.items()}

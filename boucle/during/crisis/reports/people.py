@@ -1,21 +1,24 @@
 """Count the people affected, for the top of a situation report. A count is None if nothing was recorded."""
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
+from functools import partial
 
 from django.db.models import Exists, OuterRef, Q
 
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases import tally as cases_tally
 from boucle.during.crisis.enums import MessageCategory
+from boucle.during.crisis.group.queries import Event
 from boucle.during.crisis.models import Household, Message, Room, Shelter
-from boucle.during.crisis.open_items.queries import count_open, select_open
+from boucle.during.crisis.open_items.queries import count_in_event, count_open, select_open
 from boucle.during.crisis.open_items.scope import ScopedCount
 from boucle.during.crisis.shelters import vulnerable
 from boucle.during.crisis.shelters.queries import count_received, select_shelters
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.queries import build_note_message_id
 from boucle.during.mutual_aid.models import Need, RegisteredPerson
+from boucle.foundation.situations.models import Situation
 
 IS_RUMOUR = Q(reading=MessageCategory.RUMOUR)
 IS_REQUEST = (queue.URGENT & ~IS_RUMOUR) | Q(reading=MessageCategory.REQUEST, is_sorted=True)
@@ -39,6 +42,7 @@ class PeopleCounts:
 
 
 def count_people(room: Room) -> PeopleCounts:
+    situation = room.situation
     has_stays = Household.objects.filter(shelter__room=room).exists()
     sheltered = count_sheltered(room, select_shelters(room))
     safe, total, _oldest_at = cases_tally.count_registered(room.situation)
@@ -46,7 +50,7 @@ def count_people(room: Room) -> PeopleCounts:
     not_safe = registered.filter(cases_queries.IS_OPEN).values("contact")
     waiting = list(RegisteredPerson.objects.filter(contact__in=not_safe).select_related("contact"))
     called_here = Q(contact__in=registered.values("contact"))
-    unmet, unsorted = _count_requests(room)
+    unmet, unsorted = _count_requests(situation, partial(count_open, situation))
     is_known = (
         unmet.own
         or unmet.other
@@ -82,17 +86,27 @@ def count_evacuated(room: Room, tally: cases_tally.Tally) -> int | None:
     return max(tally.evacuated, received or 0) or received
 
 
-def _count_requests(room: Room) -> tuple[ScopedCount, ScopedCount]:
+def count_event_requests(event: Event) -> int:
+    """Count the unmet requests for help of a group's crisis and of its communes'."""
+
+    def count(kind: str, *conditions: Q) -> ScopedCount:
+        return ScopedCount(count_in_event(event.total.place.pk, event.crises, kind, *conditions))
+
+    return _count_requests(event.crises[0], count, event.crises[1:])[0].own
+
+
+def _count_requests(
+    situation: Situation, count: Callable[..., ScopedCount], others: Sequence[Situation] = ()
+) -> tuple[ScopedCount, ScopedCount]:
     """Return (unmet requests for help, open signals that may turn out to be requests for help)."""
-    situation = room.situation
     # An alarming note in a shelter's register also creates a signal. Do not count both.
-    notes = [build_note_message_id(household) for household in select_open(situation, "shelter_need")]
+    notes = [build_note_message_id(stay) for each in (situation, *others) for stay in select_open(each, "shelter_need")]
     is_new = ~Q(pk__in=Message.objects.filter(external_id__in=notes).values("signal"))
-    unmet = count_open(situation, "need") + count_open(situation, "shelter_need")
+    unmet = count("need") + count("shelter_need")
     # A team's note may only be about equipment, so it counts as a request only after a person has classified it.
     from_others = Message.objects.filter(signal=OuterRef("pk")).exclude(external_id__startswith="task:")
     is_request = IS_REQUEST & (Q(is_sorted=True) | Q(Exists(from_others)))
     return (
-        unmet + count_open(situation, "signal", is_new, is_request),
-        count_open(situation, "signal", is_new, MAY_BE_REQUEST | IS_REQUEST, ~is_request),
+        unmet + count("signal", is_new, is_request),
+        count("signal", is_new, MAY_BE_REQUEST | IS_REQUEST, ~is_request),
     )

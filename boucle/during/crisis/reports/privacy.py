@@ -16,7 +16,8 @@ from boucle.during.crisis.signals.privacy import PUBLIC_ORIGINS
 from boucle.during.mutual_aid.models import Callee, Need, RegisteredPerson
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.territories.queries import match_within
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.queries import match_granting
 
 RUN_LENGTH = 7  # in words; shorter phrases, such as "de la cellule de crise", recur by chance
 MIN_TEXT_LENGTH = 4  # in words; a shorter text may be repeated by chance
@@ -28,7 +29,7 @@ Words = tuple[str, ...]
 def find_listed_names(room: Room, text: str) -> list[str]:
     """Return the names in the text that appear in a register, or on the crisis's list of people."""
     territory = room.situation.territory
-    registered = RegisteredPerson.objects.filter(match_within([territory.pk], "territory"))
+    registered = RegisteredPerson.objects.filter(match_granting([territory.pk], GroupAccess.NAMES, "territory"))
     stays = Household.objects.filter(Q(shelter__room=room) | Q(shelter__in=select_real_shelters(territory)))
     names = [*registered.values_list("contact__name", flat=True), *stays.values_list("name", flat=True)]
     names += select_all(room.situation).filter(kind__in=("person", "household")).values_list("name", flat=True)

@@ -20,7 +20,8 @@ from boucle.foundation.core import clock, fast_select, phones
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks.models import Task
-from boucle.foundation.territories.queries import match_within
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.queries import match_granting
 
 MAX_SHOWN = 50  # messages on the page of a signal
 UNREAD_ORDER = ("-is_urgent", "-id")
@@ -234,5 +235,7 @@ def count_waiting_elsewhere(room: Room) -> int:
     if is_exercise(room):
         return 0
     path = "room__situation__territory"
-    others = Signal.objects.filter(OPEN, URGENT | UNREAD, match_within([room.situation.territory_id], path))
+    others = Signal.objects.filter(
+        OPEN, URGENT | UNREAD, match_granting([room.situation.territory_id], GroupAccess.NAMES, path)
+    )
     return others.filter(room__situation__nature__in=PUBLIC_NATURES).exclude(room=room).count()

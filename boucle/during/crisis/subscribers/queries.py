@@ -30,6 +30,7 @@ from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType, Status
 from boucle.foundation.sms.models import OptOut, OutgoingSms
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 
 CODE_VALIDITY = timedelta(days=1)
@@ -113,7 +114,9 @@ def select_waiting_calls() -> QuerySet[AlertCall]:
 
 
 def select_subscribers(territory: Territory, search: str = "") -> QuerySet[AlertSubscriber]:
-    found = AlertSubscriber.objects.filter(territories_queries.match_within([territory.pk]), confirmed_at__isnull=False)
+    found = AlertSubscriber.objects.filter(
+        territories_queries.match_granting([territory.pk], GroupAccess.ACT), confirmed_at__isnull=False
+    )
     if search:
         destination = phones.to_e164(search, territory.country) or search.lower()
         is_number = Q(destination=destination) | Q(other_numbers__icontains=destination)

@@ -72,6 +72,19 @@ def accept(*, transfer: Transfer, user: User) -> Item:
 
 
 @transaction.atomic
+def take_over(*, item: Item, situation: Situation, user: User) -> Item:
+    """Move an item without its holder's offer. The caller has checked that it was escalated to this member."""
+    held = queries.describe(item)
+    if not queries.select_destinations(held).filter(pk=situation.pk).exists():
+        raise NotAllowedError(_("This can no longer be passed to that crisis room."))
+    _offer(item, held.territory, [situation], user)
+    offer = queries.select_waiting().filter(queries.match_item(item), room=situation.pk).first()
+    if offer is None:
+        raise NotAllowedError(_("This transfer no longer waits for an answer."))
+    return accept(transfer=offer, user=user)
+
+
+@transaction.atomic
 def decline(*, transfer: Transfer, user: User) -> None:
     """Refuse an offer. If a member made it, their room is reminded of the item."""
     item = _lock_waiting(transfer, user)

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from boucle.during.cases import queries as cases_queries
+from boucle.during.crisis.group.queries import is_group
 from boucle.during.crisis.models import Room, Signal
 from boucle.during.crisis.resources import queries as resources_queries
 from boucle.during.crisis.signals import queue
@@ -25,7 +26,8 @@ from boucle.foundation.live.summaries import Reader
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
-from boucle.foundation.territories.queries import match_within
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.queries import match_granting
 
 CRISIS, MUTUAL_AID = "boucle.during.crisis", "boucle.during.mutual_aid"
 ACTIVATION_VIEWS = "boucle.before.plans.activation.views"
@@ -42,6 +44,7 @@ class Page:
     arguments: tuple[str, ...] = ("situation",)  # the route's arguments, as keys of `_build_route_arguments`
     is_for_coordinators: bool = False
     is_real_only: bool = False  # hidden in an exercise, because the page shows real people
+    is_for_groups: bool = False
 
     @property
     def is_in_both_menus(self) -> bool:
@@ -73,6 +76,11 @@ SECTIONS = (
             Page(_("Debrief"), "crisis:debrief", ("boucle.after.lessons.debrief",)),
         ),
         short_label=pgettext_lazy("tab bar", "Overview"),
+    ),
+    Section(
+        _("Communes"),
+        "layout-grid",
+        (Page(_("Communes"), "crisis:group_board", (f"{CRISIS}.group.views.group_board",), is_for_groups=True),),
     ),
     Section(
         _("Signals"),
@@ -215,6 +223,7 @@ def _list_allowed_pages(situation: Situation, user: accounts_queries.AnyUser) ->
         for section in SECTIONS
         for page in section.pages
         if (can_run or not page.is_for_coordinators) and (is_real or not page.is_real_only)
+        if is_group(situation.territory) or not page.is_for_groups
     }
 
 
@@ -230,8 +239,8 @@ def _build_url(page: Page, arguments: dict[str, int | str]) -> str:
 def _count_waiting(situation: Situation) -> dict[str, int]:
     inside = [situation.territory_id]
     signals = Signal.objects.filter(queue.OPEN, queue.UNREAD | queue.URGENT, room=situation.pk)
-    needs = select_open_needs().filter(match_within(inside, "contribution__territory"))
-    callees = select_callees_to_reach().filter(match_within(inside, "campaign__territory"))
+    needs = select_open_needs().filter(match_granting(inside, GroupAccess.NAMES, "contribution__territory"))
+    callees = select_callees_to_reach().filter(match_granting(inside, GroupAccess.NAMES, "campaign__territory"))
     cases = cases_queries.select_cases(situation)
     return count_together(
         {

@@ -21,7 +21,9 @@ from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.territories.addresses import coverage, geocoder
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory, Within
+from boucle.foundation.territories.queries import select_granting_ids
 
 T = TypeVar("T")
 DOUBT_METRES = 300  # a located place that names no street may be in one that passes this near
@@ -95,7 +97,7 @@ class Impact:
         return _group_by_verdict((each, self.contains_address(each.contact.street, each.territory)) for each in people)
 
     def select_people(self) -> QuerySet[RegisteredPerson]:
-        rows = RegisteredPerson.objects.filter(territory__outward__outside=self.territory)
+        rows = RegisteredPerson.objects.filter(territory__in=self._granting)
         return rows.select_related("contact").prefetch_related("territory").order_by("contact__street", "pk")
 
     @cached_property
@@ -103,7 +105,7 @@ class Impact:
         return _group_by_verdict((each, self.judge_site(each)) for each in self.select_sites())
 
     def select_sites(self) -> QuerySet[Stake]:
-        places = Within.objects.filter(outside=self.territory).values("inside")
+        places = self._granting
         shared = Stake.objects.filter(
             section__plan__shared_with__in=places, section__contribution__state__in=ACTIVE_STATES
         )
@@ -156,8 +158,13 @@ class Impact:
         return houses
 
     def select_subscribers(self) -> QuerySet[AlertSubscriber]:
-        related = Q(territory__in=_select_inside([self.territory])) | Q(territory__in=_select_around([self.territory]))
+        related = Q(territory__in=self._granting) | Q(territory__in=_select_around([self.territory]))
         return AlertSubscriber.objects.filter(related, confirmed_at__isnull=False)
+
+    @property
+    def _granting(self) -> QuerySet[Within, int]:
+        """An order lists and phones people, so a group reaches only the communes for which it acts."""
+        return select_granting_ids([self.territory.pk], GroupAccess.ACT)
 
     @cached_property
     def _gazetteer(self) -> coverage.Gazetteer:

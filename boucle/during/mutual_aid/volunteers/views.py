@@ -22,6 +22,8 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.queries import select_granting_ids
 
 
 class VolunteerCommandForm(CommandForm):
@@ -33,7 +35,7 @@ def volunteer_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's volunteers."""
     territory, user = get_board_territory(request, slug), request.user
     offers = (
-        Offer.objects.filter(contribution__territory__outward__outside=territory)
+        Offer.objects.filter(contribution__territory__in=select_granting_ids([territory.pk], GroupAccess.NAMES))
         .annotate(
             done=Count("matches", filter=Q(matches__status=MatchStatus.DONE)),
             reports=Count("matches", filter=Q(matches__reported_by_helper=False)),

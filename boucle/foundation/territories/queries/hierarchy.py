@@ -57,6 +57,16 @@ def match_containing(inside: int, path: str = "territory") -> Exists:
     return Exists(Within.objects.filter(inside=inside, outside=OuterRef(path)))
 
 
+def match_granted_by(inside: int, access: GroupAccess, path: str = "territory") -> Exists:
+    """Like `match_containing`, without the ancestors to which this territory refuses this access."""
+    return Exists(Within.objects.granting(access).filter(inside=inside, outside=OuterRef(path)))
+
+
+def list_refusing(group: Territory, access: GroupAccess) -> list[Territory]:
+    """Return the communes of a group that refuse it this access."""
+    return [] if group.level == Level.COMMUNE else list(list_communes(group).filter(group_access__lt=access))
+
+
 def match_overlapping(territory_id: int, path: str = "territory") -> Q:
     """Match the rows whose territory shares ground with this one. See `select_overlapping_ids`."""
     return Q(**{f"{path}__in": select_overlapping_ids([territory_id])})
@@ -118,6 +128,13 @@ def find_group(place: Territory) -> Territory:
     if place.is_open:
         return place
     return next(iter(_list_nearest_open(place.pk)), place)
+
+
+def is_hosted(place: Territory) -> bool:
+    """Return whether a commune lies in a group that the site serves, and has not left it."""
+    if place.level != Level.COMMUNE or place.group_access == GroupAccess.NONE:
+        return False
+    return Within.objects.filter(inside=place, distance__gt=0, outside__is_open=True).exists()
 
 
 def is_served(place: Territory) -> bool:

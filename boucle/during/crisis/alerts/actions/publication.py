@@ -16,7 +16,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions, events, rules
-from boucle.during.crisis.alerts import approvers, display, initial_data, named_shelters, queries
+from boucle.during.crisis.alerts import approvers, display, initial_data, named_shelters, queries, reach
 from boucle.during.crisis.alerts.actions import outdated
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.orders import actions as orders_actions
@@ -147,7 +147,9 @@ def approve_alert(
         return sent
     locked = _lock_draft(alert, seen)
     _check_approvable(locked, accepted_shelter_ids)
+    locked.communes.set(reach.keep_reachable(locked, list(locked.communes.all())))
     proposal = _prepare_order(locked, proposals.get_proposal(locked))
+    reach.check_order(locked)
     locked.proposal = None
     locked.status = _get_cap_status(locked.room)
     locked.approved_by, locked.sent_at = user, clock.now()
@@ -303,10 +305,11 @@ def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAler
     alert.proposal = None
     alert.centre, alert.written_by, alert.written_at = draft.centre, user, now
     _validate_and_save(alert)
-    alert.communes.set(draft.communes)
+    alert.communes.set(reach.keep_reachable(alert, draft.communes))
     if proposal := _prepare_order(alert, draft.proposal):
         alert.proposal = proposal.serialize()
         alert.save(update_fields=["zone", "proposal", "exclusions"])
+    reach.check_order(alert)
     live_actions.broadcast(alert.room.channel, what="alert", id=alert.pk)
     return alert
 

@@ -110,16 +110,22 @@ def _notify_staff(due: list[DueItem], *, wakes: bool) -> int:
     handled: list[tuple[DueItem, ringing.Audience]] = []
     for each in due:
         item = each.item
+        outsiders = load_duty(item.territory_id).last_resort
         can_ring = partial(can_be_texted, territory_id=item.territory_id)
         audience = ringing.choose_audience(item, each.round, load_duty(item.territory_id), can_ring)
         ready = [user for user in audience.users if wakes or is_ready(user, item.is_urgent)]
         if ready or not audience.users:
             handled.append((each, replace(audience, users=ready)))
         for user in ready:
-            by_user[user].append(each)
+            by_user[user].append(_point_to_group_page(each) if user in outsiders else each)
     if handled:
         _send_and_record(by_user, handled, wakes=wakes)
     return len(handled)
+
+
+def _point_to_group_page(due: DueItem) -> DueItem:
+    """The commune's own page would refuse a member of its group."""
+    return due._replace(item=replace(due.item, url=reverse("crisis:escalated")))
 
 
 def _can_be_texted(user: User, territory_id: int) -> bool:

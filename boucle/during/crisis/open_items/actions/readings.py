@@ -11,6 +11,7 @@ from boucle.during.crisis.open_items.ranking import RankedItem
 from boucle.during.crisis.people.actions import access
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.open_items import OpenItem, Person
 
 
 def name_people(rows: list[RankedItem], reader: User) -> list[RankedItem]:
@@ -24,6 +25,12 @@ def name_people(rows: list[RankedItem], reader: User) -> list[RankedItem]:
     for kind, read in records.items():
         ACCESS_LOGS[kind](read, reader)
     return [replace(row, person=row.item.person) for row in rows]
+
+
+def read_person(item: OpenItem, reader: User) -> Person | None:
+    if item.person:
+        ACCESS_LOGS[item.key.partition(":")[0]]([item.person.record], reader)
+    return item.person
 
 
 def _log_cases(cases: list[Case], reader: User) -> None:

@@ -106,8 +106,8 @@ def _share_with_other_crises(case: Case, *, is_self_declared: bool) -> None:
     for other in others.order_by("pk"):
         zone = addresses.find_evacuated_zone(other, case.address)
         may_be_inside = is_self_declared and not case.zone_id and addresses.select_evacuated_zones(other).exists()
-        if zone or may_be_inside:
-            sharing.share(situation=other, case_ids=[case.pk])
+        if not ((zone or may_be_inside) and sharing.share_if_granted(situation=other, case=case)):
+            continue
         if zone:
             sharing.mark_ordered(situation=other, case_ids=[case.pk])
         if zone and not case.zone_id:

@@ -19,12 +19,13 @@ from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.languages import site_gettext
-from boucle.foundation.territories.queries import match_containing
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.queries import match_containing, match_granted_by
 
 
 def _iter_orders(territory_id: int) -> Iterator[Impact]:
     zones = Zone.objects.filter(
-        match_containing(territory_id, "room__situation__territory"),
+        match_granted_by(territory_id, GroupAccess.ACT, "room__situation__territory"),
         kind=ZoneKind.EVACUATED,
         ended_at=None,
         room__situation__closed_at=None,

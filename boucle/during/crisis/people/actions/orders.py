@@ -26,7 +26,8 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_update, insert_rows
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.territories.queries import match_within
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.queries import match_granting
 
 ADDRESS_COLUMNS = ("territory_id", "key", "address", "street", "number", "lat", "lon")
 
@@ -206,7 +207,7 @@ def start_round(
     asked = cases.exclude(Q(instruction=Instruction.LEAVE) & ~Q(zone__room=room))
     status.ask_again(cases=asked if is_for_all else asked.filter(kind=CaseKind.PERSON), source=StatusSource.ROUND)
     running = Callee.objects.filter(campaign__situation=situation, campaign__ended_at=None)
-    register = RegisteredPerson.objects.filter(match_within([situation.territory_id], "territory"))
+    register = RegisteredPerson.objects.filter(match_granting([situation.territory_id], GroupAccess.ACT, "territory"))
     people = [] if is_exercise(room) else list(register.exclude(contact__in=running.values("contact")))
     if people:
         calls_actions.start_campaign(

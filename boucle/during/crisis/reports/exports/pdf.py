@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis import queries
 from boucle.during.crisis.models import SituationReport
-from boucle.during.crisis.reports import citations, crisis_map, figures, sections
+from boucle.during.crisis.reports import citations, communes, crisis_map, figures, sections
 from boucle.during.crisis.reports import queries as reports_queries
 from boucle.during.crisis.reports.exports import edxl
 from boucle.foundation.core import formatting
@@ -49,6 +49,9 @@ def _iter_parts(report: SituationReport) -> Iterator[Part]:
     note = _("Beside each figure: what changed since report %(number)d.") % {"number": last.number or 0} if last else ""
     if people := figures.list_people_figures(rows):
         yield Part(_("Human impact"), facts=note, blocks=[_build_table("", people)])
+    if table := communes.build_table(rows):
+        numbers = (False, *[True] * len(figures.COMMUNE_COLUMNS))
+        yield Part(_("By commune"), facts=table.note, blocks=[Table("", table.head, table.rows, numbers)])
     if any(row.figure.is_counter for row in rows):  # a report of an earlier release was signed without a map
         yield from crisis_map.list_public_parts(report.room, report.to_at)
     texts = citations.load_marked_texts(report)

@@ -16,7 +16,7 @@ from boucle.during.crisis import rules
 from boucle.during.crisis.alerts import approvers
 from boucle.during.crisis.enums import CapCertainty, CapSeverity
 from boucle.during.crisis.models import SituationReport
-from boucle.during.crisis.reports import citations, figures, queries, sections
+from boucle.during.crisis.reports import citations, communes, figures, queries, sections
 from boucle.during.crisis.reports.actions import drafts, emails, signatures
 from boucle.during.crisis.reports.exports import edxl, pdf
 from boucle.during.crisis.reports.forms import CONFIDENCES, SEVERITIES, ReportForm
@@ -125,6 +125,7 @@ def build_report_context(report: SituationReport) -> dict[str, Any]:
         "last": last,
         "shown": shown,
         "people": figures.list_people_figures(rows),
+        "communes": communes.build_table(rows),
         "highlights": figures.list_highlights(rows),
         "groups": figures.group_figures(rows),
         "writer": queries.format_member(report.room, report.written_by, report.written_at),
@@ -176,6 +177,7 @@ def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
         "form": form,
         "parts": list(form.list_editors(queries.list_suggested_entries(report))),
         "people": figures.list_people_figures(rows),
+        "communes": communes.build_table(rows),
         "groups": figures.group_figures(rows),
         "has_unreviewed_text": any(each.is_taken for each in form.current.values()),
     }

@@ -27,6 +27,7 @@ from boucle.foundation.core import formatting
 from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 
 EPISODE_GAP = timedelta(hours=1)  # a warning that is renewed within this delay belongs to the same episode
@@ -183,7 +184,11 @@ def _build_item(proposal: Proposal) -> OpenItem:
 
 def select_unacknowledged_worsenings(territory: Territory | None = None) -> QuerySet[Worsening]:
     rows = Worsening.objects.filter(acknowledged_at=None, situation__closed_at=None)
-    return rows.filter(territories_queries.match_within([territory.pk], "situation__territory")) if territory else rows
+    return (
+        rows.filter(territories_queries.match_granting([territory.pk], GroupAccess.NAMES, "situation__territory"))
+        if territory
+        else rows
+    )
 
 
 def list_worsening_item_sources() -> list[ItemSource]:

@@ -1,0 +1,1 @@
+"""One event in several communes: their rooms as their group sees them, and the emergencies that reach it."""

@@ -1,0 +1,1 @@
+"""Where a commune chooses what its group may do."""
