@@ -4,6 +4,7 @@ from django.urls import path
 
 from boucle.site.data_rights import views as data_rights_views
 from boucle.site.departures.views import end_access
+from boucle.site.group import views as group_views
 from boucle.site.setup.datasets.views import dataset_list
 from boucle.site.setup.views import administration, api_keys, checklist, logos, settings, themes
 from boucle.site.views import home, languages, legal, pages, tools
@@ -15,6 +16,8 @@ urlpatterns = [
     path("t/<slug:slug>/", home.territory_home, name="territory"),
     path("t/<slug:slug>/personal-data/", data_rights_views.person_data, name="person_data"),
     path("t/<slug:slug>/personal-data/record/", data_rights_views.processing_record, name="processing_record"),
+    path("t/<slug:slug>/communes/", group_views.commune_list, name="communes"),
+    path("t/<slug:slug>/communes/<slug:commune_slug>/remind/", group_views.remind_commune, name="remind_commune"),
     path("t/<slug:slug>/tools/", tools.tool_list, name="tools"),
     path("language/<str:code>/", languages.set_language, name="language"),
     path("about/", pages.about, name="about"),

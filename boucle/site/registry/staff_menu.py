@@ -26,6 +26,7 @@ from boucle.foundation.core.counts import count_together
 from boucle.foundation.core.navigation import NavLink
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_within
 from boucle.site.registry import navigation, tools
@@ -40,6 +41,22 @@ def _can_decide(scopes: Scopes) -> bool:
 
 def _is_coordinator(scopes: Scopes) -> bool:
     return any(scope.post == Post.COORDINATOR for scope in scopes)
+
+
+def _coordinates_commune(scopes: Scopes) -> bool:
+    return _is_coordinator([scope for scope in scopes if scope.territory.level == Level.COMMUNE])
+
+
+def _coordinates_only_groups(scopes: Scopes) -> bool:
+    return _is_coordinator(scopes) and not _coordinates_commune(scopes)
+
+
+def _find_group(scopes: Scopes) -> Territory | None:
+    return next((scope.territory for scope in scopes if scope.can_see and scope.territory.level != Level.COMMUNE), None)
+
+
+def _is_in_group(scopes: Scopes) -> bool:
+    return _find_group(scopes) is not None
 
 
 def _is_member(scopes: Scopes) -> bool:
@@ -65,6 +82,7 @@ class StaffMenuItem:
     is_allowed: Callable[[Scopes], bool]
     is_for_administrators: bool = False
     in_territory: bool = False  # the route takes the coordinated territory's slug
+    in_group: bool = False  # it takes the slug of the member's group instead
     is_public: bool = False  # True for a public page, which exists only if the site serves the territory
     pages: str = ""  # dotted path of a list of URL patterns; the item is highlighted on those pages
     tool: tools.Tool | None = None  # None: the item is always there
@@ -101,8 +119,16 @@ STAFF_MENU = (
     StaffMenuGroup(
         _("My commune"),
         "landmark",
-        (_build_coordinator_item(_("My commune"), "town:overview"),),
+        (StaffMenuItem(_("My commune"), "town:overview", _coordinates_commune, in_territory=True),),
         short_label=pgettext_lazy("tab bar", "Commune"),
+    ),
+    StaffMenuGroup(
+        _("Communes"),
+        "landmark",
+        (
+            StaffMenuItem(_("Communes"), "site:communes", _is_in_group, in_territory=True, in_group=True),
+            StaffMenuItem(_("Contacts and equipment"), "town:overview", _coordinates_only_groups, in_territory=True),
+        ),
     ),
     StaffMenuGroup(
         _("Emergency plan"),
@@ -196,7 +222,9 @@ def build_staff_menu(request: HttpRequest) -> list[NavLink]:
     home = navigation.find_home_territory(place)
     items = [item for group in STAFF_MENU for item in group.items if item.is_allowed(scopes)]
     items = [item for item in items if getattr(request.user, "is_staff", False) or not item.is_for_administrators]
-    urls = {item: url for item in items if (url := _build_item_url(item, home if item.is_public else place))}
+    places = {item: home if item.is_public else place for item in items}
+    places |= {item: _find_group(scopes) for item in items if item.in_group}
+    urls = {item: url for item in items if (url := _build_item_url(item, places[item]))}
     here = max((url for item, url in urls.items() if _is_current(item, url, request)), key=len, default="")
     territories = [scope.territory for scope in scopes] + ([place] if place else [])
     doubtful = _find_switched_off(urls, territories) - {item.tool for item in urls if urls[item] == here}

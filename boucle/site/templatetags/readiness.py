@@ -21,8 +21,9 @@ from boucle.during.crisis.subscribers import queries as subscribers_queries
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import match_within
+from boucle.site.group import queries as group_queries
 
 register = template.Library()
 
@@ -47,23 +48,34 @@ def readiness(user: User) -> dict[str, Any]:
 
 
 def _list_figures(place: Territory) -> list[Figure]:
-    subscribers = subscribers_queries.select_subscribers(place).values("destination").distinct().count()
     lessons = lookups.list_open_lessons(place).count()
     return [
         _describe_plan(place),
         _describe_last_exercise(place),
-        Figure(_("Alert subscribers"), subscribers, reverse("crisis:subscribers", args=[place.slug])),
+        _describe_subscribers(place) if place.level == Level.COMMUNE else _describe_communes(place),
         Figure(_("Open lessons"), lessons, reverse("lessons:dashboard", args=[place.slug])),
     ]
 
 
+def _describe_subscribers(commune: Territory) -> Figure:
+    count = subscribers_queries.select_subscribers(commune).values("destination").distinct().count()
+    return Figure(_("Alert subscribers"), count, reverse("crisis:subscribers", args=[commune.slug]))
+
+
+def _describe_communes(group: Territory) -> Figure:
+    rows = [row for row in group_queries.list_rows(group) if not row.has_left]
+    ready, url = sum(row.is_up_to_date for row in rows), reverse("site:communes", args=[group.slug])
+    return Figure(_("Communes with an up-to-date plan"), ready, url, f"/ {len(rows)}")
+
+
 def _describe_plan(place: Territory) -> Figure:
-    """Give the legal points of the territory's first plan or, for a group of communes, how many plans it holds."""
-    plan = plans_queries.list_territory_plans(place).order_by("pk").first()
+    """Give the legal points of the territory's own first plan or, without a checklist, how many plans it has."""
+    plans = Plan.objects.filter(territory=place)
+    plan = plans.order_by("pk").first()
     checklists = coverage.list_coverage(plan) if plan else []
     total = sum(each.total + len(each.duties) for each in checklists)
     if plan is None or not total:
-        count = Plan.objects.filter(match_within([place.pk])).count() or int(plan is not None)
+        count = plans.count() if plan else 0
         note, tone = ("", "") if count else (_("Write the first one"), "warning")
         return Figure(_("Plans"), count, reverse("plans:managed_plans", args=[place.slug]), note=note, tone=tone)
     left = total - sum(each.covered_count + each.done_count for each in checklists)
@@ -79,7 +91,7 @@ def _describe_plan(place: Territory) -> Figure:
 
 
 def _describe_last_exercise(place: Territory) -> Figure:
-    milestones = Milestone.objects.filter(match_within([place.pk], "plan__territory"), type=MilestoneType.EXERCISED)
+    milestones = Milestone.objects.filter(plan__territory=place, type=MilestoneType.EXERCISED)
     day = milestones.aggregate(last=Max("on"))["last"]
     label, url = _("Last exercise or activation"), reverse("plans:managed_plans", args=[place.slug])
     if day is None:

@@ -36,6 +36,7 @@ class Register(models.Model):
     town = models.OneToOneField(Territory, models.CASCADE, related_name="+")
     check_started_on = models.DateField(null=True, blank=True)
     reminded_on = models.DateField(null=True, blank=True)
+    group_reminded_on = models.DateField(null=True, blank=True)  # when its group last said what is overdue
 
     class Meta:
         ordering = ["id"]
