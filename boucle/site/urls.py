@@ -4,6 +4,7 @@ from django.urls import path
 
 from boucle.site.data_rights import views as data_rights_views
 from boucle.site.departures.views import end_access
+from boucle.site.membership.views import joining
 from boucle.site.setup.datasets.views import dataset_list
 from boucle.site.setup.views import administration, api_keys, checklist, logos, settings, themes
 from boucle.site.views import home, languages, legal, pages, tools
@@ -25,6 +26,7 @@ urlpatterns = [
     path("guide/<str:role>/", pages.guide_detail, name="guide"),
     path("logo/<slug:key>.webp", logos.logo_image, name="logo"),
     path("t/<slug:slug>/logo/", logos.edit_logo, name="territory_logo"),
+    path("t/<slug:slug>/invite/", joining.invite_commune, name="invite_commune"),
     path("account/people/end-access/<int:number>/", end_access, name="end_access"),
     path("setup/", checklist.checklist, name="setup"),
     path("setup/administrators/", administration.administrator_list, name="administrators"),

@@ -21,8 +21,9 @@ from boucle.foundation.accounts import events, queries, rules
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.core import clock, ids, text
+from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
-from boucle.foundation.territories.enums import GroupAccess, Level
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 
 INVITATION_DAYS = 7
@@ -89,6 +90,24 @@ def _validate_offer(offer: rules.ScopeOffer) -> None:
 def invite(*, by: User, email: str, offer: rules.ScopeOffer, phone: str = "", name: str = "") -> Invitation:
     """Email a single-use link, valid for seven days, replacing any pending invitation to the same scope."""
     rules.check_offer(by, offer)
+    return _create_invitation(by, email, offer, phone=phone, name=name)
+
+
+@transaction.atomic
+def invite_commune(*, by: User, commune: Territory, email: str) -> Invitation:
+    """Invite a commune's first coordinator. Earlier invitations to that post are void: one may have been mistyped."""
+    rules.check_invite_commune(by, commune)
+    if queries.has_own_coordinator(commune.pk):
+        raise NotAllowedError(gettext("This commune has its own coordinator, who invites its members."))
+    others = list(queries.select_coordinator_invitations(commune).exclude(email=email.strip().lower()))
+    invitation = _create_invitation(by, email, rules.ScopeOffer(commune, None, Post.COORDINATOR, frozenset(Right)))
+    for previous in others:
+        events.invitation_closed.send(sender=None, invitation=previous)
+        previous.delete()
+    return invitation
+
+
+def _create_invitation(by: User, email: str, offer: rules.ScopeOffer, *, phone: str = "", name: str = "") -> Invitation:
     _validate_offer(offer)
     email = email.strip().lower()
     place = {"territory": offer.territory, "theme": offer.theme, "post": offer.post}
@@ -120,8 +139,12 @@ def invite(*, by: User, email: str, offer: rules.ScopeOffer, phone: str = "", na
 
 def _send_invitation(invitation: Invitation, secret: str) -> None:
     link = settings.ORIGIN + reverse("accounts:invitation", args=[secret])
-    body = render_to_string("accounts/mail/invitation.txt", {"invitation": invitation, "link": link})
+    group = queries.find_joined_group(invitation)
+    body = render_to_string("accounts/mail/invitation.txt", {"invitation": invitation, "link": link, "group": group})
     subject = gettext("Invitation to join the team (%(territory)s)") % {"territory": invitation.territory.name}
+    if group:
+        subject = gettext("%(commune)s is invited to join the site of %(group)s")
+        subject %= {"commune": invitation.territory.name, "group": group.name}
     backend = get_connection(settings.QUEUED_EMAIL_BACKEND)
     try:
         send_mail(f"[Boucle] {subject}", body, None, [invitation.email], connection=backend)
@@ -160,7 +183,7 @@ def sign_up_with_invitation(*, invitation_id: int, name: str, password: str | No
 def _redeem_invitation(invitation: Invitation, user: User) -> Scope:
     invitation.accepted_at, invitation.accepted_by = clock.now(), user
     invitation.save(update_fields=["accepted_at", "accepted_by"])
-    is_joining = _is_commune_joining(invitation)
+    is_joining = _needs_default_access(invitation)
     scope = grant_scope(user=user, offer=build_offer(invitation))
     if is_joining:
         territories_actions.set_group_access(commune=scope.territory, access=GroupAccess.FIGURES, is_chosen=False)
@@ -169,12 +192,11 @@ def _redeem_invitation(invitation: Invitation, user: User) -> Scope:
     return scope
 
 
-def _is_commune_joining(invitation: Invitation) -> bool:
-    """A commune joins its group's site with its first coordinator. One that has already chosen keeps its choice."""
+def _needs_default_access(invitation: Invitation) -> bool:
+    """A commune that only lost its coordinator keeps its choice. One that had left starts again."""
     commune = invitation.territory
-    is_hosted = commune.level == Level.COMMUNE and not commune.is_open
-    is_first = invitation.post == Post.COORDINATOR and not queries.has_own_coordinator(commune.pk)
-    return is_hosted and is_first and commune.access_chosen_at is None
+    is_undecided = commune.access_chosen_at is None or commune.group_access == GroupAccess.NONE
+    return is_undecided and queries.find_joined_group(invitation) is not None
 
 
 def build_offer(row: Invitation | Scope) -> rules.ScopeOffer:

@@ -24,7 +24,7 @@ from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory, Within
-from boucle.foundation.territories.queries import match_granting, select_granting_ids
+from boucle.foundation.territories.queries import find_group, match_granting, select_granting_ids
 
 AnyUser = User | AnonymousUser
 MATCH_NOTHING = Q(pk__in=[])
@@ -208,6 +208,21 @@ def _sort_scopes(scopes: QuerySet[Scope]) -> QuerySet[Scope]:
 def has_own_coordinator(territory_id: int) -> bool:
     """Return whether a commune has joined the site: somebody coordinates it, and not through its group."""
     return Scope.objects.filter(territory=territory_id, post=Post.COORDINATOR, user__is_active=True).exists()
+
+
+def find_joined_group(invitation: Invitation) -> Territory | None:
+    """Return the group whose site a commune joins by this invitation, which is that of its first coordinator."""
+    commune = invitation.territory
+    is_hosted = commune.level == Level.COMMUNE and not commune.is_open
+    if not is_hosted or invitation.post != Post.COORDINATOR or has_own_coordinator(commune.pk):
+        return None
+    group = find_group(commune)
+    return group if group != commune else None
+
+
+def select_coordinator_invitations(territory: Territory) -> QuerySet[Invitation]:
+    """Select the invitations to coordinate a territory that nobody accepted, including expired ones."""
+    return Invitation.objects.filter(territory=territory, post=Post.COORDINATOR, accepted_at=None)
 
 
 def list_solely_coordinated(user: User) -> list[Territory]:

@@ -75,6 +75,14 @@ def check_speak_for(user: queries.AnyUser, commune_id: int) -> None:
         raise PermissionDenied(_("This page is for the commune's own coordinators."))
 
 
+def check_invite_commune(user: queries.AnyUser, commune: Territory) -> None:
+    """Require a coordinator of a territory around the commune, whatever the commune grants it."""
+    is_above = Q(post=Post.COORDINATOR) & ~Q(territory=commune.pk)
+    held = queries.list_scopes(user).filter(is_above, queries.match_covering(commune.pk, None, GroupAccess.NONE))
+    if not held.exists():
+        raise PermissionDenied(_("This page is for the coordinators of this territory."))
+
+
 def _holds(user: queries.AnyUser, condition: Q, territory_id: int, theme_id: int | None, access: GroupAccess) -> bool:
     if not (user.is_authenticated and user.is_active) or max(abs(territory_id), abs(theme_id or 0)) > queries.MAX_ID:
         return False

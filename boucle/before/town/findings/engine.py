@@ -10,7 +10,7 @@ from typing import Any
 
 from boucle.foundation.core import text, tiles
 
-# name, address, phone, point ([lat, lon]), people; of a zone, hectares and outline (a digest).
+# name, address, phone, point ([lat, lon]), people; of a town hall, email; of a zone, hectares and outline (a digest).
 # What a source does not say is absent.
 Facts = dict[str, Any]
 

@@ -70,6 +70,12 @@ class Suggestion:
         return not set(edited).isdisjoint(self.changes)
 
 
+def find_town_hall_email(town: Territory) -> str:
+    """Return the address that the national directory publishes for the town hall, or ""."""
+    halls = Finding.objects.filter(town=town, kind=FindingKind.TOWN_HALL, is_gone=False)
+    return next((str(facts["email"]) for facts in halls.values_list("facts", flat=True) if "email" in facts), "")
+
+
 def read_facts(record: Target, answered: Facts) -> Facts:
     """Describe a record in a source's terms."""
     if isinstance(record, HazardZone):

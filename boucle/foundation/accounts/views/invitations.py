@@ -75,7 +75,7 @@ def invitation_detail(request: HttpRequest, secret: str) -> HttpResponse:
         return _accept_as_member(request, invitation)
     has_account = User.objects.filter(email=invitation.email).exists()
     if request.user.is_authenticated or has_account:
-        return render(request, "accounts/invitation_sign_in.html", {"invitation": invitation})
+        return render(request, "accounts/invitation_sign_in.html", _build_context(invitation))
     return sign_up(request, invitation, needs_password=queries.is_fallback_secret(secret))
 
 
@@ -83,14 +83,13 @@ def _accept_as_member(request: HttpRequest, invitation: Invitation) -> HttpRespo
     user = current_user.get_member(request)
     phone = user.phone or queries.get_invitee_details(invitation)["phone"]
     form = forms.PhoneForm(get_post_data(request), initial={"phone": phone})
+    context = _build_context(invitation) | {"form": form}
     if form.is_valid():
         actions.update_profile(user=user, name=user.name, phone=form.cleaned_data["phone"] or phone)
         actions.accept_invitation(invitation_id=invitation.pk, user=user)
         messages.success(request, _("This scope has been assigned to you."))
-        return redirect("accounts:account")
-    return render(
-        request, "accounts/invitation.html", {"invitation": invitation, "form": form}, status=get_form_status(form)
-    )
+        return redirect("moderation:queue" if context["joined_group"] else "accounts:account")
+    return render(request, "accounts/invitation.html", context, status=get_form_status(form))
 
 
 def sign_up(request: HttpRequest, invitation: Invitation, *, needs_password: bool) -> HttpResponse:
@@ -106,4 +105,9 @@ def sign_up(request: HttpRequest, invitation: Invitation, *, needs_password: boo
         )
         response: HttpResponse = perform_login(request, user, email_verification="none")
         return response
-    return render(request, "accounts/join.html", {"invitation": invitation, "form": form}, status=get_form_status(form))
+    context = _build_context(invitation) | {"form": form}
+    return render(request, "accounts/join.html", context, status=get_form_status(form))
+
+
+def _build_context(invitation: Invitation) -> dict[str, object]:
+    return {"invitation": invitation, "joined_group": queries.find_joined_group(invitation)}

@@ -92,5 +92,8 @@ def _read_service(row: Row, communes: Communes) -> Iterator[tuple[Territory, Fou
         for commune in filter(None, map(communes.find_by_code, listed)) if kind else ():
             phone = next((each["valeur"] for each in parse_list(row.get("telephone"))), "")
             facts = build_facts(commune, name=name, phone=phone)
+            email = get_text(row, "adresse courriel").split(";")[0].strip()
+            if kind == FindingKind.TOWN_HALL and "@" in email:  # some give the URL of a contact form instead
+                facts["email"] = email[:254]
             if name and "phone" in facts:
                 yield commune, Found(key or name[:80], str(kind), facts, publishers.SERVICES, key[:40])
