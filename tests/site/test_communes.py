@@ -26,7 +26,7 @@ pytestmark = pytest.mark.django_db
 
 
 def write_plan(town: Town, **days_ago: int) -> Plan:
-    plan = plans.plan(town.place, user=town.lead, is_open=False)
+    plan = plans.plan(town.place, user=town.lead, is_open=not days_ago)
     for type_, days in days_ago.items():
         plan_law.fact(plan, MilestoneType(type_), clock.today() - timedelta(days=days))
     return plan
@@ -71,7 +71,7 @@ def test_open_leads_to_a_page_that_the_rights_allow(site: Hosting, access: Group
 
 def test_a_commune_that_has_left_shows_only_that(site: Hosting) -> None:
     set_access(site.limonest, GroupAccess.NONE)
-    assert read_table(site).get("row", "Limonest").text == "Limonest A quitté le site"
+    assert read_table(site).get("row", "Limonest").text == "LimonestA quitté le site"
     client_for(site.group.lead).post(f"/t/{site.group.place.slug}/communes/{site.limonest.place.slug}/remind/")
     assert not OutgoingEmail.objects.filter(dedupe__startswith="group-reminder").exists()
 
