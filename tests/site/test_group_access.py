@@ -189,11 +189,9 @@ def test_a_group_that_does_not_act_writes_nothing_in_the_village(town, access, p
 @pytest.mark.slow
 def test_a_group_that_acts_opens_what_the_village_opens(town, plain_refusals):
     other = open_elsewhere(town, host(town, GroupAccess.ACT))
-    clients, urls = (
-        [signed_in(each.mayor) for each in (town, other)],
-        [url for _access, url in list_own_urls(town, other)],
-    )
-    own, groups_own = ({url for url in urls if client.get(url).status_code == 200} for client in clients)
+    urls = [url for _access, url in list_own_urls(town, other)]
+    pages = [crawl(signed_in(each.mayor), urls, per_route=0) for each in (town, other)]
+    own, groups_own = ({url for url in urls if each[url][0] == 200} for each in pages)
     assert {url.split("/")[3] for url in own - groups_own} <= {"group-rights", "leave", "archive"}
     assert len(list_leaks(pages[1])) > 10, "the walk can find the marks"
 

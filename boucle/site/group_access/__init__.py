@@ -1,1 +1,0 @@
-"""Where a commune chooses what its group may do."""
