@@ -47,7 +47,10 @@ def check_figures_agree(night: Night, crisis: Situation) -> None:
     report = {each.name: each.value for each in figures.build_people_figures(crisis.room, None)}
     if crisis.territory == night.town.group:
         check_group_total(night, crisis, report)
-        own = tally.count_cases(crisis)  # its overview and handover are about its own list
+        for label, name in (("Personnes à suivre", "unaccounted"), ("Portes à vérifier", "addresses")):
+            shown, total = _find_count(rf"{label}\D*(\d+)", overview), report[f"people.{name}"] or 0
+            assert shown == total, f"The group's overview says {shown} for “{label}”, and its report {total}."
+        own, overview = tally.count_cases(crisis), ""  # what it hands over is its own list
         report = {"people.unaccounted": own.open_people, "people.addresses": own.open_addresses}
     people = {
         "handover": _find_count(r"(\d+) personnes? à suivre", handover),

@@ -124,6 +124,22 @@ def test_a_village_settles_whether_the_groups_caller_is_somebody_it_knows(hostin
     assert (event.total.missing, event.doubts) == (1, 0)
 
 
+def test_the_groups_overview_and_map_show_its_communes_shelters_and_head_counts(hosting):
+    place = hosting.limonest.place
+    point = {"lat": place.lat, "lon": place.lon}
+    crisis(hosting.limonest).room.shelters.create(
+        territory=place, name="Salle", opened_at=clock.now(), occupancy=38, **point
+    )
+    event = queries.load_event(crisis(hosting.group))
+    assert [(row.evacuated, row.sheltered) for row in (*event.communes, event.total)] == [
+        (None, None),
+        (38, 38),
+        (38, 38),
+    ]
+    page = visit(hosting.group).get(reverse("crisis:board", args=[crisis(hosting.group).pk])).text
+    assert "spot-shelter" in page and "autres crises" not in page
+
+
 def test_an_exercise_counts_in_no_real_total(hosting):
     exercise = situations.exercise(hosting.collonges.place, by=hosting.collonges.lead)
     actions.get_or_create_room(exercise)

@@ -3,7 +3,7 @@
 The suggestions are the preset messages, welfare calls and shelters that the crisis has not used yet.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from django.db.models import Q
 from django.urls import reverse
@@ -15,6 +15,7 @@ from boucle.before.plans.models import Recipient
 from boucle.before.town.models import Refuge
 from boucle.during.cases import tally as cases_tally
 from boucle.during.crisis.alerts import initial_data
+from boucle.during.crisis.group.queries import Event
 from boucle.during.crisis.models import PublicAlert, Room
 from boucle.during.crisis.open_items.scope import format_other_crises
 from boucle.during.crisis.people.addresses import select_evacuated_zones
@@ -38,6 +39,16 @@ class FirstSteps:
 
     def __bool__(self) -> bool:
         return bool(self.messages or self.registered_count or self.refuges)
+
+
+def list_event_figures(room: Room, event: Event) -> list[KeyFigure]:
+    """Return the totals of a group and of its communes' rooms."""
+    url, scope = reverse("crisis:group_board", args=[room.pk]), _("All communes")
+    total = event.total
+    figures = list_open_figures(room, total.tally)
+    if total.sheltered is not None:
+        figures.append(KeyFigure(total.sheltered, None, _("people checked in at shelters"), url))
+    return [replace(each, url=url, note=" · ".join(filter(None, [scope, each.note]))) for each in figures]
 
 
 def list_key_figures(room: Room) -> list[KeyFigure]:

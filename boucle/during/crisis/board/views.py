@@ -69,6 +69,7 @@ def _render_picture(ctx: RoomContext) -> str:
     territory = room.situation.territory
     left_out = max(0, places.select_located_signals(room).exclude(places.IS_CLOSED_ROAD).count() - MAX_MAP_SIGNALS)
     needs = queries.list_unmet_needs(room, ctx.user)
+    event = group_queries.load_event(room.situation) if group_queries.list_commune_crises(room.situation) else None
     shown = places.list_places(room, needs, max_signals=MAX_MAP_SIGNALS if left_out else None)
     context = {
         "room": room,
@@ -77,8 +78,8 @@ def _render_picture(ctx: RoomContext) -> str:
         "warnings": sources_queries.list_alerts_in_force(territory),
         "gauges": gauges_queries.list_gauges(territory),
         "coverage": coverage.get_coverage(territory),
-        "event": group_queries.load_event(room.situation) if group_queries.is_group(territory) else None,
-        "figures": key_figures.list_key_figures(room),
+        "event": event,
+        "figures": key_figures.list_event_figures(room, event) if event else key_figures.list_key_figures(room),
         "alerts": overview.list_alerts_in_force(room),
         "places": shown,
         "left_out": left_out,

@@ -10,7 +10,7 @@ from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Sum
 from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.tally import Tally
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.models import LogEntry, Room, Shelter, Signal, SituationReport, Zone
+from boucle.during.crisis.models import Household, LogEntry, Room, Shelter, Signal, SituationReport, Zone
 from boucle.during.crisis.signals import queue
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -28,7 +28,7 @@ class Counts:
     tally: Tally = field(default_factory=Tally)
     crises: list[Situation] = field(default_factory=list)
     sheltered: int | None = None  # in its shelters, wherever they live
-    declared: int | None = None  # evacuees, as its last signed report counts them
+    declared: int | None = None  # evacuees, as its last signed report or its shelters' head counts give them
     emergencies: int = 0
     closed_roads: int = 0
     news_at: datetime | None = None
@@ -137,8 +137,17 @@ def _count(group: Territory, crises: list[Situation], at: datetime) -> tuple[dic
     communes = {each.territory_id: each.territory for each in crises if each.territory_id != group.pk}
     places = Territory.objects.in_bulk({*tallies, *sheltered} - set(communes)) | communes
     rows = {pk: Counts(place, tallies.get(pk, Tally()), sheltered=sheltered.get(pk)) for pk, place in places.items()}
+    _add_head_counts(rows, ids)
     _add_rooms(rows, [each for each in crises if each.territory_id in communes])
     return rows, _add_up(Counts(group, tally, crises), list(rows.values()))
+
+
+def _add_head_counts(rows: dict[int, Counts], crisis_ids: list[int]) -> None:
+    """Those in a shelter's register have a case, in their own commune. The others count as its host's evacuees."""
+    stays = Household.objects.filter(shelter__room__in=crisis_ids, left_at=None, is_superseded=False).order_by()
+    registered = dict(stays.values_list("shelter__territory").annotate(Sum("size")))
+    for pk, row in rows.items():
+        row.declared = max(0, (row.sheltered or 0) - registered.get(pk, 0)) or None
 
 
 def _add_rooms(rows: dict[int, Counts], crises: list[Situation]) -> None:
@@ -176,15 +185,14 @@ def _add_up(total: Counts, rows: list[Counts]) -> Counts:
     occupancies = [each.sheltered for each in rows if each.sheltered is not None]
     total.sheltered = sum(occupancies) if occupancies else None
     unlisted = [(each.evacuated or 0) - each.tally.evacuated for each in rows if each.declared is not None]
-    if unlisted or total.sheltered:
-        total.declared = max(total.tally.evacuated + sum(unlisted), total.sheltered or 0)
+    if unlisted:
+        total.declared = total.tally.evacuated + sum(unlisted)
     total.emergencies = sum(each.emergencies for each in rows)
     return total
 
 
 def _rank(rows: dict[int, Counts]) -> list[Counts]:
     def rank(row: Counts) -> tuple[bool, bool, int, int, str]:
-        urgent = row.emergencies + (row.missing or 0)
-        return is_group(row.place), not row.has_news, -urgent, -(row.unaccounted or 0), row.place.name
+        return is_group(row.place), not row.has_news, -row.emergencies, -(row.unaccounted or 0), row.place.name
 
     return sorted(rows.values(), key=rank)

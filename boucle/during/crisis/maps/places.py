@@ -29,12 +29,13 @@ from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.basemap import tile_source
 from boucle.foundation.territories.engine import outlines
-from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_granting
 
@@ -127,9 +128,24 @@ def list_places(room: Room, needs: list[board_queries.Shortage], *, max_signals:
         *_list_task_places(room),
         *_list_shelter_places(room),
         *_list_need_places(room, needs),
+        *_list_commune_places(room),
     ]
     order = list(SYMBOLS)
     return sorted(places, key=lambda place: order.index(place.shape))
+
+
+def _list_commune_places(room: Room) -> list[Place]:
+    """Return the zones and shelters of a group's communes, apart from the zones that its room lists as its own."""
+    group = room.situation.territory
+    if group.level == Level.COMMUNE or is_exercise(room) or room.situation.is_closed:
+        return []
+    inside = Situation.objects.running().public().filter(match_granting([group.pk], GroupAccess.FIGURES))
+    found = list_event_places(list(inside.filter(territory__level=Level.COMMUNE).values_list("pk", flat=True)))
+    listed = (
+        {reverse("crisis:zone", args=row) for row in _select_zones(room).values_list("room", "pk")} if found else ()
+    )
+    board = reverse("crisis:group_board", args=[room.pk])
+    return [replace(each, address=board) for each in found if each.address not in listed]
 
 
 def list_event_places(crisis_ids: list[int]) -> list[Place]:

@@ -229,12 +229,17 @@ def _build_event_figures(room: Room, event: group_queries.Event) -> Iterator[Fig
         "sheltered": (_("People in shelters"), total.sheltered),
         "reached": (_("Vulnerable people reached and safe"), safe if registered else None),
         "not_reached": (_("Vulnerable people not reached or not yet safe"), registered - safe if registered else None),
+        "emergencies": (_("Open emergencies"), total.emergencies + _count_own_emergencies(room)),
         "unmet": (_("Unmet needs (open requests)"), people.count_event_requests(event)),
     }
     for name, (label, value) in values.items():
         yield _build_figure(f"people.{name}", format_lazy(_("{label}, all communes"), label=label), value, page)
     if event.doubts:
         yield _build_figure("people.doubts", _("Possible duplicates, not settled yet"), event.doubts, page)
+
+
+def _count_own_emergencies(room: Room) -> int:
+    return room.signals.filter(queue.OPEN, queue.URGENT).count()
 
 
 def _build_commune_figures(room: Room, event: group_queries.Event) -> Iterator[Figure]:

@@ -79,7 +79,7 @@ SECTIONS = (
     ),
     Section(
         _("Communes"),
-        "layout-grid",
+        "landmark",
         (Page(_("Communes"), "crisis:group_board", (f"{CRISIS}.group.views.group_board",), is_for_groups=True),),
     ),
     Section(
