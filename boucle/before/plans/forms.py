@@ -75,8 +75,8 @@ class PlanForm(forms.Form):
     shared_with = TerritoriesField(
         label=gettext_lazy("Shared with"),
         help_text=gettext_lazy(
-            "Territories exposed to the same risk, one per line, by name or code. The plan will also appear in "
-            "their list."
+            "One territory per line, by name or code. Its staff can read the plan, without contacts or private rows, "
+            "and are called out with yours."
         ),
         required=False,
     )

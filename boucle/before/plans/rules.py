@@ -40,14 +40,23 @@ def is_section_owner(section: Section, user: accounts_queries.AnyUser) -> bool:
 def is_staff(plan: Plan, user: accounts_queries.AnyUser, right: Right = Right.SEE) -> bool:
     """Return whether the user is on the plan's crisis staff, who may read its private parts.
 
-    The crisis staff are the section owners, plus the members with `right` on every theme of a plan's territory.
+    The crisis staff are the section owners, plus the members with `right` on every theme of the plan's own territory.
     """
     if not (user.is_authenticated and user.is_active):
         return False
-    if accounts_rules.can(user, right, territory_id=plan.territory_id, theme_id=None):
-        return True  # the usual case; returning here avoids querying the shared territories
-    seeing = (accounts_rules.can(user, right, territory_id=place, theme_id=None) for place in plan.place_ids[1:])
-    return any(seeing) or plan.sections.filter(keeper=user.pk).exists()
+    is_member = accounts_rules.can(user, right, territory_id=plan.territory_id, theme_id=None)
+    return is_member or plan.sections.filter(keeper=user.pk).exists()
+
+
+def is_partner(plan: Plan, user: accounts_queries.AnyUser, right: Right = Right.SEE) -> bool:
+    """Return whether the user works for a territory with which the plan is shared.
+
+    A partner reads the plan even if it is not public, but none of its contacts, staff texts or private records.
+    """
+    if not (user.is_authenticated and user.is_active):
+        return False
+    scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(right), theme=None)
+    return scopes.filter(territory__shared_plans=plan).exists()
 
 
 def check_staff(plan: Plan, user: accounts_queries.AnyUser) -> None:
@@ -63,12 +72,16 @@ def check_download(plan: Plan, user: accounts_queries.AnyUser) -> None:
 
 
 def can_read(plan: Plan, user: accounts_queries.AnyUser) -> bool:
-    return plan.is_public or is_staff(plan, user)
+    return plan.is_public or can_read_drafts(plan, user)
+
+
+def can_read_drafts(plan: Plan, user: accounts_queries.AnyUser) -> bool:
+    return is_staff(plan, user) or is_partner(plan, user)
 
 
 def can_see(section: Section, user: accounts_queries.AnyUser) -> bool:
-    """Return whether the user may see the section. Non-staff see only published sections of a public plan."""
-    return (section.plan.is_public and section.contribution.is_public) or is_staff(section.plan, user)
+    """Return whether the user may see the section. The public sees only published sections of a public plan."""
+    return (section.plan.is_public and section.contribution.is_public) or can_read_drafts(section.plan, user)
 
 
 def build_principal(section: Section, user: User) -> lifecycle_rules.Principal:

@@ -108,8 +108,8 @@ def lend(plan: Plan, name: str, **fields: Any) -> None:
 
 def lent(plan: Plan, *, is_staff: bool) -> list[tuple[str, list[str]]]:
     return [
-        (lender.plan.territory.name, [means.name for means in lender.means])
-        for lender in entries_queries.list_lenders(plan, is_staff=is_staff)
+        (lender.town.name, [means.name for means in lender.means])
+        for lender in entries_queries.list_lenders(plan.territory, is_staff=is_staff)
     ]
 
 

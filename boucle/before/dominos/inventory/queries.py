@@ -14,7 +14,9 @@ from boucle.before.dominos.engine.model import Column, Dependencies, Model, Serv
 from boucle.before.dominos.enums import Confidence, Kind
 from boucle.before.dominos.models import Challenge, Dependency, Inventory, Provenance, Schedule, Service
 from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import select_granting_ids
 
 # Challenges whose inventory, service or supplier is not public.
 CLOSED_CHALLENGES = (
@@ -29,8 +31,8 @@ MAX_CHALLENGES = 20
 def list_inventories(territory: Territory, *, drafts: bool = False) -> QuerySet[Inventory]:
     near = Q(territory__outward__outside=territory) | Q(territory__inward__inside=territory)
     inventories = Inventory.objects.filter(near).select_related("territory")
-    if not drafts:
-        inventories = inventories.filter(opened_at__isnull=False)
+    is_granted = Q(territory__in=select_granting_ids([territory.pk], GroupAccess.NAMES) if drafts else [])
+    inventories = inventories.filter(Q(opened_at__isnull=False) | is_granted)
     counted = inventories.annotate(
         service_count=Count("services", filter=Q(services__is_open=True), distinct=True),
         schedule_count=Count("schedules", distinct=True),

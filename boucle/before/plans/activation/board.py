@@ -54,15 +54,21 @@ def find_activation(number: int) -> Activation | None:
     return activations.filter(pk=number).first()
 
 
-def build_board(situation: Situation, user: User, *, is_staff: bool, role: str = "") -> Board:
+def build_board(situation: Situation, user: User, *, is_staff: bool, is_partner: bool = False, role: str = "") -> Board:
     """Group an activation's tasks by role, in at most three queries. An unknown `role` gives an empty board."""
     now = clock.now()
-    groups = tasks_queries.group_by_role(tasks_queries.list_situation_tasks(situation), now)
+    tasks = tasks_queries.list_situation_tasks(situation)
+    groups = tasks_queries.group_by_role(
+        tasks.filter(Q(origin__kind="section") | Q(owner=user)) if is_partner else tasks, now
+    )
     wanted = text.fold(role)
     shown = [group for group in groups if not role or text.fold(group.role) == wanted]
     unsent = _find_unsent_emails(task for group in shown for task in group.tasks) if is_staff else {}
     return Board(
-        lanes=[Lane(group.role, _build_rows(group.tasks, user, is_staff, unsent), group.tally) for group in shown],
+        lanes=[
+            Lane(group.role, _build_rows(group.tasks, user, is_staff or is_partner, unsent), group.tally)
+            for group in shown
+        ],
         roles=[group.role for group in groups if group.role],
         tally=engine.count_tasks((task for group in groups for task in group.tasks), now),
         played=list_played(situation, role),
@@ -88,10 +94,10 @@ def select_lanes(board: Board, own_roles: set[str], *, show: str = "") -> list[L
     return sorted((lane for lane in lanes if lane.lines), key=rank)
 
 
-def _build_rows(rows: Iterable[Task], user: User, is_staff: bool, unsent: dict[int, OutgoingEmail]) -> list[BoardRow]:
+def _build_rows(rows: Iterable[Task], user: User, can_tick: bool, unsent: dict[int, OutgoingEmail]) -> list[BoardRow]:
     ordered = sorted(rows, key=lambda task: not task.is_open)
     return [
-        BoardRow(task, task.owner_id == user.pk or (is_staff and task.role != ""), unsent.get(task.pk))
+        BoardRow(task, task.owner_id == user.pk or (can_tick and task.role != ""), unsent.get(task.pk))
         for task in ordered
     ]
 

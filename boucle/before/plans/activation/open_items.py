@@ -64,11 +64,12 @@ def _build_recipient_item(recipient: Recipient) -> OpenItem:
 
 
 def _build_person(recipient: Recipient) -> Person:
-    name = str(recipient.user or "") or (recipient.contact.name if recipient.contact else "")
+    user = None if recipient.is_partner else recipient.user
+    name = str(user or "") or (recipient.contact.name if recipient.contact else "")
     who = ", ".join(dict.fromkeys(filter(None, [name, recipient.function]))) or recipient
     title = _("Call %(who)s") % {"who": who}
     title = " · ".join(filter(None, [title, recipient.reply]))
-    return Person(title=title, phone=recipient.phone, record=recipient)
+    return Person(title=title, phone=recipient.shown_phone, record=recipient)
 
 
 def _format_status(recipient: Any) -> str:

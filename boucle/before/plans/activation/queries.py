@@ -19,6 +19,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 
 DEFAULT_LEAD_TIME = timedelta(days=60)  # time to prepare; reminders go out two months and two weeks before
@@ -187,7 +188,7 @@ def list_offered_lessons(plan: Plan, among: Collection[int] | None = None) -> li
     question = registry.LessonQuery(
         contributions=Section.objects.filter(plan=plan).values_list("pk", flat=True),
         situations=Activation.objects.filter(scenario__plan=plan).values_list("situation", flat=True),
-        places=territories_queries.list_descendant_ids(plan.territory),
+        places=list(territories_queries.select_granting_ids([plan.territory_id], GroupAccess.NAMES)),
         among=among,
         only_open=True,
         limit=MAX_OFFERED_LESSONS,

@@ -21,6 +21,7 @@ from boucle.foundation.core import identity, phones
 from boucle.foundation.core.identity import Identity
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 
 MAX_PHONE_LENGTH = 30
@@ -96,11 +97,21 @@ def list_crisis_staff(plan: Plan | None, territory: Territory) -> list[User]:
     """
     places = plan.place_ids if plan else [territory.pk]
     scopes = Scope.objects.filter(accounts_queries.match_right(Right.OPERATE), territory__in=places, theme__isnull=True)
-    here = Q(pk__in=scopes.order_by().values("user"))
+    here = Q(pk__in=scopes.exclude(territory__group_access=GroupAccess.NONE).order_by().values("user"))
     if plan:
         owned_sections = plan.sections.exclude(contribution__state__in=REMOVED_STATES).exclude(keeper=None)
         here |= Q(pk__in=owned_sections.order_by().values("keeper"))
     return list(User.objects.filter(here, is_active=True, is_observer=False).order_by("pk"))
+
+
+def map_partners(plan: Plan, users: Sequence[User]) -> dict[User, Territory]:
+    """Map those of the users who are called only because the plan is shared with their territory to that territory."""
+    own = Scope.objects.filter(territory=plan.territory_id).values("user")
+    owners = plan.sections.exclude(keeper=None).values("keeper")
+    scopes = Scope.objects.filter(user__in=users, territory__shared_plans=plan).exclude(
+        Q(user__in=own) | Q(user__in=owners)
+    )
+    return {each.user: each.territory for each in scopes.select_related("user", "territory")}
 
 
 def list_people(plan: Plan) -> list[ListedPerson]:

@@ -27,8 +27,13 @@ def check_staff(activation: Activation, user: accounts_queries.AnyUser) -> None:
         raise ForbiddenError(_("This board is for the crisis staff of the plan."))
 
 
+def is_partner(activation: Activation, user: accounts_queries.AnyUser) -> bool:
+    """The staff of a territory that shares the plan work on the plan's tasks, and see nothing else of the crisis."""
+    return activation.plan is not None and rules.is_partner(activation.plan, user, Right.OPERATE)
+
+
 def _can_follow(activation: Activation, user: accounts_queries.AnyUser) -> bool:
-    if is_staff(activation, user):
+    if is_staff(activation, user) or is_partner(activation, user):
         return True
     return user.is_authenticated and Task.objects.filter(situation=activation.situation_id, owner=user.pk).exists()
 
@@ -75,9 +80,16 @@ def check_read_debrief(activation: Activation, user: accounts_queries.AnyUser) -
 
 
 def can_act_for_role(task: Task, user: accounts_queries.AnyUser) -> bool:
-    """Return whether the user is on the crisis staff of the task's activation, and so may act for any role."""
+    """Return whether the user is on the crisis staff of the task's activation, and so may act for its role."""
     if task.situation_id is None:
         return False
     activations = Activation.objects.select_related("scenario__plan", "situation")
     activation = activations.filter(situation=task.situation_id).first()
-    return activation is not None and is_staff(activation, user, Right.OPERATE)
+    if activation is None:
+        return False
+    return is_staff(activation, user, Right.OPERATE) or (is_planned(task) and is_partner(activation, user))
+
+
+def is_planned(task: Task) -> bool:
+    """A task from the plan names no resident, unlike those that the crisis adds."""
+    return task.origin is not None and task.origin.kind == "section"

@@ -19,7 +19,7 @@ from boucle.foundation.lifecycle.rules import ForbiddenError
 
 
 def can_read_section(section: Section, user: accounts_queries.AnyUser) -> bool:
-    return _is_public(section) or rules.is_staff(section.plan, user)
+    return _is_public(section) or rules.can_read_drafts(section.plan, user)
 
 
 def _is_public(section: Section) -> bool:
@@ -27,8 +27,8 @@ def _is_public(section: Section) -> bool:
 
 
 def can_export(plan: Plan, user: accounts_queries.AnyUser) -> bool:
-    exporting = (accounts_rules.can(user, Right.EXPORT, territory_id=place, theme_id=None) for place in plan.place_ids)
-    return rules.is_staff(plan, user) and any(exporting)
+    is_exporter = accounts_rules.can(user, Right.EXPORT, territory_id=plan.territory_id, theme_id=None)
+    return is_exporter and rules.is_staff(plan, user)
 
 
 def check_export(plan: Plan, user: accounts_queries.AnyUser) -> None:
@@ -40,12 +40,13 @@ def check_export(plan: Plan, user: accounts_queries.AnyUser) -> None:
 def access_entries(*, section: Section, reader: accounts_queries.AnyUser) -> queries.EntryList | None:
     """Return the section's entries that the reader may see, or None for a text-only section.
 
-    Crisis staff see every entry with its contact, and this access is logged. Other readers see only the public entries
-    of a published section.
+    Crisis staff see every entry with its contact, and this access is logged. Partners see what the plan shares, and
+    others only the public entries of a published section.
     """
     is_staff = rules.is_staff(section.plan, reader)
-    entry_list = queries.list_entries(section, is_staff=is_staff)
-    if entry_list is None or (not is_staff and not _is_public(section)):
+    is_partner = not is_staff and rules.is_partner(section.plan, reader)
+    entry_list = queries.list_entries(section, is_staff=is_staff, is_partner=is_partner)
+    if entry_list is None or not (is_staff or is_partner or _is_public(section)):
         return queries.EntryList(entry_list.type, [], False) if entry_list else None
     if isinstance(reader, User):
         lifecycle_actions.log_contact_access(

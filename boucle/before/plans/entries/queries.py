@@ -15,13 +15,14 @@ from boucle.before.plans.models import EntryChange, Message, Plan, Section
 from boucle.before.plans.queries import REMOVED_STATES
 from boucle.before.town.enums import Content, Ownership
 from boucle.before.town.models import Entry, Means, Person
+from boucle.before.town.records import offers
 from boucle.before.town.records.queries import format_value
 from boucle.before.town.records.types import EntryType
 from boucle.foundation.core import clock, sms
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.territories.enums import Level
-from boucle.foundation.territories.models import Territory, Within
+from boucle.foundation.territories.enums import GroupAccess, Level
+from boucle.foundation.territories.models import Territory
 
 E = TypeVar("E", bound=Entry)
 BODIES = {Content.DIRECTORY: "directory", Content.MEANS: "means", Content.CARDS: "cards", Content.MESSAGES: "messages"}
@@ -95,11 +96,12 @@ class EntryList:
         return [(self.type.labels[name], _is_number_field(self.type, name)) for name in self.type.columns]
 
 
-def list_entries(section: Section, *, is_staff: bool) -> EntryList | None:
+def list_entries(section: Section, *, is_staff: bool, is_partner: bool = False) -> EntryList | None:
     type_ = types.BY_CONTENT.get(section.content)
     if type_ is None:
         return None
-    return build_entry_list(type_, _get_entry_queryset(section, type_, is_staff=is_staff), is_staff=is_staff)
+    entries = select_readable(type_, [section.pk], is_staff=is_staff, is_partner=is_partner)
+    return build_entry_list(type_, entries, is_staff=is_staff)
 
 
 def build_entry_list(type_: EntryType, entries: Iterable[Entry], *, is_staff: bool) -> EntryList:
@@ -114,21 +116,18 @@ def build_entry_list(type_: EntryType, entries: Iterable[Entry], *, is_staff: bo
     )
 
 
-def _get_entry_queryset(section: Section, type_: EntryType, *, is_staff: bool) -> QuerySet[Entry]:
-    entries: QuerySet[Entry] = type_.objects.filter(section=section)
+def select_readable(type_: EntryType, section_ids: list[int], *, is_staff: bool, is_partner: bool) -> QuerySet[Any]:
+    """Select the entries that a reader may see, with the joins that display them. Only crisis staff get contacts."""
+    entries = type_.objects.filter(section__in=section_ids).annotate(listed_in=F("section"))
+    related = [name for name in ("territory", "stands_in_for") if name in type_.labels]
     if is_staff:
-        return select_related_columns(entries, type_, is_staff=True)
-    return (
-        entries.none()
-        if type_.is_never_public
-        else select_related_columns(entries.filter(is_open=True), type_, is_staff=False)
-    )
+        return entries.select_related(*related, *(["contact"] if type_.has_contact else []))
+    return entries.filter(match_shared(type_.model) if is_partner else Q(is_open=True)).select_related(*related)
 
 
-def select_related_columns(entries: QuerySet[Entry], type_: EntryType, *, is_staff: bool) -> QuerySet[Entry]:
-    """Add the joins needed to display the entries. Contacts are joined only for crisis staff."""
-    relations = [name for name in ("territory", "stands_in_for") if name in type_.labels]
-    return entries.select_related(*relations, *(["contact"] if is_staff and type_.has_contact else []))
+def match_shared(model: type[Entry]) -> Q:
+    """Match what a plan shows its partners: the rows that may be public, what is offered, and ready-made messages."""
+    return Q() if model is Message else Q(is_open=True) | offers.match_offered(model)
 
 
 def _build_row(type_: EntryType, entry: Entry, is_staff: bool) -> EntryRow:
@@ -260,33 +259,30 @@ def list_all_entries(model: type[E], plan: Plan) -> list[tuple[Section, E]]:
 
 @dataclass(frozen=True)
 class Lender:
-    plan: Plan
+    town: Territory
     means: list[Means]
 
 
-def list_lenders(plan: Plan, *, is_staff: bool) -> list[Lender]:
-    """Return the resources available for loan, grouped by plan: the neighbouring plans first, then `plan` itself.
+def list_lenders(town: Territory, *, is_staff: bool) -> list[Lender]:
+    """Return what the town's groups and partners offer, by owner, the town itself last.
 
-    Contacts are left out. The public sees only the public entries of public plans. Crisis staff also see private
-    entries.
+    Contacts are left out. The public sees only the public entries of public plans.
     """
-    plans = _list_neighbours(plan)
-    sections = Section.objects.filter(plan__in=[plan, *plans], contribution__state=State.PUBLISHED)
-    rows = Means.objects.filter(ownership=Ownership.POOLED)
+    is_group = Q(level__in=(Level.EPCI, Level.BASIN)) | (Q(is_open=True) & ~Q(level=Level.COMMUNE))
+    pooled = Q(ownership=Ownership.POOLED, is_retired=False)
+    is_public = Q(pk__in=Means.objects.filter(is_open=True, section__in=select_public_sections()).values("pk"))
+    is_sharing = Q(town__in=town.shared_plans.values("territory")) & ~Q(town__group_access=GroupAccess.NONE)
+    is_partner = Q(town__in=town.plans.values("shared_with")) & is_public
+    is_offered = pooled & (Q(town=town) | is_sharing | is_partner)
+    for group in Territory.objects.filter(is_group, inward__inside=town):
+        is_offered |= Q(pk__in=offers.select_offered_means(group).order_by().values("pk"))
+    rows = Means.objects.filter(is_offered).select_related("town")
     if not is_staff:
-        rows, sections = rows.filter(is_open=True), sections.exclude(plan__opened_at=None)
-    means_by_plan: dict[int, list[Means]] = {}
-    for section, means in list_with_sections(rows.order_by("variety", "minutes", "name", "id"), sections):
-        means_by_plan.setdefault(section.plan_id, []).append(means)
-    return [Lender(each, means_by_plan[each.pk]) for each in [*plans, plan] if each.pk in means_by_plan]
-
-
-def _list_neighbours(plan: Plan) -> list[Plan]:
-    basins = Territory.objects.filter(level=Level.BASIN, inward__inside__in=plan.place_ids)
-    same_basin = Within.objects.filter(outside__in=basins.order_by().values("pk")).values("inside")
-    near = Q(territory__in=plan.place_ids) | Q(shared_with__in=plan.place_ids) | Q(territory__in=same_basin)
-    plans = Plan.objects.filter(near).exclude(pk=plan.pk).select_related("territory").distinct()
-    return list(plans.order_by("name", "id"))
+        rows = rows.filter(is_public)
+    by_town: dict[Territory, list[Means]] = {}
+    for means in rows.order_by("town__name", "variety", "minutes", "name", "id"):
+        by_town.setdefault(means.town, []).append(means)
+    return sorted((Lender(*each) for each in by_town.items()), key=lambda each: each.town == town)
 
 
 def find_verification_date(plan: Plan) -> date | None:

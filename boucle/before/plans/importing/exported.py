@@ -167,6 +167,8 @@ def _read_entry(type_: EntryType, head: Sequence[str], cells: Sequence[str]) -> 
             column: Any = type_.model._meta.get_field(name)
             if isinstance(column, models.IntegerField | models.FloatField):
                 row[name] = cell.replace(" ", "").replace(",", ".")
+            elif isinstance(column, models.BooleanField):
+                row[name] = cell == _("yes")
             else:
                 row[name] = _find_tags([cell], value=column.choices)["value"] if column.choices else cell
     return row

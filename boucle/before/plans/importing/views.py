@@ -81,7 +81,7 @@ def confirm_import(request: MemberRequest, slug: str, number: int) -> HttpRespon
 def _build_default_name(place: Territory) -> str:
     if place.country not in model_text.COUNTRIES:
         return ""
-    return str(model_text.load(place.country)["name"]).format(of_commune=model_text.prefix_with_de(place.name))
+    return str(model_text.load_model(place)["name"]).format_map(model_text.build_names(place))
 
 
 def _flash_import_result(request: HttpRequest, result: actions.ImportResult) -> None:

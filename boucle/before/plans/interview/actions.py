@@ -13,7 +13,7 @@ from boucle.before.plans.entries import types
 from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.enums import Hazard, WarningLevel
 from boucle.before.plans.interview import imported, model_text, queries
-from boucle.before.plans.interview.draft import Draft
+from boucle.before.plans.interview.draft import Draft, build_draft
 from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.before.plans.law import checklists
 from boucle.before.plans.models import Inject, Interview, Measure, Plan, Point, Scenario, Section, Trigger
@@ -32,6 +32,7 @@ from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Template
+from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
 
 RETENTION = timedelta(days=90)
@@ -60,12 +61,12 @@ def purge_abandoned() -> int:
 def create_plans(*, territory: Territory, user: User) -> Plan:
     """Save a finished interview in the town's records, and create, complete or update its plan. Then delete it.
 
-    In France, also create the DICRIM, the risk leaflet for residents, unless there is one.
+    For a French commune, also create the DICRIM, the risk leaflet for residents, unless there is one.
     """
     interview = Interview.objects.select_for_update().filter(territory=territory).first()
     if interview is None:
         raise NotAllowedError(_("This plan has already been created."))
-    draft = Draft(territory, queries.rekey_people(territory, interview.answers))
+    draft = build_draft(territory, queries.rekey_people(territory, interview.answers))
     plan = draft.imported.plan or _create_plan(draft, draft.country, user)
     if draft.imported.is_drafted:
         _update_plan(draft, user, (Content.RISKS, Content.STAKES, Content.DIRECTORY, Content.MEANS, Content.REFUGES))
@@ -86,7 +87,7 @@ def add_official_risks(*, territory: Territory, user: User) -> None:
     plan = imported.list_drafted_plans(territory).first()
     hazards = [risk.hazard for risk in list_new_risks(territory) if risk.hazard in model_text.list_hazard_codes()]
     answers = {"risks": {"plan": plan.slug if plan else "", "hazards": list(dict.fromkeys(hazards))}}
-    _update_plan(Draft(territory, answers), user, (Content.RISKS,))
+    _update_plan(build_draft(territory, answers), user, (Content.RISKS,))
 
 
 def replace_blank_services(
@@ -126,9 +127,11 @@ def _update_plan(draft: Draft, user: User, contents: tuple[Content, ...]) -> Non
 
 
 def _create_plan(draft: Draft, model: dict[str, Any], user: User) -> Plan:
-    return actions.create_plan(
-        territory=draft.territory, user=user, name=model["name"], introduction=model["introduction"]
-    )
+    """A PICS is shared with the group's communes, who read it and are called out with it."""
+    inside = Territory.objects.filter(outward__outside=draft.territory, level=Level.COMMUNE)
+    communes = inside.exclude(group_access=GroupAccess.NONE) if model_text.writes_pics(draft.territory) else ()
+    fields = {name: model[name] for name in ("name", "introduction")}
+    return actions.create_plan(territory=draft.territory, user=user, shared_with=communes, **fields)
 
 
 def _add_model_sections(
@@ -254,10 +257,11 @@ def _add_scenarios(draft: Draft, plan: Plan, parent: Section | None, codes: list
     card_steps = list(Measure.objects.filter(section__plan=plan, card__isnull=False))
     taken = set(plan.scenarios.values_list("name", flat=True))
     templates = {template.slug: template for template in Template.objects.all()}
+    paragraphs = draft.country.get("paragraphs", HAZARD_PARAGRAPHS)
     for code in codes:
         hazard = draft.hazards[code]
         fields: dict[str, Any] = {"hazard": "" if code == Hazard.OTHER else code}
-        text = "\n\n".join(f"**{label}.** {hazard[key]}" for key, label in HAZARD_PARAGRAPHS.items() if key in hazard)
+        text = "\n\n".join(f"**{label}.** {hazard[key]}" for key, label in paragraphs.items() if key in hazard)
         is_described = draft.imported.find_section(hazard.get("topic", ""))
         title = f"{hazard['name']} : actions" if is_described else hazard["name"]
         section = sections_actions.add_section(

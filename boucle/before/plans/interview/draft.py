@@ -5,6 +5,7 @@ from functools import cached_property
 from typing import Any
 
 from django.utils import translation
+from django.utils.text import capfirst
 
 from boucle.before.plans.enums import Channel, Hazard
 from boucle.before.plans.interview import model_text, queries
@@ -13,6 +14,7 @@ from boucle.before.town.enums import Content, StakeType
 from boucle.before.town.exposure.queries import list_disasters
 from boucle.before.town.review import queries as review_queries
 from boucle.foundation.core import sms
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
 
@@ -25,6 +27,7 @@ UNASKED: queries.Answers = {
     "places": {"meeting": "", "fallback": ""},
     "equipment": {"channels": []},
     "contacts": {},
+    "support": {"duty_phone": "", "support": "", "tools": "", "competences": [], "has_reserve": False},
 }
 LOCAL_RISKS = "**Secteurs exposés et événements passés.**"
 
@@ -41,12 +44,16 @@ class Draft:
             name: answers["contacts"].get(key, "") for key, name in self.imported.list_missing_services().items()
         }
         self.known_risks = queries.list_known_risks(territory)
-        terms = model_text.load(territory.country)["terms"]
+        self.model = model_text.load_model(territory)
+        terms = self.model["terms"]
         chosen = [*answers["risks"]["hazards"], Hazard.OTHER.value]
-        self.hazards = model_text.fill({code: model_text.load("hazards")[code] for code in chosen}, terms)
+        self.hazards = model_text.fill({code: self._load_hazard(code) for code in chosen}, terms)
         terms = terms | self._build_terms(terms)
-        self.country = model_text.fill(model_text.load(territory.country), terms)
+        self.country = model_text.fill(self.model, terms)
         self.shared = model_text.fill(model_text.load("shared"), terms)
+
+    def _load_hazard(self, code: str) -> dict[str, Any]:
+        return dict(model_text.load("hazards")[code])
 
     @property
     def _named_hazards(self) -> dict[str, Any]:
@@ -57,13 +64,13 @@ class Draft:
         rules = model_text.fill(model_text.load("shared")["channels"], terms)
         with translation.override("fr"):
             channel_names = ", ".join(str(Channel(code).label) for code in channels)
-        risks, references = self.answers["risks"], model_text.load(self.territory.country)["references"]
+        risks, references = self.answers["risks"], self.model["references"]
         local = risks["local"] and f"{LOCAL_RISKS} {risks['local']}"
         unknown_past = f"{LOCAL_RISKS} [à compléter : dates et secteurs, ou « aucun événement connu »]"
         post = self.imported.find_section(terms["post_topic"])
         return {
             **{key: risks.get(key) or f"[à compléter : {hint}]" for key, (_label, hint) in references.items()},
-            "of_commune": model_text.prefix_with_de(self.territory.name),
+            **model_text.build_names(self.territory),
             "meeting_place": self.answers["places"]["meeting"] or (f"voir « {post} »" if post else MISSING),
             "fallback_place": self.answers["places"]["fallback"] or MISSING,
             "local_risks": local,
@@ -205,3 +212,46 @@ class Draft:
     def _list_recovery_steps(self) -> list[Row]:
         steps = self.shared["recovery"]
         return [{"title": title, "service": self.get_role(key)["role"], "delay": delay} for title, key, delay in steps]
+
+
+class GroupDraft(Draft):
+    """The content of a PICS. Risks are read from the communes, and alerting residents is left to the mayors."""
+
+    @site_language()
+    def _load_hazard(self, code: str) -> dict[str, Any]:
+        common = self.model["scenario"]
+        own = {
+            key: each for key, each in super()._load_hazard(code).items() if key in ("topic", "warnings", "template")
+        }
+        name = common["other"] if code == Hazard.OTHER else capfirst(str(Hazard(code).label))
+        return {**own, **common, "name": name, "tasks": [*self.model["tasks"].get(code, ()), *common["tasks"]]}
+
+    def _build_terms(self, terms: dict[str, str]) -> dict[str, str]:
+        answers = self.answers["support"]
+        return super()._build_terms(terms) | {
+            **{key: answers[key] for key in ("duty_phone", "support", "tools")},
+            "reserve": terms["has_reserve" if answers["has_reserve"] else "no_reserve"],
+            "local_risks": self.answers["risks"]["local"],
+        }
+
+    def _list_risks(self) -> list[Row]:
+        return []
+
+    def _list_alerts(self) -> list[Row]:
+        return []
+
+    def _list_cards(self) -> list[Row]:
+        """The cards are open, so that the communes can read what to expect from each role."""
+        own = {card.role for card in self.imported.list_entries(Content.CARDS)}
+        cards = [
+            {**self.get_role(key), "steps": steps, "is_open": True} for key, steps in self.country["cards"].items()
+        ]
+        prefix = self.country["terms"]["card"]
+        return [card | {"title": f"{prefix} {card['role']}"} for card in cards if card["role"] not in own]
+
+    def _list_recovery_steps(self) -> list[Row]:
+        return [self.country["competences"][key] for key in self.answers["support"]["competences"]]
+
+
+def build_draft(territory: Territory, answers: queries.Answers) -> Draft:
+    return (GroupDraft if model_text.writes_pics(territory) else Draft)(territory, answers)

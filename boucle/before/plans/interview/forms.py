@@ -18,15 +18,6 @@ from boucle.foundation.territories.models import Territory
 
 COMMON_HAZARDS = (Hazard.STORM, Hazard.HEAT, Hazard.SNOW, Hazard.SHEDDING, Hazard.DROUGHT, Hazard.WATER, Hazard.HEALTH)
 MAX_QUANTITY = 100_000
-ROLE_HINTS = {
-    "director": gettext_lazy("Directs operations and signs orders."),
-    "coordinator": gettext_lazy("Leads the crisis team, and takes any role left vacant."),
-    "secretary": gettext_lazy("Answers the phone and keeps the log."),
-    "information": gettext_lazy("Alerts and informs residents."),
-    "logistics": gettext_lazy("Closes roads and provides equipment."),
-    "care": gettext_lazy("Opens shelters and calls vulnerable people."),
-    "deputy": gettext_lazy("Is called when the mayor does not answer."),
-}
 
 
 class StepForm(forms.Form):
@@ -39,7 +30,8 @@ class StepForm(forms.Form):
     def __init__(self, data: Any, *, territory: Territory, answers: queries.Answers, step: str) -> None:
         super().__init__(data, initial=answers.get(step))
         self.territory, self.answers, self.phone_country = territory, answers, territory.country
-        self.country = model_text.load(territory.country)
+        self.country = model_text.load_model(territory)
+        self.is_group = model_text.writes_pics(territory)
         self.imported = imported.ImportedPlan(territory, answers)
         self._groups: list[tuple[str, list[str], bool]] = []
         self._rows: list[str] = []
@@ -100,28 +92,18 @@ class RisksForm(StepForm):
 
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
-        known = queries.list_known_risks(self.territory)
-        held = [risk.hazard for risk in (*known, *self.imported.list_entries(Content.RISKS))]
-        codes = model_text.list_hazard_codes()
-        hint = _("The national register lists these, which the plan will include: %(risks)s.")
+        self.known = queries.list_known_risks(self.territory)
+        self.held = [risk.hazard for risk in (*self.known, *self.imported.list_entries(Content.RISKS))]
         drafted = imported.list_drafted_plans(self.territory).first()
         plans = [(plan.slug, plan.name) for plan in (*imported.list_plans(self.territory), drafted) if plan]
         newest = imported.ImportedPlan(self.territory, {"risks": {"plan": plans[0][0]}} if plans else {})
         described = [
             code for code, each in model_text.load("hazards").items() if newest.find_section(each.get("topic", ""))
         ]
-        unknown = _("No official list of this commune’s risks is loaded: the most common ones are ticked.")
-        hazards = forms.MultipleChoiceField(
-            label=_("Risks to prepare for"),
-            help_text=hint % {"risks": ", ".join(risk.label for risk in known)} if known else unknown,
-            choices=[(code, capfirst(Hazard(code).label)) for code in codes],
-            initial=[*COMMON_HAZARDS, *described, *held, *([] if known else [Hazard.FLOOD])],
-            widget=forms.CheckboxSelectMultiple,
-            error_messages={"required": _("Tick at least one risk.")},
-        )
+        hazards = self.build_hazards(described)
         if drafted and len(plans) == 1:
             planned = drafted.scenarios.values_list("hazard", flat=True)
-            hazards.initial = [code for code in (*planned, *held) if code in codes]
+            hazards.initial = [code for code in (*planned, *self.held) if code in model_text.list_hazard_codes()]
             hazards.help_text = _("Tick a new risk to add it. Nothing is removed from the plan.")
             self.fields["plan"] = forms.CharField(initial=drafted.slug, disabled=True)
             self.add_group("", {"hazards": hazards})
@@ -134,10 +116,23 @@ class RisksForm(StepForm):
                 initial=plans[0][0],
             )
             self.add_group("", {"plan": plan})
-        self.add_group("", {"hazards": hazards, "local": self._build_local()})
-        self.add_group(_("Reference documents, which the law asks for"), self._build_references())
+        self.add_group("", {"hazards": hazards, "local": self.build_local()})
+        if references := self._build_references():
+            self.add_group(_("Reference documents, which the law asks for"), references)
 
-    def _build_local(self) -> forms.Field:
+    def build_hazards(self, described: list[str]) -> forms.MultipleChoiceField:
+        hint = _("The national register lists these, which the plan will include: %(risks)s.")
+        unknown = _("No official list of this commune’s risks is loaded: the most common ones are ticked.")
+        return forms.MultipleChoiceField(
+            label=_("Risks to prepare for"),
+            help_text=hint % {"risks": ", ".join(risk.label for risk in self.known)} if self.known else unknown,
+            choices=[(code, capfirst(Hazard(code).label)) for code in model_text.list_hazard_codes()],
+            initial=[*COMMON_HAZARDS, *described, *self.held, *([] if self.known else [Hazard.FLOOD])],
+            widget=forms.CheckboxSelectMultiple,
+            error_messages={"required": _("Tick at least one risk.")},
+        )
+
+    def build_local(self) -> forms.Field:
         return TextField(
             label=_("Exposed areas and past events"),
             help_text=_("Residents will read this: the streets that flood first, for example. Name nobody."),
@@ -194,6 +189,15 @@ class TeamForm(StepForm):
 class RolesForm(StepForm):
     title = gettext_lazy("Who does what")
     lede = gettext_lazy("One person may hold several roles.")
+    hints: ClassVar[dict[str, Any]] = {
+        "director": gettext_lazy("Directs operations and signs orders."),
+        "coordinator": gettext_lazy("Leads the crisis team, and takes any role left vacant."),
+        "secretary": gettext_lazy("Answers the phone and keeps the log."),
+        "information": gettext_lazy("Alerts and informs residents."),
+        "logistics": gettext_lazy("Closes roads and provides equipment."),
+        "care": gettext_lazy("Opens shelters and calls vulnerable people."),
+        "deputy": gettext_lazy("Is called when the mayor does not answer."),
+    }
 
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
@@ -202,7 +206,7 @@ class RolesForm(StepForm):
         fields: dict[str, forms.Field] = {
             key: forms.ChoiceField(
                 label=label,
-                help_text=ROLE_HINTS[key],
+                help_text=self.hints[key],
                 choices=[("", ""), *((person, details["name"]) for person, details in team.items())],
                 initial=self._find_holder(key, team),
                 required=key in ("director", "coordinator"),
@@ -236,12 +240,14 @@ class PlacesForm(StepForm):
             self.add_group("", {"meeting": meeting, "fallback": _build_line(_("Fallback location"), 200)})
         has_shelters = bool(self.imported.list_entries(Content.REFUGES))
         for number in range(1, 5):
-            columns = {
+            columns: dict[str, forms.Field] = {
                 "name": _build_line(_("Name of the building")),
                 "address": _build_line(_("Address"), 200),
                 "seats": _build_number(_("Seats")),
                 "beds": _build_number(_("Beds")),
             }
+            if not self.is_group:
+                columns["is_offered"] = forms.BooleanField(label=_("Offered to the other communes"), required=False)
             legend = _("Shelter %(number)d") % {"number": number}
             self.add_row(f"shelter{number}", legend, columns, is_open=number == 1 and not has_shelters)
 
@@ -250,6 +256,7 @@ class EquipmentForm(StepForm):
     title = gettext_lazy("Means of warning and equipment")
     lede = gettext_lazy("Enter the essentials. You can complete the inventory or import a spreadsheet later.")
     contents = (Content.MEANS,)
+    stock_legend = gettext_lazy("Municipal equipment: quantities")
 
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
@@ -260,11 +267,11 @@ class EquipmentForm(StepForm):
             widget=forms.CheckboxSelectMultiple,
             error_messages={"required": _("Tick at least one means of warning.")},
         )
-        if not self.imported.is_drafted:
+        if not (self.imported.is_drafted or self.is_group):
             self.add_group("", {"channels": channels})
         stock, known = enumerate(model_text.load("shared")["equipment"]), self.known_entries
         self.add_group(
-            _("Municipal equipment: quantities"),
+            str(self.stock_legend),
             {
                 f"stock{index}": _build_number(name, least=0)
                 for index, (name, _type, pattern) in stock
@@ -273,11 +280,10 @@ class EquipmentForm(StepForm):
         )
         legends = {
             Ownership.PRIVATE: _("Other resource %(number)d: farmer, company"),
-            Ownership.POOLED: _(
-                "Other resource %(number)d: lent by a neighbouring town or the intermunicipal authority"
-            ),
+            Ownership.POOLED: _("Other resource %(number)d: pooled with neighbouring communes"),
         }
-        for number, ownership in enumerate([*legends, Ownership.PRIVATE, Ownership.PRIVATE], start=1):
+        owners = [Ownership.PRIVATE, Ownership.PRIVATE if self.is_group else Ownership.POOLED, *[Ownership.PRIVATE] * 2]
+        for number, ownership in enumerate(owners, start=1):
             columns = {
                 "name": _build_line(_("Equipment or service")),
                 "holder": _build_line(_("Company or organisation"), 120),
@@ -292,6 +298,7 @@ class ContactsForm(StepForm):
     title = gettext_lazy("Useful numbers and sensitive sites")
     lede = gettext_lazy("National emergency numbers are already in the plan.")
     contents = (Content.DIRECTORY, Content.STAKES)
+    site_legend = gettext_lazy("Sensitive site %(number)d: school, care home, campsite")
 
     def __init__(self, data: Any, **options: Any) -> None:
         super().__init__(data, **options)
@@ -305,7 +312,7 @@ class ContactsForm(StepForm):
         if numbers:
             self.add_group(_("Useful numbers"), numbers)
         recorded = {each.variety for each in self.imported.list_entries(Content.STAKES)}
-        if StakeType.VULNERABLE not in recorded:
+        if StakeType.VULNERABLE not in recorded and not self.is_group:
             vulnerable = _build_number(_("Number of people on the register of vulnerable people"))
             self.add_group("", {"vulnerable": vulnerable})
         has_sites = bool(recorded - {StakeType.VULNERABLE})
@@ -317,7 +324,7 @@ class ContactsForm(StepForm):
                 "address": _build_line(_("Address"), 200),
                 "phone": PhoneField(label=_("Telephone of the service"), required=False),
             }
-            legend = _("Sensitive site %(number)d: school, care home, campsite") % {"number": number}
+            legend = str(self.site_legend) % {"number": number}
             self.add_row(f"site{number}", legend, columns, is_open=number == 1 and not has_sites)
 
     def clean(self) -> None:

@@ -37,7 +37,7 @@ def list_plans(territory: Territory) -> QuerySet[Plan]:
     """
     if territory.country not in model_text.COUNTRIES:
         return Plan.objects.none()
-    other_regimes = Regime.objects.exclude(code=model_text.load(territory.country)["regime"])
+    other_regimes = Regime.objects.exclude(code=model_text.load_model(territory)["regime"])
     return (
         Plan.objects.filter(territory=territory, pk__in=Attachment.objects.exclude(plan=None).values("plan"))
         .exclude(pk__in=Section.objects.filter(is_model=True).values("plan"))
@@ -51,7 +51,7 @@ def list_drafted_plans(territory: Territory) -> QuerySet[Plan]:
     if territory.country not in model_text.COUNTRIES:
         return Plan.objects.none()
     return (
-        Plan.objects.filter(territory=territory, regimes__code=model_text.load(territory.country)["regime"])
+        Plan.objects.filter(territory=territory, regimes__code=model_text.load_model(territory)["regime"])
         .filter(pk__in=Section.objects.filter(is_model=True).values("plan"))
         .filter(pk__in=Scenario.objects.values("plan"))
         .order_by("-pk")
@@ -81,7 +81,7 @@ class ImportedPlan:
         if slug:
             drafted = list_drafted_plans(territory).filter(slug=slug).first()
             self.plan, self.is_drafted = drafted or list_plans(territory).filter(slug=slug).first(), bool(drafted)
-        self.country = model_text.load(territory.country)
+        self.country = model_text.load_model(territory)
 
     def list_entries(self, content: str) -> Sequence[Any]:
         type_ = types.BY_CONTENT[content]

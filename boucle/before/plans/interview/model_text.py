@@ -5,7 +5,11 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Any
 
+from django.conf import settings
+
 from boucle.foundation.core.text import fold
+from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
 
 DATA_DIR = Path(__file__).resolve().parents[1] / "data" / "model_plan"
 COUNTRIES = ("FR", "BE")
@@ -14,6 +18,36 @@ COUNTRIES = ("FR", "BE")
 @lru_cache
 def load(name: str) -> dict[str, Any]:
     return tomllib.loads((DATA_DIR / f"{name.lower()}.toml").read_text(encoding="utf-8"))
+
+
+def writes_pics(territory: Territory) -> bool:
+    return territory.country == "FR" and territory.level == Level.EPCI
+
+
+def load_model(territory: Territory) -> dict[str, Any]:
+    """Return the model of the territory's plan: its country's, or the PICS for a French group of communes."""
+    return _load_pics(settings.LANGUAGE_CODE[:2]) if writes_pics(territory) else load(territory.country)
+
+
+@lru_cache
+def _load_pics(language: str) -> dict[str, Any]:
+    country, own = load("fr"), _localize(load("pics"), language)
+    inherited = {key: country[key] for key in ("numbers", "service_patterns")}
+    return inherited | own | {"terms": country["terms"] | own["terms"]}
+
+
+def _localize(value: Any, language: str) -> Any:
+    if isinstance(value, list):
+        return [_localize(each, language) for each in value]
+    if not isinstance(value, dict):
+        return value
+    if "fr" in value:
+        return value.get(language, value["fr"])
+    return {key: _localize(each, language) for key, each in value.items()}
+
+
+def build_names(territory: Territory) -> dict[str, str]:
+    return {"of_commune": prefix_with_de(territory.name), "group": territory.name}
 
 
 def list_hazard_codes() -> list[str]:

@@ -1,9 +1,10 @@
-"""Compute which legal requirements a plan's sections cover and which duties are done, in three queries."""
+"""Compute which legal requirements a plan's sections cover and which duties are done."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
+from functools import partial
 from typing import Any
 
 from django.db.models import BooleanField, Case, Exists, F, OuterRef, Value, When
@@ -11,7 +12,7 @@ from django.db.models.expressions import Combinable
 from django.utils.translation import gettext as _
 
 from boucle.before.plans import queries
-from boucle.before.plans.entries import types
+from boucle.before.plans.entries import pooled, types
 from boucle.before.plans.law import charts, checklists, engine, regimes
 from boucle.before.plans.law.engine import Answer, Coverage, DatedMilestone, Verdict
 from boucle.before.plans.law.regimes import ChecklistDiff, Version
@@ -127,7 +128,7 @@ def _list_claims(plan: Plan, chosen: Iterable[Regime]) -> dict[tuple[str, str, i
     """Map (checklist code, point code, section id) to (section, is_partial) for each point that a section covers.
 
     A point is one legal requirement. A section covers the points that staff tagged it with, and those that its entries
-    satisfy. If both apply, the tag decides `is_partial`.
+    satisfy, or in a PICS the communes' records. If both apply, the tag decides `is_partial`.
     """
     listed = _list_listed_points(chosen)
     sections = plan.sections.filter(contribution__state__in=[State.PUBLISHED, *DRAFT_STATES]).annotate(
@@ -138,10 +139,13 @@ def _list_claims(plan: Plan, chosen: Iterable[Regime]) -> dict[tuple[str, str, i
         tag_is_partial=F("points__is_partial"),
         **{f"lists_{index}": _build_listed_expression(point) for index, (_regime, point) in enumerate(listed)},
     )
+    pooling = pooled.map_sections(plan)
     claims: dict[tuple[str, str, int], tuple[Any, bool]] = {}
     for row in sections.select_related("contribution").order_by("position", "contribution"):
+        has_pooled = partial(_has_pooled, plan, pooling.get(row.pk, ""))
+        row.is_listing = row.is_listing or has_pooled({})
         for index, (regime, point) in enumerate(listed):
-            if row.content == point.content and getattr(row, f"lists_{index}"):
+            if row.content == point.content and (getattr(row, f"lists_{index}") or has_pooled(_build_filters(point))):
                 claims.setdefault((regime, point.code, row.pk), (row, False))
         if row.tag_code:
             claims[row.tag_regime, row.tag_code, row.pk] = (row, row.tag_is_partial)
@@ -153,9 +157,16 @@ def _list_listed_points(chosen: Iterable[Regime]) -> list[tuple[str, regimes.Poi
     return [(each.regime.code, point) for each in found for point in each.points if point.listed is not None]
 
 
+def _has_pooled(plan: Plan, content: str, filters: dict[str, Any]) -> bool:
+    return bool(content) and pooled.has_records(plan.territory, content, filters)
+
+
+def _build_filters(point: regimes.Point) -> dict[str, Any]:
+    return {f"{name}__in": values for name, values in (point.listed or {}).items()}
+
+
 def _build_listed_expression(point: regimes.Point) -> Exists:
-    filters = {f"{name}__in": values for name, values in (point.listed or {}).items()}
-    return Exists(types.BY_CONTENT[point.content].objects.filter(section=OuterRef("pk"), **filters))
+    return Exists(types.BY_CONTENT[point.content].objects.filter(section=OuterRef("pk"), **_build_filters(point)))
 
 
 def _build_has_entries_expression() -> Case:

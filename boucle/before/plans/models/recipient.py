@@ -56,6 +56,15 @@ class Recipient(models.Model):
         return ", ".join({re.sub(r"\D", "", each)[-8:] or each: each for each in numbers if each}.values())
 
     @property
+    def is_partner(self) -> bool:
+        """Called out from a commune that does not show its names: the list has only their team and its town hall."""
+        return self.user_id is not None and self.contact_id is None and bool(self.function)
+
+    @property
+    def shown_phone(self) -> str:
+        return self.service_phone if self.is_partner else self.phone
+
+    @property
     def has_responded(self) -> bool:
         return bool(self.answer or self.reached_at)
 

@@ -95,7 +95,7 @@ def propose_change(
     With `accept`, an editor applies it at once, unless it collides with a change made since `revision`: it then waits.
     """
     section.contribution = record.lock(section.contribution)
-    if not rules.can_see(section, user):
+    if not section.is_public:
         rules.check_staff(section.plan, user)
     is_moderated = section.is_public and source.is_public and not rules.can_write(section, user)
     fields = {"proposed": core_text.clean(proposed), "speaker": Speaker.OTHER}

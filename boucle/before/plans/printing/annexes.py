@@ -34,7 +34,8 @@ def list_chart_parts(whole_plan: PlanContent) -> Iterator[Part]:
         first, *others = map(_build_box, chain[:MAX_CHARTED])
         others += [("…", _("Others: see the directory"))] * (len(chain) > MAX_CHARTED)
         source = (_("An alert comes in"), _("Authorities, emergency services or a witness"))
-        rows = [[source], [first], others, [(_("Residents and sensitive sites"), _("Alerted by the crisis team"))]]
+        last = _("The mayors") if whole_plan.is_pics else _("Residents and sensitive sites")
+        rows = [[source], [first], others, [(last, _("Alerted by the crisis team"))]]
         yield Part(_("Alert chart"), blocks=[Boxes([row for row in rows if row])])
     if len(whole_plan.roles) > 1:
         yield Part(_("Organisation chart"), blocks=[_build_organisation(whole_plan)])

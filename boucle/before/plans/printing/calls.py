@@ -34,6 +34,8 @@ def list_calls(whole_plan: PlanContent, role: str, disciplines: Collection[str])
 
 
 def load_model(whole_plan: PlanContent) -> dict[str, Any]:
+    if whole_plan.is_pics:
+        return model_text.load_model(whole_plan.plan.territory)
     country = whole_plan.plan.territory.country
     return model_text.load(country if country in model_text.COUNTRIES else model_text.COUNTRIES[0])
 

@@ -6,16 +6,16 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, time
 from functools import cached_property
-from typing import Any
 
-from django.db.models import F, Q, QuerySet
+from django.db.models import Q
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.copying.engine import CONTACT
+from boucle.before.plans.entries import pooled, types
 from boucle.before.plans.entries import queries as entries_queries
-from boucle.before.plans.entries import types
 from boucle.before.plans.entries.queries import EntryList
+from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Card, Measure, Plan, Section, StaffText
 from boucle.before.plans.queries import REMOVED_STATES
 from boucle.before.plans.sections import engine as sections_engine
@@ -23,9 +23,9 @@ from boucle.before.plans.sections.command_posts import CommandPost, find_command
 from boucle.before.town.enums import StakeType
 from boucle.before.town.models import Entry, Person, Stake
 from boucle.before.town.records.queries import find_town_hall
-from boucle.before.town.records.types import EntryType
 from boucle.foundation.core import phones
 from boucle.foundation.core.text import fold
+from boucle.foundation.documents.blocks import Table
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contact
 
@@ -40,6 +40,7 @@ class NumberedSection:
     entry_list: EntryList | None
     measures: Sequence[Measure]
     staff_text: str
+    pooled: Table | None = None  # in a PICS, the communes' records
 
     @property
     def is_draft(self) -> bool:
@@ -55,6 +56,11 @@ class PlanContent:
     plan: Plan
     is_staff: bool
     sections: Sequence[NumberedSection]
+    is_partner: bool = False
+
+    @property
+    def is_private(self) -> bool:
+        return self.is_staff or self.is_partner
 
     @property
     def revised_at(self) -> datetime | None:
@@ -66,6 +72,11 @@ class PlanContent:
     @property
     def contacts(self) -> list[Contact]:
         return [contact for numbered in self.sections for contact in numbered.contacts]
+
+    @cached_property
+    def is_pics(self) -> bool:
+        """A group may also hold a plan that was written as a commune's."""
+        return model_text.writes_pics(self.plan.territory) and self.plan.regimes.filter(code=pooled.REGIME).exists()
 
     @cached_property
     def roles(self) -> list[str]:
@@ -107,14 +118,17 @@ class PlanContent:
         return dict.fromkeys(row.entry for each in self.sections if each.entry_list for row in each.entry_list.rows)
 
 
-def load_plan_content(plan: Plan, *, is_staff: bool) -> PlanContent:
+def load_plan_content(plan: Plan, *, is_staff: bool, is_partner: bool = False) -> PlanContent:
     """Load the plan's sections and entries for printing. The public gets only published sections and public entries."""
     sections = _list_sections(plan)
-    visible = [section for section in sections if is_staff or (plan.is_public and section.contribution.is_public)]
+    is_public = not (is_staff or is_partner)
+    visible = [section for section in sections if not is_public or (plan.is_public and section.contribution.is_public)]
     if not is_staff:
         for section in visible:
             section.hide_blanks()
-    lists = _load_entry_lists(plan, visible, is_staff=is_staff)
+    lists = _load_entry_lists(plan, visible, is_staff=is_staff, is_partner=is_partner)
+    pooling = pooled.map_sections(plan).items()
+    tables = {pk: pooled.build_table(plan.territory, content, is_public=is_public) for pk, content in pooling}
     measures = _group_measures_by_section(visible)
     texts = _get_latest_staff_texts(visible) if is_staff else {}
     by_id = {section.pk: section for section in visible}
@@ -129,11 +143,12 @@ def load_plan_content(plan: Plan, *, is_staff: bool) -> PlanContent:
             lists.get(place.id),
             measures[place.id],
             texts.get(place.id, ""),
+            tables.get(place.id),
         )
         for place in places
         if place.id in by_id
     ]
-    return PlanContent(plan, is_staff, numbered_sections)
+    return PlanContent(plan, is_staff, numbered_sections, is_partner)
 
 
 def _list_sections(plan: Plan) -> list[Section]:
@@ -150,14 +165,16 @@ def _format_phones(entry: Entry, country: str) -> None:
         entry.public_phone = phones.format_for_display(entry.public_phone, country)
 
 
-def _load_entry_lists(plan: Plan, sections: Sequence[Section], *, is_staff: bool) -> dict[int, EntryList]:
+def _load_entry_lists(
+    plan: Plan, sections: Sequence[Section], *, is_staff: bool, is_partner: bool
+) -> dict[int, EntryList]:
     entry_lists: dict[int, EntryList] = {}
     for type_ in types.TYPES:
         section_ids = [section.pk for section in sections if section.content == type_.content]
         if not section_ids:
             continue
         entries_by_section: defaultdict[int, list[Entry]] = defaultdict(list)
-        for entry in _get_readable_entries(type_, section_ids, is_staff=is_staff):
+        for entry in entries_queries.select_readable(type_, section_ids, is_staff=is_staff, is_partner=is_partner):
             if is_staff and type_.has_contact:
                 _format_phones(entry, plan.territory.country)
             entries_by_section[entry.listed_in].append(entry)
@@ -165,12 +182,6 @@ def _load_entry_lists(plan: Plan, sections: Sequence[Section], *, is_staff: bool
             pk: entries_queries.build_entry_list(type_, entries_by_section[pk], is_staff=is_staff) for pk in section_ids
         }
     return entry_lists
-
-
-def _get_readable_entries(type_: EntryType, section_ids: list[int], *, is_staff: bool) -> QuerySet[Any]:
-    entries = type_.objects.filter(section__in=section_ids)
-    readable = entries if is_staff else entries.filter(is_open=True)
-    return entries_queries.select_related_columns(readable, type_, is_staff=is_staff).annotate(listed_in=F("section"))
 
 
 def _group_measures_by_section(sections: Sequence[Section]) -> defaultdict[int, list[Measure]]:

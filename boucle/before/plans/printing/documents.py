@@ -67,7 +67,7 @@ def _get_metadata(plan: Plan, *, is_staff: bool, at: datetime | None, url: str =
 
 
 def _get_plan_metadata(whole_plan: PlanContent, url: str = "") -> dict[str, Any]:
-    metadata = _get_metadata(whole_plan.plan, is_staff=whole_plan.is_staff, at=whole_plan.revised_at, url=url)
+    metadata = _get_metadata(whole_plan.plan, is_staff=whole_plan.is_private, at=whole_plan.revised_at, url=url)
     if any(numbered.section.is_unreviewed_model for numbered in whole_plan.sections):
         metadata["state"] = _("Draft plan with unreviewed model text")
     elif any(numbered.section.has_blanks for numbered in whole_plan.sections):

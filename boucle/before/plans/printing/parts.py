@@ -67,6 +67,8 @@ def _list_blocks(numbered: NumberedSection) -> Iterator[Block]:
         yield blocks.Prose(Markdown(_("Based on: %(evidence)s") % {"evidence": evidence}))
     if numbered.measures:
         yield _build_measures_table(numbered.measures)
+    if numbered.pooled:
+        yield numbered.pooled
     if numbered.entry_list:
         yield from list_entry_blocks(numbered.entry_list)
     if numbered.staff_text:
@@ -165,6 +167,8 @@ def _list_message_tags(message: Message) -> Iterator[str]:
 
 def list_all_entry_blocks(sections: Iterable[NumberedSection]) -> Iterator[Block]:
     for numbered in sections:
+        if numbered.pooled:
+            yield numbered.pooled
         if numbered.entry_list:
             yield from list_entry_blocks(numbered.entry_list)
 

@@ -50,14 +50,14 @@ def list_all_documents(whole_plan: PlanContent) -> list[DocumentLink]:
 
 
 def _list_plan_documents(whole_plan: PlanContent) -> Iterator[DocumentLink]:
-    plan, is_staff = whole_plan.plan, whole_plan.is_staff
+    plan, is_staff = whole_plan.plan, whole_plan.is_private
     whole = _build_plan_link(plan, is_staff=is_staff, note=_("cover, contents, all sections, legal requirements"))
     if leaflet.is_dicrim(plan):
         leaflet_url = whole.url
     else:
-        leaflet_url = reverse("plans:leaflet_pdf", args=[plan.slug]) if is_staff else ""
+        leaflet_url = reverse("plans:leaflet_pdf", args=[plan.slug]) if is_staff and not whole_plan.is_pics else ""
         yield whole
-        if is_staff and (dicrim := leaflet.find_dicrim(plan)):
+        if whole_plan.is_staff and (dicrim := leaflet.find_dicrim(plan)):
             leaflet_url = ""
             yield DocumentLink(dicrim.name, build_plan_url(dicrim), _("the leaflet for residents, with its own text"))
     if leaflet_url:
@@ -88,7 +88,7 @@ def list_section_pdfs(whole_plan: PlanContent) -> list[DocumentLink]:
         for numbered in whole_plan.sections
     ]
     return [
-        DocumentLink(title, _get_section_pdf_url(section, is_staff=whole_plan.is_staff), "PDF")
+        DocumentLink(title, _get_section_pdf_url(section, is_staff=whole_plan.is_private), "PDF")
         for title, section in titled
     ]
 

@@ -13,8 +13,9 @@ from boucle.before.town.exposure import queries as exposure_queries
 from boucle.before.town.models import Entry, HazardZone, Means, Refuge, Stake
 from boucle.commons.maps.queries.drawing import PlanMap, draw_map
 from boucle.commons.maps.registry import Area, Place
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import match_within
+from boucle.foundation.territories.queries import match_granting
 
 
 def list_zones(plan: Plan, *, is_staff: bool) -> list[HazardZone]:
@@ -47,7 +48,9 @@ def list_layer_zones(territory: Territory, is_staff: bool) -> list[Area]:
 
 def list_layer_places(territory: Territory, is_staff: bool) -> Iterator[Place]:
     """Yield shelters and sites, but never vulnerable people's homes. The public sees what a public plan shows."""
-    shown = match_within([territory.pk], "town") & Q(is_retired=False) & (Q() if is_staff else presets.IS_PUBLIC)
+    is_public = match_granting([territory.pk], GroupAccess.FIGURES, "town") & presets.IS_PUBLIC
+    is_granted = match_granting([territory.pk], GroupAccess.NAMES, "town")
+    shown = Q(is_retired=False) & (is_public | is_granted if is_staff else is_public)
     for refuge in Refuge.objects.filter(shown).distinct():
         if refuge.lat is not None and refuge.lon is not None:
             yield refuge.name, _("Planned shelter"), (refuge.lat, refuge.lon)

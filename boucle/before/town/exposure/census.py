@@ -13,7 +13,9 @@ from boucle.before.town.enums import StakeType
 from boucle.before.town.models import HazardZone, Refuge, Stake
 from boucle.foundation.core import formatting
 from boucle.foundation.territories.addresses import coverage, geocoder
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import select_granting_ids
 
 
 class Census:
@@ -25,13 +27,14 @@ class Census:
 
     @cached_property
     def places(self) -> list[Stake | Refuge]:
-        inside = {"town__outward__outside": self.territory, "is_retired": False}
+        inside = {"town__in": select_granting_ids([self.territory.pk], GroupAccess.NAMES), "is_retired": False}
         return [*Stake.objects.filter(**inside).exclude(variety=StakeType.VULNERABLE), *Refuge.objects.filter(**inside)]
 
     @cached_property
     def residents(self) -> dict[int, coverage.Position | None]:
         """Locate each registered person, by id."""
-        rows = [row for find in registry.RESIDENT_FINDERS for row in find(self.territory)]
+        counted = set(select_granting_ids([self.territory.pk], GroupAccess.FIGURES))
+        rows = [row for find in registry.RESIDENT_FINDERS for row in find(self.territory) if row[2] in counted]
         return {pk: self.gazetteer.locate(address, commune_id) for pk, address, commune_id in rows}
 
 

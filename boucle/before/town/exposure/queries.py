@@ -8,7 +8,9 @@ from django.utils.translation import gettext as _
 from boucle.before.town.models import Disaster, HazardZone, Risk
 from boucle.before.town.records.queries import select_records
 from boucle.foundation.situations.enums import Hazard
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import KnownRisk, Territory, Within
+from boucle.foundation.territories.queries import select_granting_ids
 
 # The others strike a whole commune alike.
 LOCAL_HAZARDS = (
@@ -25,7 +27,7 @@ LOCAL_HAZARDS = (
 
 def select_zones(territory: Territory, *, is_staff: bool) -> QuerySet[HazardZone]:
     """Staff see the zones of their territory and of those inside it. Of a wider one, only its public zones show."""
-    is_own = Q(town__in=Within.objects.filter(outside=territory).values("inside"))
+    is_own = Q(town__in=select_granting_ids([territory.pk], GroupAccess.FIGURES))
     is_wider = Q(town__in=Within.objects.filter(inside=territory).values("outside"))
     is_public = Q(is_public=True) & (is_own | is_wider)
     return HazardZone.objects.filter(is_own | is_public if is_staff else is_public)

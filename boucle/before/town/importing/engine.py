@@ -99,6 +99,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "hours_without_power": "autonomie|heures|autonomie en heures|hours|autonomie du groupe"
         "|autonomie du groupe electrogene|autonomie electrique",
         "access": "acces|accessibilite|access|acces pmr|accessibilite pmr|accessible pmr|pmr",
+        "is_offered": "propose aux autres communes|offered to the other communes|mutualise|mutualisable|is_offered",
         **CONTACT_HEADERS,
     },
 }

@@ -194,6 +194,9 @@ class RowParser:
             if name == "quantity" and parsed.value == 0:  # a stored quantity is at least 1, so this goes in the name
                 return _("0 in stock")
             return _format_parsed_number(cell, parsed, notes, lambda value: f"{value:.0f}")
+        if name == "is_offered" and scalars.parse_boolean(cell) is None:
+            notes.append(_("“%(cell)s” is neither yes nor no: it is left out.") % {"cell": cell[:60]})
+            return ""
         if name == "access":
             return _format_access(column, cell)
         if name in engine.DEPUTY_FIELDS.values() and not phones.is_acceptable(cell):

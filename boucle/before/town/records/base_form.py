@@ -207,7 +207,7 @@ def build_entry_form(entry_set: EntrySet, *args: Any, **options: Any) -> EntryFo
     form.asks_address = form.is_typed = True
     if entry_set.type.content == Content.DIRECTORY and not options.get("instance"):
         form.fields["member"] = forms.ModelChoiceField(
-            User.objects.filter(is_active=True, scopes__territory__in=entry_set.place_ids).distinct().order_by("name"),
+            User.objects.filter(is_active=True, scopes__territory=entry_set.town).distinct().order_by("name"),
             label=_("Member of this site"),
             help_text=_("Their name, email address and phone number fill the fields that you leave empty."),
             required=False,

@@ -12,6 +12,7 @@ from boucle.before.town.models import Means, Person, Refuge, Reserve, Risk, Stak
 from boucle.before.town.records import on_call, types
 from boucle.before.town.records.base_form import EntryForm
 from boucle.foundation.core.fields import PhoneField
+from boucle.foundation.files.cells import scalars
 from boucle.foundation.territories.models import Territory
 
 
@@ -134,7 +135,7 @@ class MeansForm(EntryForm):
     }
     help_texts = {
         "quantity": gettext_lazy("Empty: not known."),
-        "ownership": gettext_lazy("Shared items are also visible to the crisis teams of neighbouring plans."),
+        "ownership": gettext_lazy("Your group of communes sees what is pooled, without its contact."),
     }
 
     class Meta:
@@ -159,17 +160,28 @@ class MeansForm(EntryForm):
         return data
 
 
+class WrittenCheckbox(forms.CheckboxInput):
+    """Also takes the “yes” or “no” of an imported cell."""
+
+    def value_from_datadict(self, data: Any, files: Any, name: str) -> bool:
+        return (
+            bool(super().value_from_datadict(data, files, name)) and scalars.parse_boolean(str(data[name])) is not False
+        )
+
+
 class RefugeForm(EntryForm):
     required_errors = {"name": gettext_lazy("Enter the name of the place.")}
     help_texts = {
         "hours_without_power": gettext_lazy("With its own generator or stove; 0 if it depends on the grid."),
         "access": gettext_lazy("Residents may read this: give no door code."),
+        "is_offered": gettext_lazy("Your group of communes sees its name, address and capacity, never its keyholder."),
     }
     rows = {"access": 2}
 
     class Meta:
         model = Refuge
         fields = types.BY_CONTENT[Content.REFUGES].form_fields
+        widgets = {"is_offered": WrittenCheckbox}
 
     def clean_hours_without_power(self) -> float | None:
         hours: float | None = self.cleaned_data["hours_without_power"]

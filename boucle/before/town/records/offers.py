@@ -3,9 +3,9 @@
 from django.db.models import Q, QuerySet
 
 from boucle.before.town.enums import Ownership
-from boucle.before.town.models import Means, Refuge
+from boucle.before.town.models import Entry, Means, Refuge
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
 
 
@@ -19,6 +19,14 @@ def select_offered_means(group: Territory) -> QuerySet[Means]:
 def select_offered_refuges(group: Territory) -> QuerySet[Refuge]:
     offered = Refuge.objects.filter(_match_members(group), Q(is_offered=True) | Q(town=group))
     return offered.select_related("town").order_by("town__name", "name", "pk")
+
+
+def match_offered(model: type[Entry]) -> Q:
+    """Match the records that their owner offers, whichever group it is in."""
+    is_of_group = ~Q(town__level=Level.COMMUNE)
+    if model is Means:
+        return Q(ownership=Ownership.POOLED) | (Q(ownership=Ownership.OWN) & is_of_group)
+    return Q(is_offered=True) | is_of_group if model is Refuge else Q(pk__in=[])
 
 
 def _match_members(group: Territory) -> Q:

@@ -6,6 +6,7 @@ from typing import Any, TypeVar
 
 from django.db.models import Model, QuerySet
 from django.utils import formats
+from django.utils.translation import gettext as _
 
 from boucle.before.town.enums import FindingKind
 from boucle.before.town.findings.engine import find_service
@@ -66,6 +67,8 @@ def format_value(entry: Entry, name: str) -> str:
     value = display() if display else getattr(entry, name)
     if value is None:
         return ""
+    if name == "is_offered":
+        return _("yes") if value else ""
     if isinstance(value, list):
         return "\n".join(map(str, value))
     return str(formats.localize(value)) if isinstance(value, int | float) else str(value)

@@ -16,13 +16,17 @@ from boucle.before.plans.activation.recipients import (
     list_crisis_staff,
     list_people,
     list_town_people,
+    map_partners,
     match_accounts,
 )
 from boucle.before.plans.models import Activation, Measure, Plan, Recipient
+from boucle.before.town.records.queries import find_town_hall
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.identity import MAILBOX_ONLY, score_match
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.actions.notifier import list_mobiles
 from boucle.foundation.messages.enums import ErrorType, Template
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.server.queries import mail_server
@@ -30,6 +34,9 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import select_granting_ids
 
 MAX_TASKS_PER_EMAIL = 30
 MeasureTasks = Sequence[tuple[Measure, Task]]
@@ -98,7 +105,29 @@ def _create_recipients(
             elif (roles or person.is_on_call_list) and recipient.user != by:
                 recipient.call_at = call_at
             listed.append((person, recipient))
-    return Recipient.objects.bulk_create([*(each for _person, each in listed), *members.values()]), listed
+    others = _label_partners(activation, plan, members) if plan else members.values()
+    return Recipient.objects.bulk_create([*(each for _person, each in listed), *others]), listed
+
+
+def _label_partners(activation: Activation, plan: Plan, members: dict[User, Recipient]) -> list[Recipient]:
+    """Leave out the communes that the crisis does not concern, and name by their team those that hide their names."""
+    partners = map_partners(plan, [user for user in members if user != activation.started_by])
+    if not partners:
+        return list(members.values())
+    concerned = set(activation.situation.communes.all()) or set(partners.values())
+    naming = set(select_granting_ids([plan.territory_id], GroupAccess.NAMES))
+    phones = {town: _find_landline(town) for town in concerned if town.pk not in naming}
+    for user, town in partners.items():
+        if town in phones:
+            members[user].function = site_gettext("Crisis team, %(town)s") % {"town": town.name}
+            members[user].service_phone = phones[town]
+    return [each for user, each in members.items() if user not in partners or partners[user] in concerned]
+
+
+def _find_landline(town: Territory) -> str:
+    """A mobile would get each member's call-out, and its reply would answer for them all."""
+    hall = find_town_hall(town)
+    return hall.public_phone if hall and not list_mobiles(hall.public_phone, town) else ""
 
 
 def _assign_and_alert(

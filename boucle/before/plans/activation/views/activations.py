@@ -69,7 +69,8 @@ def _build_live_board_context(
     request: HttpRequest, situation: Situation, activation: Activation | None, is_staff: bool
 ) -> dict[str, Any]:
     user, role = current_user.get_member(request), request.GET.get("role", "").strip()
-    shown = board.build_board(situation, user, is_staff=is_staff, role=role)
+    is_partner = not is_staff and activation is not None and activation_rules.is_partner(activation, user)
+    shown = board.build_board(situation, user, is_staff=is_staff, is_partner=is_partner, role=role)
     shows_calls = is_staff and activation is not None and activation.ended_at is None
     people = (
         activations.read_recipients_and_log_access(activation=activation, reader=user)

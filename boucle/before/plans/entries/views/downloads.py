@@ -15,6 +15,7 @@ from boucle.before.plans.entries import access, queries
 from boucle.before.plans.entries.views import detail
 from boucle.before.plans.models import Plan, Section
 from boucle.before.town.models import Entry, Means, Person, Stake
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
@@ -87,18 +88,26 @@ def _as_attachment(response: HttpResponse, plan: Plan, name: str, suffix: str) -
 
 @require_safe
 def neighbour_list(request: HttpRequest, slug: str) -> HttpResponse:
-    """List the resources pooled by neighbouring plans. Crisis staff also see those that are not public."""
+    """List the resources pooled in the town's groups. Crisis staff also see those that are not public."""
     plan = detail.get_readable_plan(request, slug)
     is_staff = rules.is_staff(plan, request.user)
     context = {
         "plan": plan,
         "plan_url": reverse("plans:plan", args=[plan.slug]),
-        "lenders": queries.list_lenders(plan, is_staff=is_staff),
+        "lenders": queries.list_lenders(plan.territory, is_staff=is_staff or _is_group_member(request, plan)),
         "is_staff": is_staff,
         "base_template": "site/work.html" if is_staff else "site/base.html",
     }
     response = render(request, "plans/entries/neighbours.html", context)
     return page_cache.mark_public_if_anonymous(request, response, plan.territory)
+
+
+def _is_group_member(request: HttpRequest, plan: Plan) -> bool:
+    return (
+        accounts_queries.list_scopes(request.user)
+        .filter(territory__outward__outside=plan.territory, can_see=True)
+        .exists()
+    )
 
 
 def _serialize_geojson(entries: Iterable[tuple[Section, Entry]]) -> bytes:

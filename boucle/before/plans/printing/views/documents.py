@@ -34,8 +34,10 @@ def document_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """List a plan's printable documents, including the staff versions for crisis staff."""
     plan = detail.get_readable_plan(request, slug)
     is_staff = request.user.is_authenticated and rules.is_staff(plan, request.user)
+    is_partner = not is_staff and rules.is_partner(plan, request.user)
     context = {
         "plan": plan,
+        "partner_version": content.load_plan_content(plan, is_staff=False, is_partner=True) if is_partner else None,
         "plan_url": queries.build_plan_url(plan),
         "is_staff": is_staff,
         "is_origin_local": urlsplit(settings.ORIGIN).hostname in LOOPBACK_HOSTS,
@@ -53,7 +55,7 @@ def download_plan(request: HttpRequest, slug: str, is_staff: bool = False, exten
     build = leaflet.build_document if leaflet.is_dicrim(whole_plan.plan) else documents.build_plan_document
     document = build(whole_plan)
     response = _send_document(request, whole_plan, document, "plan", whole_plan.contacts, extension)
-    if is_staff:
+    if whole_plan.is_staff:
         actions.record_printing(whole_plan.plan)
     return response
 
@@ -137,8 +139,11 @@ def _build_response(document: Document, plan: Plan, name: str, extension: str = 
 def load_readable_plan(request: HttpRequest, plan: Plan, *, is_staff: bool) -> PlanContent:
     """Load the plan's staff or public version for printing.
 
-    Raises if a non-staff user asks for the staff version, and Http404 for the public version of an unpublished plan.
+    A partner who asks for the staff version gets theirs. Raises for anybody else, and Http404 for the public version of
+    an unpublished plan.
     """
+    if is_staff and not rules.is_staff(plan, request.user) and rules.is_partner(plan, request.user):
+        return content.load_plan_content(plan, is_staff=False, is_partner=True)
     if is_staff:
         rules.check_download(plan, request.user)
     elif not plan.is_public:
@@ -167,6 +172,8 @@ def _send_document(
     A public document is cached. A staff document is not, and access to the contacts in it is logged.
     """
     plan = whole_plan.plan
+    if whole_plan.is_partner:
+        return page_cache.mark_private(_build_response(document, plan, name, extension))
     if not whole_plan.is_staff:
         return page_cache.mark_public(_build_response(document, plan, name, extension), plan.territory)
     response = _build_response(document, plan, f"equipe-{name}", extension)

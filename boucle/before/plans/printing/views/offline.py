@@ -31,6 +31,8 @@ def offline_copy(request: MemberRequest, slug: str) -> HttpResponseBase:
     plan = detail.get_plan_or_404(slug)
     reader = request.user
     whole_plan = printing_documents.load_readable_plan(request, plan, is_staff=True)
+    if whole_plan.is_partner:
+        return _render_offline_copy(request, whole_plan, has_people=False)
     printing_documents.log_exported_contacts(plan=plan, contacts=whole_plan.contacts, reader=reader)
     response = _render_offline_copy(request, whole_plan, has_people=True)
     response["X-Contacts-Until"] = (clock.now() + CONTACTS_TTL).isoformat()

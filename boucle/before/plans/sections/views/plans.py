@@ -8,7 +8,7 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.before.plans import actions, queries, views
+from boucle.before.plans import actions, queries, rules, views
 from boucle.before.plans.forms import PlanForm
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.interview import queries as interview_queries
@@ -31,9 +31,14 @@ def managed_plan_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's plans with their pending work."""
     place = views.get_coordinated_territory(request, slug)
     pending = [summary.get_pending_work(plan) for plan in queries.list_territory_plans(place).filter(territory=place)]
-    shared = queries.list_territory_plans(place).exclude(territory=place).filter(opened_at__isnull=False)
+    shared = queries.list_territory_plans(place).exclude(territory=place)
     is_started = bool(interview_queries.get_answers(place))
-    context = {"place": place, "rows": pending, "shared": list(shared), "is_started": is_started}
+    context = {
+        "place": place,
+        "rows": pending,
+        "shared": [each for each in shared if rules.can_read(each, request.user)],
+        "is_started": is_started,
+    }
     context["inner_plans"] = queries.list_inner_public_plans(place)
     return views.render_plan_page(request, "plans/work/managed_plans.html", context)
 

@@ -8,7 +8,7 @@ from django.urls import reverse
 from django.views.decorators.http import require_safe
 
 from boucle.before.plans import queries, registry, rules, views
-from boucle.before.plans.entries import access
+from boucle.before.plans.entries import access, pooled
 from boucle.before.plans.enums import Mark
 from boucle.before.plans.interview import imported
 from boucle.before.plans.models import Plan, Section
@@ -43,7 +43,9 @@ def plan_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
     plan = views.get_readable_plan(request, slug)
     context = _build_plan_context(request, plan)
     if not context["is_staff"] and leaflet.is_dicrim(plan):
-        context["leaflet"] = leaflet.build_leaflet(load_plan_content(plan, is_staff=False))
+        context["leaflet"] = leaflet.build_leaflet(
+            load_plan_content(plan, is_staff=False, is_partner=context["is_partner"])
+        )
         response = views.render_plan_page(request, "plans/leaflet.html", context)
         return page_cache.mark_public_if_anonymous(request, response, plan.territory)
     changed = summary.list_recently_changed_sections(plan, context["tree"])
@@ -98,9 +100,10 @@ def change_list(request: MemberRequest, slug: str) -> HttpResponseBase:
 
 def _build_plan_context(request: HttpRequest, plan: Plan) -> dict[str, Any]:
     is_staff = request.user.is_authenticated and rules.is_staff(plan, request.user)
-    plan_tree = tree.build_tree(plan, is_staff=is_staff)
+    is_partner = not is_staff and rules.is_partner(plan, request.user)
+    plan_tree = tree.build_tree(plan, is_staff=is_staff or is_partner)
     can_manage = request.user.is_authenticated and rules.can_manage(plan, request.user)
-    return {"plan": plan, "tree": plan_tree, "is_staff": is_staff, "can_manage": can_manage}
+    return {"plan": plan, "tree": plan_tree, "is_staff": is_staff, "is_partner": is_partner, "can_manage": can_manage}
 
 
 @require_safe
@@ -117,6 +120,7 @@ def section_detail(request: HttpRequest, reference: str) -> HttpResponseBase:
     context |= {"section": section, "node": node, "previous": previous, "following": following}
     context["subsections"] = [each for each in context["tree"].nodes if each.section.parent_id == section.pk]
     context |= _build_section_context(request, section, is_staff=context["is_staff"])
+    context["pooled"] = pooled.find_table(section, is_public=not (context["is_staff"] or context["is_partner"]))
     response = views.render_plan_page(request, "plans/section.html", context)
     return page_cache.mark_public_if_anonymous(request, response, section.plan.territory)
 
