@@ -33,7 +33,7 @@ from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.before.plans.test_entries_reimport import run_import
+from tests.before.plans.test_entries_import import run_import
 from tests.before.plans.test_interview import answer, get_verdicts
 from tests.factories import accounts, groups, plan_active, plan_entries, plan_law, plans
 from tests.factories.groups import Hosting, Town
@@ -110,7 +110,8 @@ def test_a_groups_questionnaire_makes_a_pics_and_copies_nothing(site: Hosting, p
     assert "Président" in whole.roles and "Maire" not in whole.roles
     assert [each.service for each in pics.sections.get(content="return").returns.all()] == ["Eau potable", "Déchets"]
     assert [each.name for each in pics.scenarios.order_by("pk")] == ["Inondation", "Autre événement"]
-    assert "Motopompe" in repr(documents.build_pack_document(whole, packs.build_pack(whole, "Moyens mutualisés")))
+    pack = repr(documents.build_pack_document(whole, packs.build_pack(whole, "Moyens mutualisés")))
+    assert "Motopompe" in pack and "Gymnase offert" in pack
 
 
 def test_an_english_site_gets_english_model_text(site: Hosting, settings: Any) -> None:
@@ -119,7 +120,8 @@ def test_an_english_site_gets_english_model_text(site: Hosting, settings: Any) -
     other.inward.create(inside=other, distance=0)
     plan = draft_pics(Town(other, accounts.coordinator(other)))
     assert plan.name == "Intermunicipal safeguard plan, Vale"
-    assert plan.sections.get(content="cards").measures.filter(role="President", is_standing=True).count() == 1
+    steps = plan.sections.get(content="cards").measures.filter(role="President")
+    assert [each.is_standing for each in steps] == [False, False, False, True]
 
 
 def test_the_model_tags_only_points_of_the_checklist(site: Hosting, pics: Plan) -> None:

@@ -184,7 +184,7 @@ def _list_resource_sections(
         numbered
         for numbered in whole_plan.sections
         if numbered.entry_list
-        and numbered.entry_list.rows
+        and (numbered.entry_list.rows or numbered.pooled)
         and numbered.section.content not in STANDALONE_CONTENTS
         and (
             numbered.section.pk in section_ids
