@@ -120,6 +120,7 @@ def select_readable(type_: EntryType, section_ids: list[int], *, is_staff: bool,
     """Select the entries that a reader may see, with the joins that display them. Only crisis staff get contacts."""
     entries = type_.objects.filter(section__in=section_ids).annotate(listed_in=F("section"))
     related = [name for name in ("territory", "stands_in_for") if name in type_.labels]
+    related += ["town"] if type_.model is Means else []
     if is_staff:
         return entries.select_related(*related, *(["contact"] if type_.has_contact else []))
     return entries.filter(match_shared(type_.model) if is_partner else Q(is_open=True)).select_related(*related)
@@ -154,7 +155,14 @@ def _group_rows(rows: Sequence[EntryRow], type_: EntryType) -> Iterator[EntryGro
     for value, label in type_.model._meta.get_field(type_.groups).flatchoices:  # type: ignore[union-attr]  # a plain field
         members = [row for row in rows if getattr(row.entry, type_.groups) == value]
         if members:
-            yield EntryGroup(label, members, _sum_by_type(members))
+            yield EntryGroup(
+                _("own resources") if _is_groups_own(members[0].entry) else label, members, _sum_by_type(members)
+            )
+
+
+def _is_groups_own(entry: Entry) -> bool:
+    """A group's own resources are not "municipal"."""
+    return isinstance(entry, Means) and entry.ownership == Ownership.OWN and entry.town.level != Level.COMMUNE
 
 
 def _sum_by_type(rows: Iterable[EntryRow]) -> list[tuple[Any, str]]:
