@@ -29,6 +29,7 @@ def commune_list(request: MemberRequest, slug: str) -> HttpResponseBase:
         "place": group,
         "rows": [(row, _build_commune_url(row, can_coordinate=can_coordinate, can_see=can_see)) for row in rows],
         "can_coordinate": can_coordinate,
+        "can_see": can_see,
         "ready_count": sum(row.is_up_to_date for row in rows),
         "commune_count": sum(not row.has_left for row in rows),
     }
