@@ -2,6 +2,7 @@
 
 import io
 import zipfile
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -12,8 +13,8 @@ from django.urls import reverse
 from boucle.before.plans import actions
 from boucle.before.plans.activation.actions import activations
 from boucle.before.plans.activation.open_items import list_item_sources
+from boucle.before.plans.entries import presets, types
 from boucle.before.plans.entries import queries as entries_queries
-from boucle.before.plans.entries import types
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.law import coverage
 from boucle.before.plans.models import Message, Plan, Section
@@ -22,9 +23,10 @@ from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.zones import drawing
 from boucle.before.town.enums import Content
 from boucle.before.town.exposure.census import Census
-from boucle.before.town.models import Entry, Refuge, Risk
+from boucle.before.town.models import Entry, Means, Refuge, Risk
 from boucle.before.town.records.actions import editing
 from boucle.before.town.records.sets import TownEntries
+from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -225,6 +227,16 @@ def test_the_groups_maps_name_a_communes_sites_only_if_it_allows(site: Hosting, 
     set_access(site.bron, access)
     assert [str(each) for each in Census(site.group.place).places].count("École secrète") == count
     assert len(list(drawing.list_layer_places(site.group.place, True))) == count
+
+
+def test_sharing_a_plan_gives_a_neighbours_crisis_room_no_private_row(site: Hosting) -> None:
+    plan = plans.plan(site.bron.place, user=site.bron.lead, shared_with=[site.limonest.place])
+    plan_entries.section(Content.MEANS, plan)
+    plan_entries.entry(plan_entries.section(Content.STAKES, plan), KEYHOLDER, name="Stade", is_open=True)
+    assert plan.sections.filter(means__name="Tracteur privé", stakes=None).exists()
+    assert not presets.select_usable_entries(Means, site.limonest.place).filter(name="Tracteur privé").exists()
+    room = SimpleNamespace(_granting=[site.limonest.place.pk])
+    assert [(each.name, each.contact) for each in Impact.list_sites(room)] == [("Stade", None)]
 
 
 def test_a_groups_plan_that_was_written_as_a_pcs_still_prints(site: Hosting) -> None:

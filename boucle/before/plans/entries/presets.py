@@ -8,6 +8,7 @@ from django.db.models import Case, Q, QuerySet, When
 
 from boucle.before.plans.models import Message, Section
 from boucle.before.town.models import Means, Refuge, Reserve
+from boucle.before.town.records.offers import match_offered
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.models import Territory, Within
 
@@ -61,7 +62,8 @@ def select_usable_entries(model: type[E], territory: Territory) -> QuerySet[E]:
     shared = Section.objects.filter(plan__shared_with=territory, contribution__state__in=ACTIVE_STATES)
     is_lent = Q(pk__in=model.objects.filter(section__in=shared).values("pk"))
     is_usable = Q(town__in=inside) | is_lent | (Q(town__in=ancestors) & match_public(model))
-    return model.objects.filter(is_usable, is_retired=False).order_by("town", "position", "id")
+    is_disclosed = Q(town__in=inside) | Q(is_open=True) | match_offered(model)  # sharing a plan shows no private row
+    return model.objects.filter(is_usable, is_disclosed, is_retired=False).order_by("town", "position", "id")
 
 
 def match_public(model: type[E]) -> Q:

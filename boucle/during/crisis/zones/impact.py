@@ -102,15 +102,21 @@ class Impact:
 
     @cached_property
     def sites(self) -> Group[Stake]:
-        return _group_by_verdict((each, self.judge_site(each)) for each in self.select_sites())
+        return _group_by_verdict((each, self.judge_site(each)) for each in self.list_sites())
 
-    def select_sites(self) -> QuerySet[Stake]:
+    def list_sites(self) -> list[Stake]:
+        """A plan that is shared adds its sites that may be public, without their contact."""
         places = self._granting
         shared = Stake.objects.filter(
-            section__plan__shared_with__in=places, section__contribution__state__in=ACTIVE_STATES
+            is_open=True, section__plan__shared_with__in=places, section__contribution__state__in=ACTIVE_STATES
         )
         stakes = Stake.objects.filter(Q(town__in=places) | Q(pk__in=shared.values("pk")), is_retired=False)
-        return stakes.select_related("town", "contact").order_by("name", "pk")
+        sites = list(
+            stakes.annotate(is_own=Q(town__in=places)).select_related("town", "contact").order_by("name", "pk")
+        )
+        for site in (each for each in sites if not each.is_own):
+            site.contact = None
+        return list(sites)
 
     @cached_property
     def subscribers(self) -> Group[str]:

@@ -46,7 +46,7 @@ def order_confinement(*, zone: Zone) -> None:
     """Ask for news of the vulnerable people and the sites that must stay in. No team is sent out to their doors."""
     impact, now = Impact(zone), clock.now()
     found = [
-        *residents.iter_sites(impact, impact.select_sites()),
+        *residents.iter_sites(impact, impact.list_sites()),
         *residents.iter_people(impact, impact.select_people()),
     ]
     drafts = [draft for draft, _cannot_leave in found]
@@ -160,7 +160,7 @@ def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
 
 def _build_named_cases(room: Room, impact: Impact) -> list[residents.Found]:
     return [
-        *residents.iter_sites(impact, impact.select_sites()),
+        *residents.iter_sites(impact, impact.list_sites()),
         *((_build_shelter(room, shelter), True) for shelter in list_shelters(impact)),
         *residents.iter_people(impact, impact.select_people()),
         *residents.iter_subscribers(impact, impact.select_subscribers()),
