@@ -15,6 +15,7 @@ from boucle.before.town.models import Means
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories import actions as territories_actions
+from boucle.foundation.territories.models import Within
 from tests import scenes
 from tests.factories import accounts, contributions, plan_entries, plans
 
@@ -133,6 +134,7 @@ def test_plans_of_one_basin_are_neighbours_and_others_are_not(plan: Plan) -> Non
     oullins = territories_actions.open_territory(territory=contributions.commune("Oullins"))
     beside = plans.plan(oullins)
     lend(beside, "Citerne", is_open=True)
+    Within.objects.filter(inside=oullins, distance__gt=0).delete()  # it is in another group
     assert lent(plan, is_staff=True) == []
     territories_actions.save_basin(name="Bassin inventé", communes=[plan.territory, oullins])
     assert lent(plan, is_staff=False) == [("Oullins", ["Citerne"])]
