@@ -118,7 +118,7 @@ def build_entry_list(type_: EntryType, entries: Iterable[Entry], *, is_staff: bo
 
 def select_readable(type_: EntryType, section_ids: list[int], *, is_staff: bool, is_partner: bool) -> QuerySet[Any]:
     """Select the entries that a reader may see, with the joins that display them. Only crisis staff get contacts."""
-    entries = type_.objects.filter(section__in=section_ids).annotate(listed_in=F("section"))
+    entries: QuerySet[Any] = type_.objects.filter(section__in=section_ids).annotate(listed_in=F("section"))
     related = [name for name in ("territory", "stands_in_for") if name in type_.labels]
     related += ["town"] if type_.model is Means else []
     if is_staff:

@@ -31,7 +31,8 @@ def load_model(territory: Territory) -> dict[str, Any]:
 
 @lru_cache
 def _load_pics(language: str) -> dict[str, Any]:
-    country, own = load("fr"), _localize(load("pics"), language)
+    country = load("fr")
+    own: dict[str, Any] = _localize(load("pics"), language)
     inherited = {key: country[key] for key in ("numbers", "service_patterns")}
     return inherited | own | {"terms": country["terms"] | own["terms"]}
 
