@@ -169,9 +169,11 @@ def _connect_stays() -> None:
     from boucle.during.crisis import events
     from boucle.during.crisis.models import Room
     from boucle.during.crisis.people.actions import stays
-    from boucle.during.crisis.shelters.actions import identity
+    from boucle.during.crisis.shelters.actions import identity, opening
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
 
+    events.places_lent.connect(opening.open_lent_places)
+    events.places_returned.connect(opening.close_lent_places)
     events.case_picked.connect(identity.apply_pick)
     cases_events.linking.connect(identity.merge_stays)
     cases_events.separated.connect(identity.restore_stays)

@@ -69,7 +69,7 @@ declare(
     _build_archive("Check", "note", "signal__room"),
     _build_archive("Signal", "title place outcome", "room", Hold(lambda: erasure.match_emergency("pk"))),
     _build_archive("SituationReport", "sentences figures override_reason"),
-    _build_archive("RequestStep", "note", "request__room"),
+    Table("watch.RequestStep", "", "note", "request__territory", "request__room__situation"),
     _build_archive("Commitment", "place"),
     _build_archive("Resource", "name"),
     Table("watch.Shelter", text="phone access", territory=ROOM),

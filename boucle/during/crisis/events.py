@@ -13,6 +13,8 @@ messages_erased = Signal()  # case_ids: the rows that they referred to
 others_concerned = Signal()  # item, place: it may be for any room in the place or, without one, on the site
 denial_reopened = Signal()  # reopened: the signal that must be checked again
 
+places_lent = Signal()  # request: the borrower's row; quantity, user. Its receiver sets `request.shelter`
+places_returned = Signal()  # shelter, user
 shelter_placed = Signal()  # shelter, user: it has opened or moved
 shelter_changed = Signal()  # shelter
 shelter_closed = Signal()  # shelter, user

@@ -9,6 +9,7 @@ from boucle.foundation.core import fast_select
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
 
 MAX_ROOMS = 100
@@ -39,6 +40,16 @@ def list_seats(room: Room) -> list[Seat]:
 def is_exercise(room: Room) -> bool:
     """Return whether the room belongs to an exercise or a test rather than a real crisis."""
     return room.situation.nature not in PUBLIC_NATURES
+
+
+def find_lending_group(territory: Territory) -> Territory | None:
+    """Return the group within which a territory borrows and lends: itself, or the nearest open one around it."""
+    if territory.level != Level.COMMUNE:
+        return territory
+    if territory.group_access == GroupAccess.NONE:
+        return None
+    around = Territory.objects.open().filter(inward__inside=territory, inward__distance__gt=0)
+    return around.order_by("inward__distance", "code").first()
 
 
 def list_unmet_needs(room: Room, user: accounts_queries.AnyUser) -> list[board_queries.Shortage]:

@@ -11,6 +11,10 @@ def check_operate(room: Room, user: accounts_queries.AnyUser) -> None:
     accounts_rules.check_right(user, Right.OPERATE, territory_id=room.situation.territory_id, theme_id=None)
 
 
+def can_operate(room: Room, user: accounts_queries.AnyUser) -> bool:
+    return accounts_rules.can(user, Right.OPERATE, territory_id=room.situation.territory_id, theme_id=None)
+
+
 def can_enter(room: Room, user: accounts_queries.AnyUser) -> bool:
     return accounts_rules.can(user, Right.SEE, territory_id=room.situation.territory_id, theme_id=None)
 

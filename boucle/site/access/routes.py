@@ -125,8 +125,8 @@ DECLARED = {
         "plans": "conduct managed_plans notes removed_sections",
         "town": "list overview",
         "crisis": (
-            "choose_gauge debrief_publish neighbour_site new_neighbour_site people_accesses readers start "
-            "subscribers write_notice write_order"
+            "assign_request choose_gauge debrief_publish neighbour_site new_neighbour_site new_request people_accesses "
+            "readers start subscribers write_notice write_order"
         ),
     },
     Access.ROOM: {
@@ -139,7 +139,7 @@ DECLARED = {
             "add_party alert_calls call change_alert confirm_signal deny_signal door_streets field_staff"
             " import_entries import_messages offers party_correct party_same party_split party_team pass_on round"
             " shelter_settings team_sheet write_alert write_report"
-            " change_order end_order give_order"
+            " change_order end_order give_order hosted_shelter_offers hosted_shelter_settings"
         ),
     },
     Access.EXPORT: {

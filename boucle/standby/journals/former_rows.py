@@ -29,6 +29,7 @@ ADDED_COLUMNS: dict[str, dict[str, Any]] = {
     "watch.DoorTeam": {"merged_into_id": None},
     "watch.Household": {"case_id": None, "replaced_by_id": None},
     "watch.AlertCall": {"case_id": None, "due_since": None},
+    "watch.Shelter": {"is_lent": False},
     "watch.Signal": {"is_guessed": False},
     "watch.Message": {"case_id": None, "read_at": None},
     **{label: {"case_id": None} for label in ("exchange.Need", "exchange.Callee")},

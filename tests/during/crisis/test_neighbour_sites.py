@@ -1,10 +1,12 @@
 """Two territories of one database play two sites: their HTTP calls go through the test client."""
 
 from dataclasses import dataclass, field
+from importlib import import_module
 from urllib.parse import urlsplit
 from uuid import uuid4
 
 import pytest
+from django.apps import apps
 from django.test import Client
 
 from boucle.during.crisis import actions
@@ -109,6 +111,14 @@ def test_a_request_arrives_once_and_both_logs_record_each_step(towns, network):
             "Moyens restitués",
         ]
     assert list_open_items(kind="resource_request") == []
+
+
+def test_stored_requests_go_to_the_territory_that_follows_their_site(towns):
+    lender, room, mayor = towns
+    ask(room, mayor)
+    ResourceRequest.objects.update(territory=lender.room.situation.territory)
+    import_module("boucle.during.crisis.migrations.0052_holders_of_requests").set_holders(apps, None)
+    assert ResourceRequest.objects.get().territory == room.situation.territory
 
 
 def test_steps_that_cross_end_in_the_same_state(towns, network):

@@ -9,6 +9,7 @@ from django.db.models import Case, Q, QuerySet, When
 from boucle.before.plans.models import Message, Section
 from boucle.before.town.models import Means, Refuge, Reserve
 from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory, Within
 
 ACTIVE_STATES = (State.PROPOSED, State.RETURNED, State.PUBLISHED)
@@ -53,13 +54,15 @@ def list_preset_messages(territory: Territory) -> list[PresetMessage]:
 def select_usable_entries(model: type[E], territory: Territory) -> QuerySet[E]:
     """Select the records that a territory may use in a crisis.
 
-    These are its own, those of the territories inside it, and those that a plan shared with it lists, even in a draft.
-    Of a wider territory's records, only the public ones are selected.
+    These are its own, those of the communes that it acts for, and those that a plan shared with it lists, even in a
+    draft. Of a wider territory's records, only the public ones are selected. Its group's other communes are asked.
     """
-    inside = Within.objects.filter(outside=territory).values("inside")
+    inside = Within.objects.granting(GroupAccess.ACT).filter(outside=territory).values("inside")
     ancestors = Within.objects.filter(inside=territory, distance__gt=0).values("outside")
     shared = Section.objects.filter(plan__shared_with=territory, contribution__state__in=ACTIVE_STATES)
-    is_lent = Q(pk__in=model.objects.filter(section__in=shared).values("pk"))
+    groups = Within.objects.filter(inside=territory, outside__is_open=True).values("outside")
+    members = Within.objects.filter(outside__in=groups, inside__level=Level.COMMUNE).values("inside")
+    is_lent = Q(pk__in=model.objects.filter(section__in=shared).values("pk")) & ~Q(town__in=members)
     is_usable = Q(town__in=inside) | is_lent | (Q(town__in=ancestors) & match_public(model))
     return model.objects.filter(is_usable, is_retired=False).order_by("town", "position", "id")
 

@@ -1,12 +1,19 @@
-"""Other Boucle sites, and the resource requests exchanged with them."""
+"""Other Boucle sites, and the requests exchanged with them or between the communes of a group."""
 
 from django.db import models
 from django.db.models import Q
+from django.utils.translation import gettext_lazy as _
 
+from boucle.before.town.enums import MeansType
+from boucle.before.town.models import Means, Refuge
 from boucle.during.crisis.enums import RequestStepKind
 from boucle.during.crisis.models.room import Room
+from boucle.during.crisis.models.shelters import Shelter
 from boucle.during.crisis.models.sources import Source
 from boucle.foundation.territories.models import Territory
+
+PLACES = "places"
+REQUEST_VARIETIES = [(PLACES, _("places in a shelter")), *MeansType.choices]
 
 
 class NeighbourSite(models.Model):
@@ -34,11 +41,22 @@ class NeighbourSite(models.Model):
 
 
 class ResourceRequest(models.Model):
-    """A request for equipment or a team. The borrower and the lender each hold a row with the same `uid`."""
+    """A request for equipment, a team or places in a shelter.
+
+    The borrower and the lender each hold a row with the same `uid`, whether they are on two sites or on one.
+    """
 
     uid = models.UUIDField()
-    neighbour = models.ForeignKey(NeighbourSite, models.PROTECT, related_name="requests")
-    # None if this site has no crisis open.
+    territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")  # holds this row
+    # The other party: another site, or a territory of this one.
+    neighbour = models.ForeignKey(NeighbourSite, models.PROTECT, null=True, blank=True, related_name="requests")
+    partner = models.ForeignKey(Territory, models.PROTECT, null=True, blank=True, related_name="+")
+    # What is asked of a partner. A request to the group has only a variety, until the group chooses a record.
+    variety = models.CharField(max_length=9, choices=REQUEST_VARIETIES, blank=True, default="")
+    means = models.ForeignKey(Means, models.SET_NULL, null=True, blank=True, related_name="+")
+    refuge = models.ForeignKey(Refuge, models.SET_NULL, null=True, blank=True, related_name="+")
+    shelter = models.ForeignKey(Shelter, models.SET_NULL, null=True, blank=True, related_name="requests")
+    # None if its holder has no crisis open.
     room = models.ForeignKey(Room, models.CASCADE, null=True, blank=True, related_name="+")
     is_incoming = models.BooleanField()
     is_exercise = models.BooleanField()
@@ -49,10 +67,38 @@ class ResourceRequest(models.Model):
 
     class Meta:
         ordering = ["-id"]
-        constraints = [models.UniqueConstraint(fields=["neighbour", "uid"], name="resource_request_once")]
+        constraints = [
+            models.UniqueConstraint(fields=["neighbour", "uid"], name="resource_request_once"),
+            models.UniqueConstraint(
+                fields=["uid", "is_incoming"], condition=Q(neighbour=None), name="resource_request_once_a_side"
+            ),
+            models.CheckConstraint(
+                condition=Q(neighbour=None, partner__isnull=False) | Q(partner=None, neighbour__isnull=False),
+                name="resource_request_one_party",
+            ),
+        ]
 
     def __str__(self) -> str:
         return self.name
+
+    @property
+    def party(self) -> NeighbourSite | Territory:
+        party = self.neighbour or self.partner
+        assert party is not None
+        return party
+
+    @property
+    def record(self) -> Means | Refuge | None:
+        return self.means or self.refuge
+
+    @property
+    def is_for_places(self) -> bool:
+        return self.variety == PLACES
+
+    @property
+    def quantity(self) -> int:
+        """The units that were granted, or else asked for."""
+        return next((step.quantity for step in reversed(list(self.steps.all())) if step.quantity), 0)
 
 
 class RequestStep(models.Model):
@@ -65,7 +111,7 @@ class RequestStep(models.Model):
     kind = models.CharField(max_length=10, choices=RequestStepKind.choices)
     quantity = models.PositiveIntegerField(null=True, blank=True)
     note = models.CharField(max_length=500, blank=True)
-    is_local = models.BooleanField()  # taken on this site rather than on the neighbour's
+    is_local = models.BooleanField()  # taken by the holder of the request's row, not by the other party
     at = models.DateTimeField()
     # When to try sending again; None if acknowledged, or if the other site sent it.
     next_at = models.DateTimeField(null=True, blank=True)

@@ -14,9 +14,11 @@ class Shelter(models.Model):
     """A place that receives people. It stays open after its crisis is closed, until somebody closes it."""
 
     room = models.ForeignKey(Room, models.CASCADE, related_name="shelters")
-    # The room's territory, or a territory inside it.
+    # The room's territory, a territory inside it, or its host's if it is lent.
     territory = models.ForeignKey(Territory, models.PROTECT, related_name="+")
     refuge = models.ForeignKey(Refuge, models.SET_NULL, null=True, blank=True, related_name="+")  # its entry in a plan
+    # Places that the refuge's town lends to the room. The town runs them, and the register is of the room's people.
+    is_lent = models.BooleanField(default=False, db_default=False)
     # The shelter's public page. Null in an exercise.
     fiche = models.OneToOneField(Contribution, models.SET_NULL, null=True, blank=True, related_name="+")
     name = models.CharField(max_length=160)

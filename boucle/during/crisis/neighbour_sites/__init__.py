@@ -1,1 +1,1 @@
-"""Follow the public data of other Boucle sites, and lend resources between crisis cells."""
+"""Requests and loans between the communes of a group or between Boucle sites, and those sites' public data."""

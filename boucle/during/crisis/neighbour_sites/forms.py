@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.during.crisis.enums import RequestStepKind
 from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.models import NeighbourSite
+from boucle.during.crisis.models.neighbour_sites import REQUEST_VARIETIES
 from boucle.during.crisis.neighbour_sites import engine
 from boucle.during.crisis.resources.forms import MAX_QUANTITY
 from boucle.foundation.core import http_client
@@ -40,9 +41,7 @@ class SiteForm(forms.Form):
         return url
 
 
-class AskForm(KeyedForm):
-    neighbour = forms.ModelChoiceField(NeighbourSite.objects.none(), label=_("Neighbouring site"), empty_label=None)
-    name = LineField(label=_("Equipment or team"), max_length=160)
+class RequestForm(KeyedForm):
     quantity = forms.IntegerField(label=_("Units or people"), min_value=1, max_value=MAX_QUANTITY, initial=1)
     note = LineField(
         label=_("Where, when and for how long"),
@@ -50,6 +49,18 @@ class AskForm(KeyedForm):
         max_length=500,
         required=False,
     )
+
+
+class GroupRequestForm(RequestForm):
+    variety = forms.ChoiceField(label=_("Kind of need"), choices=[("", "—"), *REQUEST_VARIETIES])
+    name = LineField(label=_("What you need"), help_text=_("Such as: a motor pump."), max_length=160)
+
+    field_order = ["variety", "name"]
+
+
+class AskForm(RequestForm):
+    neighbour = forms.ModelChoiceField(NeighbourSite.objects.none(), label=_("Neighbouring site"), empty_label=None)
+    name = LineField(label=_("Equipment or team"), max_length=160)
 
     def __init__(self, *args: Any, territory_id: int, **options: Any) -> None:
         super().__init__(*args, **options)

@@ -12,13 +12,18 @@ from boucle.during.crisis.enums import CapStatus
 from boucle.during.crisis.enums import RequestStepKind as Kind
 from boucle.during.crisis.models import ExternalAlert, NeighbourSite, RequestStep, ResourceRequest, Room
 from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.resources.queries import match_in_play
 from boucle.during.crisis.sources import queries as sources_queries
 from boucle.foundation.core import clock, http_errors
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
+from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import match_granting
 
 MAX_UNDELIVERED = timedelta(minutes=2)  # after this delay, staff are told to phone the other site
 UNANSWERED = Q(is_incoming=True, state=Kind.ASKED)
+IS_OPEN = Q(state__in=(Kind.ASKED, Kind.ACCEPTED))
+REFUSAL_SHOWN = timedelta(hours=2)  # to the group, which may find another lender
 NEEDS_READING = UNANSWERED | Q(unread_since__isnull=False)
 
 
@@ -37,29 +42,64 @@ def list_alerts(sites: list[NeighbourSite]) -> list[sources_queries.LocalizedAle
 def select_requests(territory: Territory, room: Room | None) -> QuerySet[ResourceRequest]:
     """Select a territory's resource requests.
 
-    With `room`, keep that room's requests and the requests that have no room yet. Never mix the requests of exercises
-    with those of real crises.
+    With `room`, keep that room's requests, those that have no room yet, and what other crises left open. Never mix the
+    requests of exercises with those of real crises.
     """
-    requests = ResourceRequest.objects.filter(neighbour__territory=territory)
+    requests = ResourceRequest.objects.filter(territory=territory)
     if room is not None:
-        requests = requests.filter(Q(room=room) | Q(room=None, is_exercise=is_exercise(room)))
-    return requests.select_related("neighbour").defer("neighbour__datasets").prefetch_related("steps")
+        is_left = Q(room=None) if is_exercise(room) else Q(room=None) | IS_OPEN
+        requests = requests.filter(Q(room=room) | (is_left & Q(is_exercise=is_exercise(room))))
+    requests = requests.select_related("neighbour", "partner", "territory", "means", "refuge", "shelter")
+    by_need = Case(When(NEEDS_READING, then=0), When(IS_OPEN, then=1), default=2)
+    return requests.defer("neighbour__datasets").prefetch_related("steps").order_by(by_need, "-pk")
+
+
+def select_sides(request: ResourceRequest) -> QuerySet[ResourceRequest]:
+    """Select the rows of a request that this site holds."""
+    return ResourceRequest.objects.filter(uid=request.uid, neighbour=request.neighbour_id).order_by("pk")
+
+
+def select_group_requests(group: Territory, *, is_played: bool) -> QuerySet[ResourceRequest]:
+    """Select the lender's row of each request that is open in a group, and of each that was refused lately."""
+    is_inside = match_granting([group.pk], GroupAccess.FIGURES, "partner")
+    refusals = RequestStep.objects.filter(kind=Kind.REFUSED, at__gt=clock.now() - REFUSAL_SHOWN)
+    is_shown = IS_OPEN | Q(pk__in=refusals.values("request"))
+    rows = ResourceRequest.objects.filter(is_inside, is_shown, match_in_play(), is_incoming=True, is_exercise=is_played)
+    by_need = Case(When(state=Kind.ASKED, then=0), When(state=Kind.REFUSED, then=1), default=2)
+    rows = rows.select_related("territory", "partner", "means", "refuge")
+    return rows.prefetch_related("steps").order_by(by_need, "pk")
+
+
+def is_unassigned(request: ResourceRequest) -> bool:
+    """Return whether a group was asked for a kind of thing, and has yet to say whose."""
+    is_waiting = request.is_incoming and request.state == Kind.ASKED and request.record is None
+    return is_waiting and request.partner_id is not None and request.territory.level != Level.COMMUNE
 
 
 def list_next_kinds(request: ResourceRequest) -> list[Kind]:
-    """Return the steps that this site may take next on a request, such as accepting or withdrawing it."""
+    """Return the steps that a row's holder may take next, such as accepting or withdrawing it."""
     done = {step.kind for step in request.steps.all()}
-    kinds = [Kind.ACCEPTED, Kind.REFUSED] if request.is_incoming and request.state == Kind.ASKED else []
+    kinds = []
+    if request.is_incoming and request.state == Kind.ASKED:
+        kinds = [Kind.REFUSED] if request.is_for_places and not request.refuge_id else [Kind.ACCEPTED, Kind.REFUSED]
     if Kind.ACCEPTED in done and Kind.RETURNED not in done:
         kinds.append(Kind.RETURNED)
-    if not request.is_incoming and request.state in (Kind.ASKED, Kind.ACCEPTED):
+    # Between two sites, a withdrawal may cross the acceptance. On one, what was lent can only be returned.
+    withdrawable = (Kind.ASKED, Kind.ACCEPTED) if request.neighbour_id else (Kind.ASKED,)
+    if not request.is_incoming and request.state in withdrawable:
         kinds.append(Kind.WITHDRAWN)
     return kinds
 
 
+def build_url(request: ResourceRequest) -> str:
+    if request.room_id:
+        return reverse("crisis:room_neighbour_sites", args=[request.room_id])
+    return reverse("crisis:neighbour_sites", args=[request.territory.slug])
+
+
 def describe(request: ResourceRequest) -> str:
     title = _("Request from %(site)s: %(name)s") if request.is_incoming else _("Request to %(site)s: %(name)s")
-    title %= {"site": request.neighbour.name, "name": request.name}
+    title %= {"site": request.party.name, "name": request.name}
     return f"[{_('EXERCISE')}] {title}" if request.is_exercise else title
 
 
@@ -72,18 +112,18 @@ def format_error(code: str) -> str:
 def list_item_sources() -> list[ItemSource]:
     undelivered = RequestStep.objects.filter(next_at__isnull=False)
     requests = ResourceRequest.objects.filter(
-        NEEDS_READING | Q(state=Kind.ACCEPTED) | Q(pk__in=undelivered.values("request"))
+        NEEDS_READING | IS_OPEN | Q(pk__in=undelivered.values("request")), match_in_play()
     )
     rows = requests.annotate(stuck_since=Min("steps__at", filter=Q(steps__next_at__isnull=False)))
     return [
         ItemSource(
             kind="resource_request",
-            label=_("Requests between neighbouring sites"),
-            rows=rows.select_related("neighbour__territory")
+            label=_("Requests and loans"),
+            rows=rows.select_related("neighbour", "partner", "territory")
             .defer("neighbour__datasets")
             .order_by(Case(When(NEEDS_READING, then=0), default=1), "pk"),
             build=_build_item,
-            territory_field="neighbour__territory",
+            territory_field="territory",
             situation_field="room__situation",
             urgent=NEEDS_READING & Q(is_exercise=False),
             unattended=Q(pk__isnull=False),
@@ -98,22 +138,23 @@ def _find_status(request: Any) -> tuple[str, datetime | None]:
         return _("refused: look elsewhere") if is_refused else _("answered: read the conditions"), request.unread_since
     if request.stuck_since:
         return _("not delivered: phone the other site"), request.stuck_since + MAX_UNDELIVERED
+    if request.state == Kind.ACCEPTED and request.is_for_places:
+        return _("shelter open"), None
     if request.state == Kind.ACCEPTED:
         return _("lent, not yet returned") if request.is_incoming else _("borrowed, to be returned"), None
+    if not request.is_incoming:
+        return _("no answer yet"), None
     return _("waiting for our answer"), request.created_at
 
 
 def _build_item(request: Any) -> OpenItem:
     status, due_at = _find_status(request)
-    territory = request.neighbour.territory
     return OpenItem(
         key=f"resource_request:{request.pk}",
         title=describe(request),
         status=f"[{_('EXERCISE')}] {status}" if request.is_exercise else status,
-        url=reverse("crisis:room_neighbour_sites", args=[request.room_id])
-        if request.room_id
-        else reverse("crisis:neighbour_sites", args=[territory.slug]),
-        territory_id=territory.pk,
+        url=build_url(request),
+        territory_id=request.territory_id,
         situation_id=request.room_id,
         since=request.stuck_since or request.created_at,
         is_urgent=bool(request.unread_since or (request.is_incoming and request.state == Kind.ASKED))

@@ -1,6 +1,8 @@
-"""The pages of neighbouring sites, and the inbox that receives their messages."""
+"""The pages of requests and of neighbouring sites, and the inbox that receives those sites' messages."""
 
 import json
+from collections.abc import Callable
+from functools import cache
 from http import HTTPStatus
 from typing import Any
 
@@ -13,12 +15,17 @@ from django.utils.translation import gettext as _
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_http_methods, require_POST
 
-from boucle.during.crisis.models import NeighbourSite, Room
-from boucle.during.crisis.neighbour_sites import forms, queries
-from boucle.during.crisis.neighbour_sites.actions import requests, sites
+from boucle.during.crisis import rules
+from boucle.during.crisis.enums import RequestStepKind
+from boucle.during.crisis.models import NeighbourSite, ResourceRequest, Room
+from boucle.during.crisis.models.neighbour_sites import PLACES
+from boucle.during.crisis.neighbour_sites import forms, offers, queries
+from boucle.during.crisis.neighbour_sites.actions import loans, requests, sites
+from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.sources import coverage
 from boucle.during.crisis.sources.actions.sources import check_manage_sources
 from boucle.during.crisis.views import build_page_context, get_room_context, room_view
+from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
@@ -65,8 +72,10 @@ def room_site_list(request: HttpRequest, number: int) -> HttpResponseBase:
 def _take_step(request: HttpRequest, territory: Territory, room: Room | None) -> HttpResponseBase:
     user, form = request.user, forms.StepForm(request.POST)
     assert isinstance(user, User)
-    found = get_object_or_404(queries.select_requests(territory, room), pk=forms.AnswerForm.parse(request)["request"])
-    if forms.AnswerForm.parse(request)["is_read"]:
+    found = queries.select_requests(territory, room).filter(pk=forms.AnswerForm.parse(request)["request"]).first()
+    if found is None:  # the group has passed it on
+        messages.error(request, _("This request has changed meanwhile: check its steps."))
+    elif forms.AnswerForm.parse(request)["is_read"]:
         requests.mark_answer_read(request=found, user=user)
     elif form.is_valid():
         form_actions.run_with_message(
@@ -79,18 +88,8 @@ def _take_step(request: HttpRequest, territory: Territory, room: Room | None) ->
 
 def _build_context(request: HttpRequest, territory: Territory, room: Room | None) -> dict[str, Any]:
     listed = list(NeighbourSite.objects.filter(territory=territory).select_related("source"))
-    alerts, rows = queries.list_alerts(listed), []
-    for each in queries.select_requests(territory, room):
-        stuck = next((step for step in each.steps.all() if step.next_at), None)
-        rows.append(
-            {
-                "request": each,
-                "title": queries.describe(each),
-                "is_undelivered": stuck is not None,
-                "error": queries.format_error(stuck.error) if stuck and stuck.error else "",
-                "kinds": queries.list_next_kinds(each),
-            }
-        )
+    alerts, find_phone = queries.list_alerts(listed), cache(find_help_phone)
+    rows = [_build_row(each, find_phone) for each in queries.select_requests(territory, room)]
     neighbours = [
         {
             "site": site,
@@ -104,6 +103,89 @@ def _build_context(request: HttpRequest, territory: Territory, room: Room | None
     can_decide = accounts_rules.can(request.user, Right.DECIDE, territory_id=territory.pk, theme_id=None)
     can_ask = can_decide and any(site.is_on for site in listed)
     return {"place": territory, "rows": rows, "neighbours": neighbours, "can_decide": can_decide, "can_ask": can_ask}
+
+
+def _build_row(request: ResourceRequest, find_phone: Callable[[Territory], str]) -> dict[str, Any]:
+    stuck, party = next((step for step in request.steps.all() if step.next_at), None), request.party
+    return {
+        "request": request,
+        "title": queries.describe(request),
+        "phone": party.phone if isinstance(party, NeighbourSite) else find_phone(party),
+        "is_undelivered": stuck is not None,
+        "is_unassigned": queries.is_unassigned(request),
+        "error": queries.format_error(stuck.error) if stuck and stuck.error else "",
+        "kinds": queries.list_next_kinds(request),
+    }
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def create_request(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Ask the owner of `?offer=<key>` for equipment or places in a shelter. Without it, ask the group."""
+    ctx, key = get_room_context(request, number), request.GET.get("offer", "")
+    rules.check_publish(ctx.room, ctx.user)
+    territory, is_for_places = ctx.room.situation.territory, key.startswith("refuge")
+    listed = offers.list_offers(territory, is_played=is_exercise(ctx.room), is_for_places=is_for_places)
+    offer = next((each for each in listed if each.key == key), None)
+    back_url = reverse("crisis:shelters" if is_for_places else "crisis:resources", args=[number])
+    if key and offer is None:
+        messages.error(request, _("This is no longer on offer."))
+        return redirect(back_url)
+
+    def save(data: dict[str, Any]) -> None:
+        draft = loans.RequestDraft(**data, record=offer.record if offer else None)
+        _flash_asked(request, loans.ask(room=ctx.room, user=ctx.user, draft=draft))
+
+    return form_actions.form_page(
+        request,
+        forms.RequestForm if offer else forms.GroupRequestForm,
+        form_options={"initial": {"variety": request.GET.get("variety")}},
+        save=save,
+        next_url=reverse("crisis:room_neighbour_sites", args=[number]),
+        template="crisis/neighbour_sites/ask.html",
+        offer=offer,
+        cancel_url=back_url,
+        **build_page_context(ctx),
+    )
+
+
+def _flash_asked(request: HttpRequest, asked: loans.Asked) -> None:
+    lender = {"place": asked.request.territory.name}
+    if not asked.is_notified:
+        messages.warning(request, _("The request is saved, but we cannot notify %(place)s: phone them.") % lender)
+    elif asked.request.state == RequestStepKind.ASKED:
+        messages.success(request, _("The request awaits the answer of %(place)s.") % lender)
+    else:
+        messages.success(request, _("“%(name)s” is updated.") % {"name": asked.request.name})
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def assign_request(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
+    """Choose whose equipment or shelter answers a request that a commune made to its group."""
+    group, user = get_object_or_404(Territory, slug=slug), request.user
+    assert isinstance(user, User)
+    check_manage_sources(group, user)
+    layout.set_page_context(request, group, None)
+    found = queries.select_requests(group, None).filter(pk=number).first()
+    if found is None or found.partner is None or not queries.is_unassigned(found):
+        messages.warning(request, _("This request has changed meanwhile: check its steps."))
+        return redirect("crisis:neighbour_sites", slug)
+    pool = offers.rank(offers.list_pool(group, is_played=found.is_exercise), found.partner)
+    listed = [each for each in pool if (each.variety == PLACES) == found.is_for_places]
+    if request.method != "POST":
+        listed.sort(key=lambda each: each.variety != found.variety)
+        context = {"place": group, "asked": found, "title": queries.describe(found), "offers": listed}
+        return render(request, "crisis/neighbour_sites/assign.html", context)
+    offer = next((each for each in listed if each.key == request.POST.get("offer")), None)
+    try:
+        if offer is None:
+            raise NotAllowedError(_("This is no longer on offer."))
+        _flash_asked(request, loans.assign(request=found, user=user, record=offer.record))
+    except NotAllowedError as error:
+        messages.error(request, str(error))
+        return redirect(request.path)
+    return redirect(queries.build_url(found))
 
 
 @require_http_methods(["GET", "HEAD", "POST"])

@@ -7,7 +7,7 @@ from django.db import transaction
 from django.db.models import Prefetch
 from django.utils.translation import gettext as _
 
-from boucle.before.town.models import Reserve
+from boucle.before.town.models import Means, Reserve
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Commitment, Resource, Room
@@ -52,6 +52,8 @@ def _lock_stock(room: Room, stock: Stock) -> Stock:
     source = type(stock.source).objects.select_for_update().filter(pk=stock.source.pk).first()
     if source is None:
         raise NotAllowedError(_("This resource is no longer listed."))
+    if not any(each.key == stock.key and each.is_usable for each in queries.list_stocks(room)):
+        raise NotAllowedError(_("This resource is not yours to commit: ask its owner."))
     if isinstance(source, Resource):
         return Stock(None, source, list(queries.select_current().filter(resource=source)))
     is_team = isinstance(source, Reserve)
@@ -60,7 +62,9 @@ def _lock_stock(room: Room, stock: Stock) -> Stock:
     rows = Resource.objects.filter(**key)
     if not rows.update(**values):
         Resource.objects.create(**key, **values)
-    return queries.build_stock(source, list(rows.prefetch_related(Prefetch("commitments", queries.select_current()))))
+    loans = queries.map_loans([source] if isinstance(source, Means) else [], is_played=is_exercise(room))
+    current = list(rows.prefetch_related(Prefetch("commitments", queries.select_current())))
+    return queries.build_stock(source, current, loans[source.pk])
 
 
 @transaction.atomic
@@ -82,6 +86,7 @@ def commit(*, room: Room, user: User, stock: Stock, draft: CommitmentDraft) -> l
     if stock.available is not None and draft.quantity > stock.available:
         shortage = _("Requested: %(count)d. Available: %(left)d.") % {"count": draft.quantity, "left": stock.available}
         holders = [f"{queries.describe(each, room)}." for each in stock.commitments]
+        holders += [f"{queries.describe_loan(each)}." for each in stock.loans]
         raise NotAllowedError(" ".join([shortage, *holders, _("Ask for fewer, or have some released first.")]))
     place = draft.place or (draft.task.place if draft.task else "")
     commitment = Commitment.objects.create(
@@ -122,10 +127,10 @@ def repair(*, room: Room, user: User, stock: Stock) -> None:
 def can_release(commitment: Commitment, room: Room, user: User) -> bool:
     """Return whether the user may release a commitment from this room.
 
-    Units committed by another open crisis can be released only by a user with access to that crisis's room.
+    Units committed by another open crisis can be released only by a user who works in that crisis's room.
     """
     is_free = commitment.room_id == room.pk or commitment.is_out_of_service or commitment.room.situation.is_closed
-    return is_free or rules.can_enter(commitment.room, user)
+    return is_free or rules.can_operate(commitment.room, user)
 
 
 @transaction.atomic

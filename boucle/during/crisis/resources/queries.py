@@ -1,25 +1,30 @@
 """The resources that a room may use, with their commitments in every overlapping crisis."""
 
+from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 from uuid import NAMESPACE_URL, UUID, uuid5
 
-from django.db.models import BigIntegerField, F, Func, OuterRef, Prefetch, Q, QuerySet, Subquery
+from django.db.models import BigIntegerField, Exists, F, Func, OuterRef, Prefetch, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import presets
 from boucle.before.town.models import Means, Reserve
-from boucle.during.crisis.models import Commitment, Resource, Room
-from boucle.during.crisis.queries import is_exercise
+from boucle.before.town.records import offers
+from boucle.during.crisis.enums import RequestStepKind
+from boucle.during.crisis.models import Commitment, Resource, ResourceRequest, Room
+from boucle.during.crisis.queries import find_lending_group, is_exercise
 from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.files.cells import statuses
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks.enums import OPEN_STATUSES
-from boucle.foundation.territories.queries import match_containing, match_within
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import match_containing, match_granting
 
 
 @dataclass(frozen=True)
@@ -33,6 +38,12 @@ class Stock:
     entry: Means | Reserve | None
     resource: Resource | None
     commitments: list[Commitment]
+    loans: list[ResourceRequest] = field(default_factory=list)
+    is_usable: bool = True  # False: the room still holds some units, but may not commit more
+
+    @property
+    def used(self) -> int:
+        return sum(each.quantity for each in self.commitments) + sum(each.quantity for each in self.loans)
 
     @property
     def source(self) -> Means | Reserve | Resource:
@@ -59,12 +70,12 @@ class Stock:
         if self.quantity is None:
             return None
         faulty = int(self.fault.split()[0]) if self.fault else 0
-        return max(0, self.quantity - faulty - sum(each.quantity for each in self.commitments))
+        return max(0, self.quantity - faulty - self.used)
 
     @property
     def excess(self) -> int:
         """Units committed beyond what exists, as when the site and its standby laptop each sent them."""
-        return 0 if self.quantity is None else max(0, sum(each.quantity for each in self.commitments) - self.quantity)
+        return 0 if self.quantity is None else max(0, self.used - self.quantity)
 
     @cached_property
     def fault(self) -> str:
@@ -85,31 +96,70 @@ def select_current() -> QuerySet[Commitment]:
     return Commitment.objects.filter(released_at=None).select_related("resource", "task", "room__situation")
 
 
-def build_stock(entry: Means | Reserve | None, rows: Sequence[Resource]) -> Stock:
+def match_in_play() -> Q:
+    """Match the real requests, and those of an exercise that is still running."""
+    asking = ResourceRequest.objects.filter(uid=OuterRef("uid"), is_incoming=False, neighbour=None)
+    is_running = Exists(asking.filter(room__situation__closed_at=None))
+    return Q(is_exercise=False) | Q(partner=None) | Q(is_running)
+
+
+def map_loans(means: Sequence[Means], *, is_played: bool) -> dict[int | None, list[ResourceRequest]]:
+    """Return the loans that are still out, by id of equipment. Those of exercises count only in exercises."""
+    lent = ResourceRequest.objects.filter(is_incoming=True, state=RequestStepKind.ACCEPTED, is_exercise=is_played)
+    loans = defaultdict(list)
+    for loan in lent.filter(match_in_play(), means__in=means).select_related("partner").prefetch_related("steps"):
+        loans[loan.means_id].append(loan)
+    return loans
+
+
+def build_stock(entry: Means | Reserve | None, rows: Sequence[Resource], loans: Sequence[ResourceRequest]) -> Stock:
     """A plan's entry has two rows if the site and its standby laptop each made one."""
-    return Stock(entry, next(iter(rows), None), [each for row in rows for each in row.commitments.all()])
+    return Stock(entry, next(iter(rows), None), [each for row in rows for each in row.commitments.all()], list(loans))
+
+
+def list_owner_stocks(means: Sequence[Means], *, is_played: bool) -> list[Stock]:
+    """Return each piece of equipment as its owner has it, in real crises or in running exercises."""
+    is_counted = Q(room__isnull=False, room__situation__closed_at=None) if is_played else Q(room=None)
+    counted = Resource.objects.filter(is_counted, means__in=means)
+    rows, loans = defaultdict(list), map_loans(means, is_played=is_played)
+    for row in counted.prefetch_related(Prefetch("commitments", select_current())):
+        rows[row.means_id].append(row)
+    return [build_stock(each, rows[each.pk], loans[each.pk]) for each in means]
+
+
+def select_usable_means(territory: Territory) -> QuerySet[Means]:
+    """Select what a room commits without asking. What its group offers is lent, even if a shared plan lists it."""
+    usable, group = presets.select_usable_entries(Means, territory), find_lending_group(territory)
+    if group is None or group == territory:
+        return usable
+    return usable.exclude(pk__in=offers.select_offered_means(group).filter(town=group).values("pk"))
 
 
 def _match_added_in_nearby_crisis(room: Room) -> Q:
     """Match the resources that staff added by hand in another open, real crisis whose territory overlaps."""
     path, territory_id = "room__situation__territory", room.situation.territory_id
     is_running = Q(room__situation__nature__in=PUBLIC_NATURES, room__situation__closed_at=None)
-    return is_running & Q(match_containing(territory_id, path) | match_within([territory_id], path))
+    return is_running & Q(match_containing(territory_id, path) | match_granting([territory_id], GroupAccess.ACT, path))
 
 
 def list_stocks(room: Room) -> list[Stock]:
     territory = room.situation.territory
-    means, teams = presets.select_usable_entries(Means, territory), presets.select_usable_entries(Reserve, territory)
+    means = list(select_usable_means(territory).select_related("town"))
+    teams = list(presets.select_usable_entries(Reserve, territory).select_related("town"))
     is_listed = Q(room=room) | Q(pk__in=room.commitments.filter(released_at=None).values("resource"))
     if not is_exercise(room):
         is_listed |= _match_added_in_nearby_crisis(room) | (Q(room=None) & (Q(means__in=means) | Q(reserve__in=teams)))
     rows = list(Resource.objects.filter(is_listed).prefetch_related(Prefetch("commitments", select_current())))
-    planned: list[tuple[Means | Reserve, list[Resource]]] = [
-        *((entry, [row for row in rows if row.means_id == entry.pk]) for entry in means),
-        *((entry, [row for row in rows if row.reserve_id == entry.pk]) for entry in teams),
+    loans = map_loans(means, is_played=is_exercise(room))
+    planned = [
+        *(build_stock(each, [row for row in rows if row.means_id == each.pk], loans[each.pk]) for each in means),
+        *(build_stock(each, [row for row in rows if row.reserve_id == each.pk], []) for each in teams),
     ]
-    used = {row for _entry, own in planned for row in own}
-    return [build_stock(*each) for each in planned] + [build_stock(None, [row]) for row in rows if row not in used]
+    means_ids, team_ids = {each.pk for each in means}, {each.pk for each in teams}
+    others = [row for row in rows if row.means_id not in means_ids and row.reserve_id not in team_ids]
+    return planned + [
+        Stock(None, row, list(row.commitments.all()), is_usable=not (row.means_id or row.reserve_id)) for row in others
+    ]
 
 
 def select_idle_commitments(room_id: int) -> QuerySet[Commitment]:
@@ -128,6 +178,10 @@ def describe(commitment: Commitment, room: Room) -> str:
     if commitment.room_id != room.pk:
         return f"{state} · {commitment.room.situation.name}"
     return " · ".join(filter(None, [state, commitment.task.title if commitment.task else "", commitment.place]))
+
+
+def describe_loan(loan: ResourceRequest) -> str:
+    return _("Lent to %(place)s: %(count)d") % {"place": loan.party.name, "count": loan.quantity}
 
 
 def list_item_sources() -> list[ItemSource]:

@@ -7,13 +7,19 @@ from django.urls import reverse
 from boucle.before.town.models import Entry, Means, Refuge, Reserve
 from boucle.before.town.registry import Use
 from boucle.during.crisis.models import Commitment, Shelter
+from boucle.during.crisis.resources import queries
 
 
 def list_uses(entry: Entry) -> Iterator[Use]:
     if isinstance(entry, Refuge):
         for shelter in Shelter.objects.filter(refuge=entry, closed_at=None):
-            yield Use(shelter.room.situation.name, reverse("crisis:shelter", args=[shelter.room_id, shelter.pk]))
+            own = reverse("crisis:shelter", args=[shelter.room_id, shelter.pk])
+            hosted = reverse("crisis:hosted_shelter", args=[entry.town.slug, shelter.pk])
+            yield Use(shelter.room.situation.name, hosted if shelter.is_lent else own)
     if isinstance(entry, Means | Reserve):
         column = "resource__means" if isinstance(entry, Means) else "resource__reserve"
         for each in Commitment.objects.filter(released_at=None, room__situation__closed_at=None, **{column: entry}):
             yield Use(each.room.situation.name, reverse("crisis:resources", args=[each.room_id]))
+    if isinstance(entry, Means):
+        for loan in queries.map_loans([entry], is_played=False)[entry.pk]:
+            yield Use(queries.describe_loan(loan), reverse("crisis:neighbour_sites", args=[entry.town.slug]))

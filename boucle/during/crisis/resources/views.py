@@ -62,7 +62,7 @@ def _build_row(stock: Stock, ctx: RoomContext) -> dict[str, Any]:
         (each, queries.describe(each, ctx.room), actions.can_release(each, ctx.room, ctx.user))
         for each in stock.commitments
     ]
-    return {"stock": stock, "uses": uses}
+    return {"stock": stock, "uses": uses, "loans": [queries.describe_loan(each) for each in stock.loans]}
 
 
 def _commit(request: HttpRequest, ctx: RoomContext, stock: Stock, form: CommitmentForm) -> None:

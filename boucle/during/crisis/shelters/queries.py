@@ -38,10 +38,11 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import cache_by_group, match_overlapping
+from boucle.foundation.territories.queries import cache_by_group, match_overlapping, match_within
 
 # This includes households that have left, because they may still need help, for example to find a relative.
 HAS_UNMET_NEEDS = Q(needs_met_at=None, is_superseded=False) & ~Q(needs="")
+IS_IN_USE = Q(closed_at=None) | Q(occupancy__gt=0)
 NEED_DEADLINE = timedelta(minutes=30)
 
 
@@ -107,6 +108,21 @@ def select_shelters(room: Room) -> QuerySet[Shelter]:
     return nearby.filter(Q(room=room) | Q(closed_at=None)).select_related("room__situation")
 
 
+def select_hosted(territory: Territory) -> QuerySet[Shelter]:
+    """Select a town's buildings that another's crisis uses: lent, or opened by the group that acts for it."""
+    hosted = Shelter.objects.filter(Q(is_lent=True) | Q(territory=territory), refuge__town=territory)
+    return hosted.exclude(room__situation__territory=territory).select_related("room__situation__territory")
+
+
+def select_exposed(room: Room) -> QuerySet[Shelter]:
+    """Select the open shelters that the room's orders may concern, with the places that its territory has lent."""
+    is_exposed = Q(pk__in=select_shelters(room).values("pk"))
+    if not is_exercise(room):
+        is_here = Q(match_within([room.situation.territory_id]))
+        is_exposed |= is_here & Q(is_lent=True, room__situation__nature__in=PUBLIC_NATURES)
+    return Shelter.objects.filter(is_exposed, closed_at=None).select_related("room__situation")
+
+
 def list_available(room: Room) -> list[Shelter]:
     """Return the shelters to which people may be sent."""
     return [each for each in select_shelters(room).filter(~match_evacuated(), closed_at=None) if not each.is_full]
@@ -130,8 +146,12 @@ def match_evacuated() -> Exists:
 def list_unopened_refuges(room: Room) -> list[Refuge]:
     """Return the town's shelters that have not been opened for this room. Each is annotated with `is_public`."""
     refuges = presets.select_usable_entries(Refuge, room.situation.territory)
-    candidates = list(refuges.annotate(is_public=ExpressionWrapper(presets.match_public(Refuge), BooleanField())))
-    shelters = list(select_shelters(room).select_related("refuge")) if candidates else []
+    candidates = list(
+        refuges.select_related("town").annotate(
+            is_public=ExpressionWrapper(presets.match_public(Refuge), BooleanField())
+        )
+    )
+    shelters = list(select_shelters(room).filter(is_lent=False).select_related("refuge")) if candidates else []
     # A place that was entered twice is offered once, until somebody merges its records.
     first = {_build_place_key(each): each for each in reversed(candidates)}
     unique = [each for each in candidates if first[_build_place_key(each)] == each]
@@ -161,7 +181,7 @@ def find_duplicate_shelter(shelter: Shelter) -> Shelter | None:
     Two shelters match if they come from the same plan entry, or have the same name and commune and no conflicting
     address.
     """
-    for other in select_shelters(shelter.room).filter(closed_at=None).exclude(pk=shelter.pk):
+    for other in select_shelters(shelter.room).filter(closed_at=None, is_lent=False).exclude(pk=shelter.pk):
         addresses = {build_name_key(each.address) for each in (shelter, other) if each.address}
         is_namesake = build_name_key(other.name) == build_name_key(shelter.name) and len(addresses) < 2
         if (shelter.refuge_id and shelter.refuge_id == other.refuge_id) or (
@@ -187,6 +207,15 @@ def select_offered(situation: Situation, *, is_by_link: bool) -> QuerySet[Case]:
     return offered.filter(is_expected).exclude(status__in=engine.CASUALTIES).exclude(name="")
 
 
+def select_expected(shelter: Shelter) -> QuerySet[Case]:
+    """Select what a desk outside the crisis room is offered. A host sees only those whom an order sends to it."""
+    expected = select_offered(shelter.room.situation, is_by_link=True)
+    if not shelter.is_lent:
+        return expected
+    is_here = Q(pk__in=shelter.households.filter(case__isnull=False).values("case"))
+    return expected.filter(Q(zone__shelter=shelter) | is_here)
+
+
 def search_households(shelters: list[Shelter], query: str) -> QuerySet[Household]:
     """Select the stays that match a name, an address or the digits of a phone number."""
     stays = Household.objects.filter(shelter__in=shelters, is_superseded=False).exclude(name="")
@@ -209,7 +238,7 @@ def format_occupancy(shelter: Shelter) -> str:
 
 
 def list_item_sources() -> list[ItemSource]:
-    shelters = Shelter.objects.filter(Q(closed_at=None) | Q(occupancy__gt=0))
+    shelters = Shelter.objects.filter(IS_IN_USE)
     needy = Household.objects.filter(HAS_UNMET_NEEDS, shelter=OuterRef("pk"))
     doubtful = Household.objects.filter(shelter=OuterRef("pk"), is_superseded=False, case__similar_to__isnull=False)
     return [

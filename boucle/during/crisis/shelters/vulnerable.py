@@ -10,7 +10,9 @@ from boucle.during.crisis.models import Household
 from boucle.during.crisis.shelters.queries import select_real_shelters
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import phones
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import match_granting, match_within
 
 
 def match_stays(
@@ -31,6 +33,11 @@ def match_stays(
 
 
 def find_current_stays(people: Iterable[RegisteredPerson], territory: Territory) -> dict[RegisteredPerson, Household]:
-    """Map each person who seems to be in a real shelter to their stay there."""
+    """Map each person who seems to be in a real shelter to their stay there.
+
+    A group does not compare its people with the registers of a commune that keeps its names from it.
+    """
+    path = "shelter__room__situation__territory"
+    is_withheld = match_within([territory.pk], path) & ~match_granting([territory.pk], GroupAccess.NAMES, path)
     stays = Household.objects.filter(shelter__in=select_real_shelters(territory), left_at=None, is_superseded=False)
-    return match_stays(people, stays.select_related("shelter"), territory.country)
+    return match_stays(people, stays.exclude(is_withheld).select_related("shelter"), territory.country)

@@ -8,7 +8,7 @@ from django import template
 from boucle.during.crisis.models import Household, Message, Shelter
 from boucle.during.crisis.people import picker
 from boucle.during.crisis.people.actions import access
-from boucle.during.crisis.shelters.queries import select_offered
+from boucle.during.crisis.shelters.queries import select_expected, select_offered
 from boucle.foundation.accounts.models import User
 
 MAX_QUESTIONS = 2  # more would push the check-in form off a phone's screen
@@ -25,7 +25,8 @@ def list_questions(
     if not asked or getattr(context["request"], "is_read_only", False):
         return []
     situation, is_by_link = shelter.room.situation, user is None
-    cases = select_offered(situation, is_by_link=is_by_link).in_bulk(list(asked.values()))
+    offered = select_expected(shelter) if is_by_link else select_offered(situation, is_by_link=False)
+    cases = offered.in_bulk(list(asked.values()))
     shown = [(stay, cases[pk]) for stay, pk in asked.items() if pk in cases][:MAX_QUESTIONS]
     team = shelter.name if is_by_link else ""
     access.log_access(situation=situation, cases=[case for _stay, case in shown], user=user, team=team)

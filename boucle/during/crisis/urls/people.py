@@ -8,6 +8,7 @@ patterns: list[URLPattern] = [
     path("room/<int:number>/people/", people.people_list, name="people"),
     path("room/<int:number>/people/add/", people.add_case, name="add_party"),
     path("room/<int:number>/people/offers/", picker.offer_cases, name="offers"),
+    path("t/<slug:slug>/hosted-shelters/<int:pk>/offers/", picker.offer_cases_to_host, name="hosted_shelter_offers"),
     path("shelter/<int:pk>/<str:key>/offers/", picker.offer_cases_by_link, name="shelter_offers"),
     path("room/<int:number>/people/next-call/", people.next_call, name="next_call"),
     path("room/<int:number>/people/unaccounted/", unaccounted.unaccounted_list, name="unaccounted"),

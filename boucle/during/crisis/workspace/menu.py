@@ -135,7 +135,7 @@ SECTIONS = (
         "truck",
         (
             Page(pgettext_lazy("workspace", "Resources"), "crisis:resources", (f"{CRISIS}.resources",)),
-            Page(_("Neighbouring sites"), "crisis:room_neighbour_sites", (f"{CRISIS}.neighbour_sites",)),
+            Page(_("Loans and neighbours"), "crisis:room_neighbour_sites", (f"{CRISIS}.neighbour_sites",)),
         ),
     ),
     Section(

@@ -1,1 +1,1 @@
-"""Set up and poll neighbouring sites; exchange resource requests with them."""
+"""Set up and poll neighbouring sites; exchange requests with them and within a group."""

@@ -1,4 +1,4 @@
-"""Record, log and deliver the steps of resource requests between two Boucle sites.
+"""Take the steps of resource requests, and deliver them between two Boucle sites.
 
 A step is a change in a request's state: asked, accepted, refused, withdrawn or returned.
 """
@@ -12,28 +12,23 @@ from uuid import UUID, uuid5
 from django.conf import settings
 from django.db import transaction
 from django.db.models import Exists, OuterRef
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions, rules
-from boucle.during.crisis.enums import Channel, Direction
 from boucle.during.crisis.enums import RequestStepKind as Kind
-from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import NeighbourSite, RequestStep, ResourceRequest, Room
 from boucle.during.crisis.neighbour_sites import queries
+from boucle.during.crisis.neighbour_sites.actions import loans, steps
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.sources import fetchers
 from boucle.during.crisis.sources.actions import sources
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, http_client
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.situations.enums import PUBLIC_NATURES
-from boucle.foundation.situations.models import Situation
 
 RETRY_INTERVAL = timedelta(seconds=30)
 MAX_ACKNOWLEDGEMENT_BYTES = 100_000
 MAX_UNANSWERED = 50  # from one site
-BORROWER_KINDS, LENDER_KINDS = (Kind.ASKED, Kind.WITHDRAWN), (Kind.ACCEPTED, Kind.REFUSED)
 
 
 @dataclass(frozen=True)
@@ -63,30 +58,36 @@ def create_request(
         raise NotAllowedError(_("This situation is closed."))
     fields = {"room": room, "is_incoming": False, "is_exercise": is_exercise(room), "created_at": clock.now()}
     uid = uuid5(form_key, f"{room.pk} {name} {quantity} {note}")
-    request, is_new = neighbour.requests.get_or_create(uid=uid, defaults={**fields, "name": name})
+    request, is_new = neighbour.requests.get_or_create(
+        uid=uid, defaults={**fields, "name": name, "territory": neighbour.territory}
+    )
     if is_new:
-        _add_step(request, RequestStep(kind=Kind.ASKED, quantity=quantity, note=note, is_local=True), user)
+        steps.add_own_step(request, Kind.ASKED, user, quantity=quantity, note=note)
 
 
-@transaction.atomic
 def take_step(
     *, request: ResourceRequest, room: Room | None, user: User, kind: str, quantity: int | None, note: str
 ) -> None:
     """Accept, refuse, withdraw or end a request. If the request has no room yet, attach it to `room`."""
-    sources.check_manage_sources(request.neighbour.territory, user)
-    request = ResourceRequest.objects.select_for_update().get(pk=request.pk)
-    if kind not in queries.list_next_kinds(request):
-        raise NotAllowedError(_("This request has changed meanwhile: check its steps."))
-    if kind == Kind.ACCEPTED and not quantity:
-        raise NotAllowedError(_("Enter the quantity that you lend."))
-    if request.room is None and room is not None and not room.situation.is_closed:
-        request.room = room
-    step = RequestStep(kind=kind, quantity=quantity if kind == Kind.ACCEPTED else None, note=note, is_local=True)
-    _add_step(request, step, user)
+    sources.check_manage_sources(request.territory, user)
+    with transaction.atomic():
+        request = steps.lock_request(request, room)
+        if kind not in queries.list_next_kinds(request):
+            raise NotAllowedError(_("This request has changed meanwhile: check its steps."))
+        if kind == Kind.ACCEPTED and not quantity:
+            raise NotAllowedError(_("Enter the quantity that you lend."))
+        if request.room is None and room is not None and not room.situation.is_closed:
+            request.room = room
+        if request.partner_id:
+            loans.take_step(request=request, user=user, kind=kind, quantity=quantity or 0, note=note)
+        else:
+            steps.add_own_step(request, kind, user, quantity=quantity if kind == Kind.ACCEPTED else None, note=note)
+    if kind == Kind.ACCEPTED:
+        loans.refuse_if_exhausted(request)
 
 
 def mark_answer_read(*, request: ResourceRequest, user: User) -> None:
-    sources.check_manage_sources(request.neighbour.territory, user)
+    sources.check_manage_sources(request.territory, user)
     ResourceRequest.objects.filter(pk=request.pk).update(unread_since=None)
 
 
@@ -100,53 +101,14 @@ def receive_step(*, neighbour: NeighbourSite, message: Message) -> None:
         if neighbour.requests.filter(queries.UNANSWERED).count() >= MAX_UNANSWERED:
             raise NotAllowedError("too many unanswered requests")
         fields = {"uid": message.uid, "name": message.name, "is_exercise": message.is_exercise}
-        request = neighbour.requests.create(**fields, is_incoming=True, created_at=clock.now())
-    if request is None or message.kind in (LENDER_KINDS if request.is_incoming else BORROWER_KINDS):
+        request = neighbour.requests.create(
+            **fields, territory=neighbour.territory, is_incoming=True, created_at=clock.now()
+        )
+    if request is None or message.kind in (steps.LENDER_KINDS if request.is_incoming else steps.BORROWER_KINDS):
         raise NotAllowedError("unknown request, or a step of the other party")
     if not request.steps.filter(kind=message.kind).exists():
         step = RequestStep(kind=message.kind, quantity=message.quantity, note=message.note, is_local=False)
-        _add_step(request, step, None)
-
-
-def _add_step(request: ResourceRequest, step: RequestStep, user: User | None) -> None:
-    step.request, step.at, step.next_at = request, clock.now(), clock.now() if step.is_local else None
-    step.save()
-    request.state = max(request.state, step.kind, key=Kind.values.index)
-    request.room = request.room or _find_room(request)
-    request.unread_since = step.at if step.kind in LENDER_KINDS and not step.is_local else None
-    request.save(update_fields=["state", "room", "unread_since"])
-    # Also log the earlier steps, which were not logged if the request had no room at the time.
-    for each in request.steps.all():
-        _log_step(request, each, user if each == step else None)
-
-
-def _find_room(request: ResourceRequest) -> Room | None:
-    """Return the territory's latest open room. An exercise request gets an exercise room, and others a real room."""
-    running = Situation.objects.running().filter(territory=request.neighbour.territory_id)
-    select = running.exclude if request.is_exercise else running.filter
-    situation = select(nature__in=PUBLIC_NATURES).order_by("-activated_at", "-id").first()
-    return actions.get_or_create_room(situation) if situation else None
-
-
-def _log_step(request: ResourceRequest, step: RequestStep, user: User | None, *, is_receipt: bool = False) -> None:
-    if request.room is None:
-        return
-    with translation.override(settings.LANGUAGE_CODE):
-        label = f"{step.get_kind_display()} ({step.quantity})" if step.quantity else step.get_kind_display()
-        detail = _("Delivered to the other site") if is_receipt else step.note
-        text = " – ".join(filter(None, (queries.describe(request), label, detail)))
-    is_sent, site = step.is_local and not is_receipt, request.neighbour.name
-    draft = entries.EntryDraft(
-        text,
-        uid=uuid5(request.uid, f"{request.pk} {step.kind} {is_receipt}"),
-        happened_at=None if is_receipt else step.at,
-        direction=Direction.OUT if is_sent else Direction.IN,
-        channel=Channel.WEB,
-        sender=str(user or "") if is_sent else site,
-        recipient=site if is_sent else "",
-        is_follow_up=True,  # a loan may outlast the crisis
-    )
-    entries.create_entry(room=request.room, draft=draft)
+        steps.add_step(request, step, None)
 
 
 def deliver_next_step() -> bool:
@@ -166,13 +128,14 @@ def deliver_next_step() -> bool:
             if error:
                 row.update(error=error)
             elif row.update(next_at=None, error=""):
-                _log_step(request, step, None, is_receipt=True)
+                steps.log_step(request, step, None, is_receipt=True)
     return True
 
 
 def _post_step(step: RequestStep) -> str:
     """Post the step to the other site. Return "" if that site acknowledged it, otherwise an error code."""
     request, site = step.request, step.request.neighbour
+    assert site is not None
     message = Message(request.uid, request.name, request.is_exercise, step.kind, step.quantity, step.note)
     try:
         response = http_client.fetch(

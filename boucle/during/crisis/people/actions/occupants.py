@@ -17,7 +17,7 @@ from boucle.during.crisis.shelters.actions import publication
 @contextmanager
 def follow_shelters(room: Room) -> Iterator[None]:
     """Wrap a change that may put the room's shelters under an order to leave, or lift it."""
-    shelters = shelters_queries.with_evacuation(shelters_queries.select_shelters(room).filter(closed_at=None))
+    shelters = shelters_queries.with_evacuation(shelters_queries.select_exposed(room))
     before = {each.pk: each.is_evacuated for each in shelters}
     yield
     after = list(shelters.all()) if before else []

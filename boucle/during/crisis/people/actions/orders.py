@@ -17,7 +17,7 @@ from boucle.during.crisis.models import Room, Shelter, Zone
 from boucle.during.crisis.people import addresses
 from boucle.during.crisis.people.actions import occupants, residents
 from boucle.during.crisis.queries import is_exercise
-from boucle.during.crisis.shelters.queries import select_shelters
+from boucle.during.crisis.shelters.queries import select_exposed
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.models import Callee, RegisteredPerson
@@ -26,6 +26,8 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_update, insert_rows
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.queries import list_overlapping
 from boucle.foundation.territories.queries import match_within
 
 ADDRESS_COLUMNS = ("territory_id", "key", "address", "street", "number", "lat", "lon")
@@ -78,6 +80,8 @@ def list_earlier_evacuations() -> int:
 def place_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
     """Apply the orders in force to a shelter that has just opened or moved."""
     lists = [shelter.room.situation, *queries.select_overlapping(shelter.room.situation)]
+    if shelter.is_lent and shelter.room.situation.nature in PUBLIC_NATURES:
+        lists += [each for each in list_overlapping(shelter.territory) if each not in lists]
     zones = [zone for each in lists for zone in addresses.select_evacuated_zones(each)]
     holders = [zone for zone in zones if shelter in list_shelters(Impact(zone))]
     for zone in holders:
@@ -168,7 +172,7 @@ def _build_named_cases(room: Room, impact: Impact) -> list[residents.Found]:
 
 
 def list_shelters(impact: Impact) -> list[Shelter]:
-    shelters = select_shelters(impact.zone.room).filter(closed_at=None)
+    shelters = select_exposed(impact.zone.room)
     return [each for each in shelters if impact.contains_place(each.address, each.territory_id, each.lat, each.lon)]
 
 

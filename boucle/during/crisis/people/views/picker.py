@@ -10,10 +10,11 @@ from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.gzip import gzip_page
 from django.views.decorators.http import require_http_methods
 
+from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.people import picker
 from boucle.during.crisis.people.actions import access
-from boucle.during.crisis.shelters.queries import select_offered
-from boucle.during.crisis.shelters.views.register import find_linked_shelter
+from boucle.during.crisis.shelters.queries import select_expected, select_offered
+from boucle.during.crisis.shelters.views.register import find_linked_shelter, get_hosted_shelter
 from boucle.during.crisis.views import get_room_context, room_view
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import page_cache, text
@@ -29,7 +30,7 @@ SAME_COPY = timedelta(hours=12)  # a device renews its copy every minute, and ea
 def offer_cases(request: HttpRequest, number: int) -> HttpResponse:
     """Return the cases that match the posted `typed` values or, to a GET, all of them for offline use. It is logged."""
     ctx = get_room_context(request, number)
-    return _answer(request, ctx.room.situation, ctx.user, team="")
+    return _answer(request, ctx.room.situation, ctx.user, None)
 
 
 @csrf_exempt  # as for the check-in link itself
@@ -41,12 +42,21 @@ def offer_cases_by_link(request: HttpRequest, pk: int, key: str) -> HttpResponse
     shelter = find_linked_shelter(pk, key)
     if shelter is None:
         raise Http404
-    return page_cache.mark_private(_answer(request, shelter.room.situation, None, team=shelter.name))
+    return page_cache.mark_private(_answer(request, shelter.room.situation, None, shelter))
 
 
-def _answer(request: HttpRequest, situation: Situation, user: User | None, *, team: str) -> HttpResponse:
-    is_by_link = user is None
-    offered = select_offered(situation, is_by_link=is_by_link)
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def offer_cases_to_host(request: HttpRequest, slug: str, pk: int) -> HttpResponse:
+    """Offer the people whom a shelter expects to the staff of its host, without phone or house number."""
+    shelter, user = get_hosted_shelter(request, slug, pk)
+    return _answer(request, shelter.room.situation, user, shelter)
+
+
+def _answer(request: HttpRequest, situation: Situation, user: User | None, desk: Shelter | None) -> HttpResponse:
+    """`desk` is the shelter of a reader who is not in the crisis room."""
+    is_by_link, team = desk is not None, desk.name if desk else ""
+    offered = select_expected(desk) if desk else select_offered(situation, is_by_link=False)
     if request.method == "POST":
         typed = [text.clean_line(each[:MAX_TYPED]) for each in request.POST.getlist("typed")[:MAX_FIELDS]]
         found = picker.search(offered, typed)

@@ -18,7 +18,7 @@ from boucle.during.cases.actions import links, picks, reports
 from boucle.during.cases.engine import arrivals
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis import events
+from boucle.during.crisis import events, rules
 from boucle.during.crisis.models import Household, Shelter
 from boucle.during.crisis.shelters import queries
 from boucle.during.crisis.shelters.actions import register
@@ -65,7 +65,11 @@ def undo_link(*, household: Household, user: User | None) -> None:
 def _find_offered(household: Household, user: User | None, case_id: int | None) -> Case | None:
     if case_id is None:
         return None
-    offered = queries.select_offered(household.shelter.room.situation, is_by_link=user is None)
+    room = household.shelter.room
+    if user is not None and rules.can_enter(room, user):
+        offered = queries.select_offered(room.situation, is_by_link=False)
+    else:
+        offered = queries.select_expected(household.shelter)
     linkable = cases_queries.select_current(Case.objects.get(stays=household).situation)
     return offered.filter(pk=case_id, pk__in=linkable).exclude(stays=household).first()
 

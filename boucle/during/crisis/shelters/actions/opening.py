@@ -1,26 +1,37 @@
 """Open, edit and close shelters, and manage the check-in link used by staff without an account."""
 
 from dataclasses import dataclass
+from typing import Any
 from uuid import UUID
 
+from django.core.exceptions import PermissionDenied
 from django.db import transaction
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.before.plans.entries import presets
 from boucle.before.town.models import Refuge
 from boucle.during.cases.engine.matching import build_name_key
 from boucle.during.crisis import actions, events, rules
-from boucle.during.crisis.models import Household, Room, Shelter
+from boucle.during.crisis.models import Household, ResourceRequest, Room, Shelter
+from boucle.during.crisis.neighbour_sites import offers
+from boucle.during.crisis.neighbour_sites.actions import loans, steps
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters import queries
+from boucle.during.crisis.shelters import rules as shelters_rules
 from boucle.during.crisis.shelters.actions import publication, register
 from boucle.during.crisis.team.actions import evidence
 from boucle.during.crisis.team.engine import Act
 from boucle.during.mutual_aid.policy.queries import find_help_phone
+from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.queries import list_nearest_coordinators
+from boucle.foundation.accounts.rules import DENIED_MESSAGES
 from boucle.foundation.core import clock, ids
-from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages.actions.notifier import Email, notify
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.enums import Level
@@ -45,24 +56,91 @@ def open_refuge(*, room: Room, user: User, refuge: Refuge) -> tuple[Shelter, boo
     rules.check_publish(room, user)
     room = actions.lock_room(room)
     refuge = Refuge.objects.select_for_update().get(pk=refuge.pk)  # two crises may open it at once
-    existing = [each for each in queries.select_shelters(room) if queries.is_same_place(each, refuge)]
+    existing = [
+        each for each in queries.select_shelters(room).filter(is_lent=False) if queries.is_same_place(each, refuge)
+    ]
     if shelter := next((each for each in existing if each.closed_at is None), None):
         return shelter, False
+    if not presets.select_usable_entries(Refuge, room.situation.territory).filter(pk=refuge.pk).exists():
+        raise NotAllowedError(_("This shelter is not yours to open: ask its commune."))
     if existing:
         return reopen_shelter(shelter=existing[0], user=user), True
-    owner, territory = refuge.town, room.situation.territory
-    shelter = Shelter(
-        room=room,
-        territory=owner if territories_queries.is_within(owner.pk, territory.pk) else territory,
-        refuge=refuge,
-        name=refuge.name,
-        address=refuge.address,
-        lat=refuge.lat,
-        lon=refuge.lon,
-        access=refuge.access,
-        capacity=max(refuge.seats or 0, refuge.beds or 0) or None,
+    shelter = _build_shelter(room, refuge, _count_unlent_places(room, refuge))
+    if not territories_queries.is_within(refuge.town_id, room.situation.territory_id):
+        shelter.territory = room.situation.territory
+    _save_and_publish(shelter, user)
+    _notify_host(shelter, refuge, user)
+    return shelter, True
+
+
+def _build_shelter(room: Room, refuge: Refuge, capacity: int | None) -> Shelter:
+    copied = {name: getattr(refuge, name) for name in ("name", "address", "lat", "lon", "access")}
+    return Shelter(room=room, territory=refuge.town, refuge=refuge, capacity=capacity, **copied)
+
+
+def _count_unlent_places(room: Room, refuge: Refuge) -> int | None:
+    capacity, opened = offers.get_capacity(refuge), offers.list_open_shelters([refuge], is_played=is_exercise(room))
+    return capacity and max(0, capacity - sum(each.capacity or 0 for each in opened if each.is_lent))
+
+
+@site_language()
+def _notify_host(shelter: Shelter, refuge: Refuge, user: User) -> None:
+    """Tell a commune that the group which acts for it has opened one of its buildings."""
+    if not queries.select_hosted(refuge.town).filter(pk=shelter.pk).exists():
+        return
+    situation = shelter.room.situation
+    text = _("%(place)s has opened your shelter “%(name)s”.") % {
+        "place": situation.territory.name,
+        "name": shelter.name,
+    }
+    notify(
+        to=list_nearest_coordinators(refuge.town_id),
+        key=f"hosted:{shelter.pk}",
+        territory=refuge.town,
+        text=text,
+        path=reverse("crisis:hosted_shelter", args=[refuge.town.slug, shelter.pk]),
+        email=Email(subject=_("One of your shelters is open")),
+        situation=situation,
+        by=user,
+        is_urgent=not is_exercise(shelter.room),
     )
-    return _save_and_publish(shelter, user), True
+
+
+def open_lent_places(*, request: ResourceRequest, quantity: int, user: User, **kwargs: Any) -> None:
+    """Open the places that a host grants, in the borrower's room. More places in one building join its register."""
+    room, refuge = request.room, request.refuge
+    assert room is not None
+    assert refuge is not None
+    shelter = room.shelters.filter(refuge=refuge, is_lent=True, closed_at=None).first()
+    if shelter is None:
+        shelter = _build_shelter(room, refuge, quantity)
+        shelter.is_lent = True
+        _save_and_publish(shelter, user)
+    else:
+        shelter.capacity = (shelter.capacity or 0) + quantity
+        shelter.save(update_fields=["capacity"])
+        _publish_and_log(shelter, site_gettext("Details updated."), user)
+    request.shelter = shelter
+    _resize_host_shelter(shelter, -quantity, user)
+
+
+def _resize_host_shelter(lent: Shelter, change: int, user: User) -> None:
+    """The places that a town lends are no longer free in its own register of the same building."""
+    if lent.refuge is None or is_exercise(lent.room) or not change:
+        return
+    for each in offers.list_open_shelters([lent.refuge], is_played=False):
+        if each.is_lent or each.capacity is None:
+            continue
+        own = register.lock_shelter(each)
+        ceiling = max(each.capacity, offers.get_capacity(lent.refuge) or 0)
+        own.capacity = min(max(0, each.capacity + change), ceiling)
+        own.save(update_fields=["capacity"])
+        _publish_and_log(own, site_gettext("Details updated."), user)
+
+
+def close_lent_places(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
+    """Close a shelter whose places are returned. Raise NotAllowedError if its register still lists people."""
+    _close(shelter, user, 0, None)
 
 
 @transaction.atomic
@@ -130,7 +208,8 @@ def _publish_and_log(shelter: Shelter, text: str, user: User) -> None:
 @transaction.atomic
 def update_shelter(*, shelter: Shelter, user: User, draft: ShelterDraft, point: tuple[float, float] | None) -> None:
     """Save the shelter's details. If `point` is None, geocode the address."""
-    rules.check_publish(shelter.room, user)
+    if not shelters_rules.can_edit(shelter, user):
+        raise PermissionDenied(DENIED_MESSAGES[Right.DECIDE])
     locked = register.lock_shelter(shelter)
     before = dict(vars(locked))
     for name, value in vars(draft).items():
@@ -143,6 +222,8 @@ def update_shelter(*, shelter: Shelter, user: User, draft: ShelterDraft, point: 
     if any(getattr(locked, name) != before[name] for name in (*vars(draft), "lat", "lon")):
         _assign_commune(locked)
         locked.save()
+        if locked.is_lent and locked.closed_at is None:
+            _resize_host_shelter(locked, (before["capacity"] or 0) - (locked.capacity or 0), user)
         if any(getattr(locked, name) != before[name] for name in ("address", "lat", "lon")):
             events.shelter_placed.send(Shelter, shelter=locked, user=user)
         _publish_and_log(
@@ -159,9 +240,15 @@ def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destinati
     Without a destination, check the occupants out. The user must then confirm their number: raise NotAllowedError
     unless `departing` equals the number of occupants.
     """
-    rules.check_publish(shelter.room, user)
-    for each in sorted(filter(None, [shelter, destination]), key=lambda each: each.room_id):
-        actions.lock_room(each.room)  # lock the rooms in a fixed order, to avoid deadlocks
+    shelters_rules.check_manage(shelter, user)
+    if destination is not None and destination.room_id != shelter.room_id:
+        rules.check_operate(destination.room, user)
+    lenders = [each.room for each in shelter.requests.select_related("room")]
+    steps.lock_rooms([shelter.room, destination.room if destination else None, *lenders])
+    _close(shelter, user, departing, destination)
+
+
+def _close(shelter: Shelter, user: User, departing: int, destination: Shelter | None) -> None:
     locked = register.lock_shelter(shelter)
     if locked.closed_at is not None and not locked.occupancy:
         return
@@ -183,22 +270,31 @@ def close_shelter(*, shelter: Shelter, user: User, departing: int = 0, destinati
     stays = Household.objects.filter(pk__in=moved).select_related("shelter")
     events.stays_changed.send(Household, situation=locked.room.situation, stays=list(stays), user=user)
     events.shelter_closed.send(Shelter, shelter=locked, user=user)
+    is_returned = locked.is_lent and locked.closed_at is None
     locked.closed_at, locked.occupancy = locked.closed_at or clock.now(), 0
     locked.save()
     _publish_and_log(locked, " ".join(sentences), user)
+    if is_returned:
+        loans.end_hosting(shelter=locked, user=user, is_by_host=not rules.can_publish(locked.room, user))
+        _resize_host_shelter(locked, locked.capacity or 0, user)
 
 
 @transaction.atomic
 def reopen_shelter(*, shelter: Shelter, user: User) -> Shelter:
-    rules.check_publish(shelter.room, user)
+    shelters_rules.check_manage(shelter, user)
     locked = register.lock_shelter(shelter)
     if locked.closed_at is None:
         return locked
+    if not shelters_rules.can_reopen(locked, user):
+        raise NotAllowedError(_("This shelter is not yours to open: ask its commune."))
     refuge = Refuge.objects.select_for_update().filter(pk=locked.refuge_id or 0).first()
-    if refuge and queries.select_shelters(locked.room).filter(refuge=refuge, closed_at=None).exists():
+    if refuge and queries.select_shelters(locked.room).filter(refuge=refuge, closed_at=None, is_lent=False).exists():
         raise NotAllowedError(_("This shelter is already open."))
     if not register.has_valid_link(locked):
         locked.link_key = ""
+    unlent = _count_unlent_places(locked.room, refuge) if refuge else None
+    if refuge and unlent is not None and unlent != offers.get_capacity(refuge):
+        locked.capacity = min(unlent, locked.capacity or unlent)
     locked.closed_at, locked.is_declared_full = None, False
     locked.save()
     events.shelter_placed.send(Shelter, shelter=locked, user=user)
@@ -209,7 +305,7 @@ def reopen_shelter(*, shelter: Shelter, user: User) -> Shelter:
 @transaction.atomic
 def set_check_in_link(*, shelter: Shelter, user: User, is_enabled: bool) -> None:
     """Create or revoke the check-in link for staff without an account. A revoked link never works again."""
-    rules.check_publish(shelter.room, user)
+    shelters_rules.check_manage(shelter, user)
     locked = register.lock_shelter(shelter)
     if bool(locked.link_key) != is_enabled:
         locked.link_key = ids.generate_secret() if is_enabled else ""

@@ -16,7 +16,7 @@ from django.utils.translation import ngettext
 from boucle.during.cases.actions.picks import Pick
 from boucle.during.cases.engine.matching import build_name_key
 from boucle.during.cases.rules import NAME_RETENTION
-from boucle.during.crisis import actions, events
+from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.enums import Channel, Direction, Origin
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Household, RegisterAccess, Shelter
@@ -210,7 +210,9 @@ def mark_needs_met(*, household: Household, user: User | None) -> None:
         locked.needs_met_at = clock.now()
         locked.save(update_fields=["needs_met_at"])
         log(locked.shelter, site_gettext("The needs of a household are met."), user)
-        if user is not None:  # only a member of the crisis cell may end an emergency
+        if user is not None and rules.can_operate(
+            locked.shelter.room, user
+        ):  # only a member of the crisis cell may end an emergency
             _end_signal(locked, user)
 
 

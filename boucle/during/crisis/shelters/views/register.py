@@ -4,10 +4,11 @@ from collections.abc import Callable
 from typing import Any
 
 from django.contrib import messages
+from django.core.exceptions import PermissionDenied
 from django.core.paginator import Paginator
 from django.db.models import Case, F, When
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
-from django.shortcuts import redirect, render
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.crypto import constant_time_compare
 from django.utils.translation import gettext as _
@@ -18,7 +19,7 @@ from django.views.decorators.http import require_http_methods
 from boucle.during.crisis.forms import PickForm
 from boucle.during.crisis.models import Household, Shelter
 from boucle.during.crisis.queries import is_exercise
-from boucle.during.crisis.shelters import exports, queries, vulnerable
+from boucle.during.crisis.shelters import exports, queries, rules, vulnerable
 from boucle.during.crisis.shelters.actions import identity, register
 from boucle.during.crisis.shelters.forms import MAX_NOTE_LENGTH, HouseholdForm, PaperForm, SearchForm
 from boucle.during.crisis.shelters.registry import find_shelter
@@ -26,14 +27,18 @@ from boucle.during.crisis.views import get_room_context, render_room, room_view
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import page_cache, text
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
-from boucle.foundation.territories.queries import match_within
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import match_granting
 
 PAGE_SIZE = 30
 
@@ -48,12 +53,44 @@ def shelter_register(request: HttpRequest, number: int, pk: int) -> HttpResponse
 
     def render_page(context: dict[str, Any], status: int) -> HttpResponse:
         context["offers_url"] = reverse("crisis:offers", args=[ctx.room.pk])
+        context["settings_url"] = reverse("crisis:shelter_settings", args=[ctx.room.pk, context["shelter"].pk])
         return render_room(request, ctx, "crisis/shelters/register.html", context, status=status)
 
     # Its twin may be in another crisis of the territory.
     nearby = Shelter.objects.filter(room__situation__territory=ctx.room.situation.territory_id).exclude(pk=pk)
     shelter = or_404(ctx.room.shelters.filter(pk=pk).first() or find_shelter(nearby, pk))
     return _serve_register(request, shelter, ctx.user, render_page)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def hosted_register(request: HttpRequest, slug: str, pk: int) -> HttpResponseBase:
+    """Keep the register of a shelter that the town runs for another's crisis. Reading names is logged."""
+    shelter, user = get_hosted_shelter(request, slug, pk)
+
+    def render_page(context: dict[str, Any], status: int) -> HttpResponse:
+        context |= {
+            "slug": slug,
+            "member": None,  # the host is offered no more than a holder of the link
+            "is_exercise": is_exercise(shelter.room),
+            "offers_url": reverse("crisis:hosted_shelter_offers", args=[slug, pk]),
+            "settings_url": reverse("crisis:hosted_shelter_settings", args=[slug, pk]),
+        }
+        return render(request, "crisis/shelters/hosted_register.html", context, status=status)
+
+    return _serve_register(request, shelter, user, render_page)
+
+
+def get_hosted_shelter(request: HttpRequest, slug: str, pk: int) -> tuple[Shelter, User]:
+    """Return a shelter that the territory hosts, and the member of its staff. Raise Http404 or PermissionDenied."""
+    host, user = get_object_or_404(Territory, slug=slug), request.user
+    current_user.check_room_right(request, host.pk)
+    assert isinstance(user, User)
+    shelter = or_404(find_shelter(queries.select_hosted(host), pk))
+    if not rules.can_host(shelter, user, Right.SEE):
+        raise PermissionDenied(accounts_rules.DENIED_MESSAGES[Right.SEE])
+    layout.set_page_context(request, host, None)
+    return shelter, user
 
 
 @csrf_exempt  # the secret URL authenticates the user, whose browser may not keep cookies
@@ -154,7 +191,7 @@ def _list_registered_people(shelter: Shelter, user: User | None) -> list[Registe
     territory = shelter.room.situation.territory
     if user is None or is_exercise(shelter.room) or not accounts_rules.can_coordinate(user, territory.pk):
         return []
-    people = RegisteredPerson.objects.filter(match_within([territory.pk], "territory"))
+    people = RegisteredPerson.objects.filter(match_granting([territory.pk], GroupAccess.NAMES))
     return list(people.select_related("contact", "territory"))
 
 

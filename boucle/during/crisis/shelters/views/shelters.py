@@ -6,7 +6,7 @@ from uuid import uuid5
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import get_object_or_404, redirect
+from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
@@ -17,10 +17,13 @@ from boucle.during.crisis import rules
 from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters import queries
+from boucle.during.crisis.shelters import rules as shelters_rules
 from boucle.during.crisis.shelters.actions import opening, register
 from boucle.during.crisis.shelters.forms import EditShelterForm, SearchForm, ShelterForm
 from boucle.during.crisis.shelters.registry import find_shelter
-from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.crisis.shelters.views.register import get_hosted_shelter
+from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, render_room, room_view
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import build_shared_url, or_404
 from boucle.foundation.lifecycle.views import form_actions
@@ -51,7 +54,9 @@ def shelter_list(request: HttpRequest, number: int) -> HttpResponseBase:
 
     if form_actions.run_form_action(form, open_from_form):
         return redirect("crisis:shelters", number)
-    shelters = sorted(queries.select_shelters(room), key=lambda each: each.closed_at is not None)
+    shelters = sorted(
+        queries.select_shelters(room).select_related("refuge__town"), key=lambda each: each.closed_at is not None
+    )
     readable = [each for each in shelters if each.room_id == room.pk or rules.can_enter(each.room, ctx.user)]
     context = {
         "form": form,
@@ -91,37 +96,60 @@ def shelter_settings(request: HttpRequest, number: int, pk: int) -> HttpResponse
     """Edit, close or reopen a shelter; create or revoke its check-in link; read its access log."""
     ctx = get_room_context(request, number)
     shelter = or_404(find_shelter(ctx.room.shelters.all(), pk))
-    destinations = [each for each in queries.list_alternatives(shelter) if rules.can_enter(each.room, ctx.user)]
-    if command := _find_command(request, shelter, ctx, destinations):
+    context = {**build_page_context(ctx), "register_url": reverse("crisis:shelter", args=[number, shelter.pk])}
+    if "overview" in request.POST and (command := _find_command(request, shelter, ctx.user, [])):
         form_actions.run_with_message(request, *command)
-        return redirect("crisis:board", number) if "overview" in request.POST else redirect(request.path)
+        return redirect("crisis:board", number)
+    list_url = reverse("crisis:shelters", args=[number])
+    return _serve_settings(request, shelter, ctx.user, "crisis/shelters/settings.html", context, list_url)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def hosted_settings(request: HttpRequest, slug: str, pk: int) -> HttpResponseBase:
+    """Edit, share or close a shelter that the town runs for another's crisis."""
+    shelter, user = get_hosted_shelter(request, slug, pk)
+    register_url = reverse("crisis:hosted_shelter", args=[slug, pk])
+    context = {"register_url": register_url, "slug": slug, "is_exercise": is_exercise(shelter.room)}
+    return _serve_settings(request, shelter, user, "crisis/shelters/hosted_settings.html", context, register_url)
+
+
+def _serve_settings(
+    request: HttpRequest, shelter: Shelter, user: User, template: str, context: dict[str, Any], next_url: str
+) -> HttpResponseBase:
+    others = queries.list_alternatives(shelter)
+    destinations = [each for each in others if each.room_id == shelter.room_id or rules.can_operate(each.room, user)]
+    if command := _find_command(request, shelter, user, destinations):
+        form_actions.run_with_message(request, *command)
+        return redirect(request.path)
     form = EditShelterForm(form_actions.get_post_data(request), shelter=shelter)
 
     def save() -> None:
-        point = form.cleaned_data["point"]
-        opening.update_shelter(shelter=shelter, user=ctx.user, draft=form.build_draft(), point=point)
+        opening.update_shelter(shelter=shelter, user=user, draft=form.build_draft(), point=form.cleaned_data["point"])
 
     if form_actions.run_form_action(form, save):
         messages.success(request, _("Details updated."))
-        return redirect("crisis:shelters", number)
-    has_link = register.has_valid_link(shelter) and rules.can_publish(ctx.room, ctx.user)
-    context = {
+        return redirect(next_url)
+    can_manage = shelters_rules.can_manage(shelter, user)
+    has_link = can_manage and register.has_valid_link(shelter)
+    link = has_link and build_shared_url(request, reverse("crisis:shelter_link", args=[shelter.pk, shelter.link_key]))
+    context = context | {
         "shelter": shelter,
         "form": form,
         "destinations": destinations,
-        "link": has_link and build_shared_url(request, reverse("crisis:shelter_link", args=[pk, shelter.link_key])),
+        "can_manage": can_manage,
+        "can_edit": shelters_rules.can_edit(shelter, user),
+        "link": link,
         "accesses": shelter.accesses.select_related("user")[:MAX_ACCESSES],
     }
-    return render_room(
-        request, ctx, "crisis/shelters/settings.html", context, status=form_actions.get_form_status(form)
-    )
+    return render(request, template, context, status=form_actions.get_form_status(form))
 
 
 def _find_command(
-    request: HttpRequest, shelter: Shelter, ctx: RoomContext, destinations: list[Shelter]
+    request: HttpRequest, shelter: Shelter, user: User, destinations: list[Shelter]
 ) -> tuple[str, Callable[[], object]] | None:
     """Return the success message and the action for the button that the user pressed."""
-    target: dict[str, Any] = {"shelter": shelter, "user": ctx.user}
+    target: dict[str, Any] = {"shelter": shelter, "user": user}
     destination = next((each for each in destinations if each.pk == get_post_int(request, "to")), None)
     departing = get_post_int(request, "departing") or 0
     closed = _("Shelter closed. If an alert names it, update the alert. Unmet needs stay in the open items.")
