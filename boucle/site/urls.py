@@ -4,6 +4,8 @@ from django.urls import path
 
 from boucle.site.data_rights import views as data_rights_views
 from boucle.site.departures.views import end_access
+from boucle.site.group import views as group_views
+from boucle.site.membership.views import joining
 from boucle.site.setup.datasets.views import dataset_list
 from boucle.site.setup.views import administration, api_keys, checklist, logos, settings, themes
 from boucle.site.views import home, languages, legal, pages, tools
@@ -15,6 +17,8 @@ urlpatterns = [
     path("t/<slug:slug>/", home.territory_home, name="territory"),
     path("t/<slug:slug>/personal-data/", data_rights_views.person_data, name="person_data"),
     path("t/<slug:slug>/personal-data/record/", data_rights_views.processing_record, name="processing_record"),
+    path("t/<slug:slug>/communes/", group_views.commune_list, name="communes"),
+    path("t/<slug:slug>/communes/<slug:commune_slug>/remind/", group_views.remind_commune, name="remind_commune"),
     path("t/<slug:slug>/tools/", tools.tool_list, name="tools"),
     path("language/<str:code>/", languages.set_language, name="language"),
     path("about/", pages.about, name="about"),
@@ -25,6 +29,7 @@ urlpatterns = [
     path("guide/<str:role>/", pages.guide_detail, name="guide"),
     path("logo/<slug:key>.webp", logos.logo_image, name="logo"),
     path("t/<slug:slug>/logo/", logos.edit_logo, name="territory_logo"),
+    path("t/<slug:slug>/invite/", joining.invite_commune, name="invite_commune"),
     path("account/people/end-access/<int:number>/", end_access, name="end_access"),
     path("setup/", checklist.checklist, name="setup"),
     path("setup/administrators/", administration.administrator_list, name="administrators"),
