@@ -160,5 +160,6 @@ def _build_item(request: Any) -> OpenItem:
         is_urgent=bool(request.unread_since or (request.is_incoming and request.state == Kind.ASKED))
         and not request.is_exercise,
         is_danger=False,
+        is_assignable=False,
         unattended_since=if_past(due_at),
     )
