@@ -101,6 +101,7 @@ MIDDLEWARE = [
     "django_htmx.middleware.HtmxMiddleware",
     "allauth.account.middleware.AccountMiddleware",
     "boucle.site.access.middleware.AccessMiddleware",
+    "boucle.site.membership.middleware.DepartureMiddleware",
 ]
 
 ROOT_URLCONF = "config.urls"

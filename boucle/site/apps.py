@@ -10,8 +10,9 @@ class SiteConfig(AppConfig):
         from boucle.foundation.accounts import events, registry
         from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
         from boucle.foundation.personal_data.actions import erasure
-        from boucle.foundation.personal_data.registry import PURGES
+        from boucle.foundation.personal_data.registry import HOUR_SECONDS, PURGES
         from boucle.site.departures import actions, queries
+        from boucle.site.membership.actions import erase_due
         from boucle.site.setup.datasets.actions import queue
 
         register_periodic(PeriodicTask("map data", 3, queue.run_next_load, threads=1))
@@ -19,5 +20,6 @@ class SiteConfig(AppConfig):
         events.scope_reduced.connect(actions.release_scope)
         registry.OUTSIDER_PROVIDERS.append(queries.select_outsiders)
         register_periodic(PeriodicTask("pending erasures", 60, erasure.finish_pending))
+        register_periodic(PeriodicTask("communes that left", HOUR_SECONDS, erase_due, is_irreversible=True))
         for purge in PURGES.values():
             register_periodic(PeriodicTask(purge.name, purge.seconds, purge.run, is_irreversible=True))

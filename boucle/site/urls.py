@@ -4,7 +4,7 @@ from django.urls import path
 
 from boucle.site.data_rights import views as data_rights_views
 from boucle.site.departures.views import end_access
-from boucle.site.membership.views import joining
+from boucle.site.membership.views import joining, leaving, profile
 from boucle.site.setup.datasets.views import dataset_list
 from boucle.site.setup.views import administration, api_keys, checklist, logos, settings, themes
 from boucle.site.views import home, languages, legal, pages, tools
@@ -25,7 +25,12 @@ urlpatterns = [
     path("guide/", pages.guide_list, name="guides"),
     path("guide/<str:role>/", pages.guide_detail, name="guide"),
     path("logo/<slug:key>.webp", logos.logo_image, name="logo"),
-    path("t/<slug:slug>/logo/", logos.edit_logo, name="territory_logo"),
+    path("t/<slug:slug>/logo/", profile.edit_profile, name="territory_logo"),
+    path("t/<slug:slug>/settings/", profile.edit_profile, name="territory_settings"),
+    path("t/<slug:slug>/membership/", leaving.membership_detail, name="membership"),
+    path("t/<slug:slug>/membership/archive/", leaving.download_archive, name="commune_archive"),
+    path("t/<slug:slug>/membership/leave/", leaving.leave_group, name="leave_group"),
+    path("t/<slug:slug>/membership/stay/", leaving.cancel_departure, name="cancel_departure"),
     path("t/<slug:slug>/invite/", joining.invite_commune, name="invite_commune"),
     path("account/people/end-access/<int:number>/", end_access, name="end_access"),
     path("setup/", checklist.checklist, name="setup"),

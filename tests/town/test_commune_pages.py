@@ -118,7 +118,8 @@ def test_a_secretary_sets_the_logo_of_their_own_commune_only(town):
     assert town.front.open().get(source)["Content-Type"] == "image/webp"
     assert source not in read(town, "/t/salinelles/")
     assert town.secretaries[salinelles].get("/t/lecques/logo/").status_code == 403
-    assert secretary.submit(secretary.get("/t/lecques/logo/"), "logo").status_code == 422
+    secretary.submit(secretary.get("/t/lecques/logo/"), "logo")
+    assert source in read(town, "/t/lecques/")
     secretary.submit(secretary.get("/t/lecques/logo/"), "logo", removes_logo="on")
     assert source not in read(town, "/t/lecques/")
 

@@ -172,6 +172,7 @@ class Document:
     parts: Sequence[Part]
     layout: str = "pages"
     place: str = ""
+    logo: str = ""  # the key of the place's own logo; by default, the site's
     state: str = ""  # "Plan as of <date>"
     lede: str = ""
     header: str = ""  # on every page, with `audience`

@@ -22,7 +22,7 @@ ICON_STYLE = 'xmlns="http://www.w3.org/2000/svg" fill="none" stroke="#0b5f58" st
 
 
 def render_pdf(document: Document) -> bytes:
-    logo = registry.load_logo_png()
+    logo = registry.load_logo_png(document.logo)
     files = {"logo.png": logo}
     content = build_typst_data(document, files) | {"has_logo": bool(logo)}
     return documents_exports.render_pdf(TYPST_TEMPLATE, content, files)

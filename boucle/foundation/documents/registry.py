@@ -1,16 +1,16 @@
-"""The site's logo, which a higher package stores."""
+"""The logos of the site and of its territories, which a higher package loads."""
 
 import io
 from collections.abc import Callable
 
 from PIL import Image
 
-logo_getters: list[Callable[[], bytes]] = []
+logo_getters: list[Callable[[str], bytes]] = []
 
 
-def load_logo_png() -> bytes:
-    """Return the logo, or nothing if the site has none."""
-    stored, buffer = b"".join(get() for get in logo_getters), io.BytesIO()
+def load_logo_png(key: str) -> bytes:
+    """Return a territory's logo, or else the site's, or nothing."""
+    stored, buffer = b"".join(get(key) for get in logo_getters), io.BytesIO()
     if stored:
         Image.open(io.BytesIO(stored)).save(buffer, "PNG")
     return buffer.getvalue()

@@ -34,6 +34,7 @@ def accepts_help_requests(view: Callable[..., HttpResponseBase]) -> Callable[...
         check.process_view(request, view, args, kwargs)
         return view(request, *args, **kwargs)
 
+    vars(wrapper)["accepts_help_requests"] = True
     return csrf_exempt(wrapper)
 
 

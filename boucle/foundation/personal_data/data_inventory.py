@@ -34,6 +34,8 @@ declare_impersonal(
     "territories",
     Territory="code slug name country logo tools",
     Logo="image",
+    Profile="official_name former_names publisher contact officer sms_sender email_name reply_to",
+    Departure="address phone website",
     PostalName="postal_code folded",
     Outline="geometry",
     Street="postal_code locality names words numbers",

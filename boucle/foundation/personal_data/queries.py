@@ -114,6 +114,23 @@ def select_related(role: Role, ids: Sequence[int]) -> list[Rows]:
     return [registry.select_all(model).filter(**{f"{path}__in": ids}) for model, path in role.related.items()]
 
 
+def select_roles_in(territory: Territory) -> Iterator[tuple[Role, Rows]]:
+    """Yield each role's rows in exactly this territory, except the roles that belong to the whole site."""
+    for role in reversed(registry.ROLES.values()):
+        if isinstance(role.territory, str):
+            yield role, registry.select_all(role.model).filter(role.where, **{role.territory: territory})
+
+
+def has_emergency(territory: Territory) -> bool:
+    """Return whether rescuers may still need the record of somebody in this territory."""
+    return any(
+        rows.filter(hold.match()).exists()
+        for role, rows in select_roles_in(territory)
+        for hold in role.holds
+        if hold.reason is registry.EMERGENCY
+    )
+
+
 def find_holds(keys: Iterable[str]) -> dict[str, Any]:
     """Return the first reason to delay the erasure of each row that has one."""
     return {

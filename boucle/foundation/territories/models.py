@@ -70,12 +70,50 @@ class Territory(models.Model):
     def __str__(self) -> str:
         return self.name
 
+    @property
+    def has_left(self) -> bool:
+        return self.group_access == GroupAccess.NONE
+
 
 class Logo(models.Model):
     """A territory's own logo, stored apart so that pages do not load the image."""
 
     territory = models.OneToOneField(Territory, models.CASCADE, primary_key=True, related_name="+")
     image = models.BinaryField()  # WebP
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
+class Profile(models.Model):
+    """How a territory signs its pages and messages. A blank column takes the site's value."""
+
+    territory = models.OneToOneField(Territory, models.CASCADE, primary_key=True, related_name="+")
+    official_name = models.CharField(max_length=120, blank=True)  # set only while `Territory.name` is a chosen one
+    former_names = models.JSONField(default=list, blank=True)  # texts written earlier may begin with one
+    publisher = models.CharField(max_length=300, blank=True)
+    contact = models.EmailField(blank=True)
+    officer = models.CharField(max_length=200, blank=True)  # for data protection
+    sms_sender = models.CharField(max_length=11, blank=True)
+    email_name = models.CharField(max_length=60, blank=True)
+    reply_to = models.EmailField(blank=True)
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
+class Departure(models.Model):
+    """A commune that has left its group's site. The row goes if the commune grants the group any access again."""
+
+    territory = models.OneToOneField(Territory, models.CASCADE, primary_key=True, related_name="+")
+    left_at = models.DateTimeField()
+    former_access = models.PositiveSmallIntegerField(choices=GroupAccess.choices)  # restored by a cancellation
+    address = models.CharField(max_length=200)  # where residents now go, like `phone` and `website`
+    phone = models.CharField(max_length=30)
+    website = models.URLField(blank=True)
+    erase_on = models.DateField()
+    erasure_started_at = models.DateTimeField(null=True, blank=True)
+    erased_at = models.DateTimeField(null=True, blank=True)
 
     def __str__(self) -> str:
         return str(self.pk)

@@ -19,6 +19,7 @@ from boucle.foundation.personal_data.models import Access, PendingErasure
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import profiles
 from boucle.site.data_rights.forms import PersonForm, SelectionForm
 from boucle.site.views import legal
 
@@ -54,7 +55,13 @@ def person_data(request: MemberRequest, slug: str) -> HttpResponse:
 @member_view("GET")
 def processing_record(request: MemberRequest, slug: str) -> HttpResponse:
     """Show the record of processing activities (GDPR article 30), ready to print."""
-    context = {"place": _get_territory(request, slug), "today": clock.today(), **legal.build_privacy_context()}
+    place = _get_territory(request, slug)
+    context = {
+        "place": place,
+        "today": clock.today(),
+        **legal.build_privacy_context(),
+        **profiles.get_legal_notice(place),
+    }
     return render(request, "site/data_rights/record.html", context)
 
 

@@ -26,6 +26,7 @@ from boucle.foundation.core.counts import count_together
 from boucle.foundation.core.navigation import NavLink
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_within
 from boucle.site.registry import navigation, tools
@@ -40,6 +41,12 @@ def _can_decide(scopes: Scopes) -> bool:
 
 def _is_coordinator(scopes: Scopes) -> bool:
     return any(scope.post == Post.COORDINATOR for scope in scopes)
+
+
+def _speaks_for_a_commune(scopes: Scopes) -> bool:
+    """The link leads to the first coordinated territory, or to the page's own."""
+    levels = {scope.territory.level for scope in scopes if scope.post == Post.COORDINATOR}
+    return levels == {Level.COMMUNE}
 
 
 def _is_member(scopes: Scopes) -> bool:
@@ -176,7 +183,10 @@ STAFF_MENU = (
             StaffMenuItem(_("My space"), "accounts:account", _is_member),
             StaffMenuItem(_("Site set-up"), "site:setup", lambda scopes: True, is_for_administrators=True),
             StaffMenuItem(_("Members"), "accounts:people", _is_coordinator),
-            _build_coordinator_item(_("Logo"), "site:territory_logo", is_public=True),
+            _build_coordinator_item(_("Name and legal notice"), "site:territory_settings", is_public=True),
+            StaffMenuItem(
+                _("Archive and departure"), "site:membership", _speaks_for_a_commune, in_territory=True, is_public=True
+            ),
             _build_coordinator_item(_("Personal data"), "site:person_data"),
             StaffMenuItem(_("State of this site"), "server:state", _is_coordinator),
             StaffMenuItem(_("Export"), "moderation:export", _can_export),

@@ -11,6 +11,7 @@ from lxml import html
 SEARCH_PAGE, CALL_PAGE = "/saved-search/", "/saved-call/"
 # Keeping the other filters would give an endless number of pages.
 KEPT_PARAMETERS = ("apres", "page", "situation", "theme")
+LEGAL_PAGES = ("/about/", "/rights/")  # each commune has its own, named by a parameter
 URL_ATTRIBUTES = ("href", "src", "data-script", "data-styles", "data-tiles")
 # Controls and links that need a script or a server.
 DEAD_ELEMENTS = (
@@ -35,7 +36,8 @@ def normalize_url(link: str, base: str, origin: str) -> str:
     query = dict(parse_qsl(parts.query))
     if query.keys() & {"q", "zone"} or query.get("vue") == "carte" or parts.path.endswith("/search/"):
         return SEARCH_PAGE
-    kept = urlencode([(name, query[name]) for name in KEPT_PARAMETERS if name in query])
+    names = ("commune",) if parts.path in LEGAL_PAGES else KEPT_PARAMETERS
+    kept = urlencode([(name, query[name]) for name in names if name in query])
     return f"{parts.path}?{kept}" if kept else parts.path
 
 

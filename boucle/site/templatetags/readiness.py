@@ -23,6 +23,8 @@ from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_within
+from boucle.site.membership import queries as membership_queries
+from boucle.site.membership.rules import is_hosted
 
 register = template.Library()
 
@@ -43,7 +45,14 @@ def readiness(user: User) -> dict[str, Any]:
     if scope is None:
         return {}
     place = scope.territory
-    return {"figures": _list_figures(place), "place": place, "to_confirm": sum(count_pending(place).values())}
+    if place.has_left:
+        return {"place": place, "departure": membership_queries.find_departure(place)}
+    return {
+        "figures": _list_figures(place),
+        "place": place,
+        "to_confirm": sum(count_pending(place).values()),
+        "first_steps": membership_queries.list_first_steps(place, user) if is_hosted(place) else [],
+    }
 
 
 def _list_figures(place: Territory) -> list[Figure]:

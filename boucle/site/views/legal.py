@@ -37,7 +37,6 @@ def build_privacy_context() -> dict[str, object]:
     return {
         "activities": registry.ACTIVITIES[::-1],  # residents' before the technical ones
         "third_parties": _get_third_parties(),
-        **{key.lower(): settings.BOUCLE[key] for key in ("OFFICER", "PUBLISHER", "CONTACT")},
     }
 
 

@@ -15,6 +15,7 @@ from boucle.foundation.lifecycle.enums import Reason
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.basemap import photos, tile_source
+from boucle.foundation.territories.queries import profiles
 from boucle.site import queries
 
 GUIDES = {
@@ -48,7 +49,7 @@ def _render_static_page(request: HttpRequest, template: str, context: dict[str, 
 def render_text_page(request: HttpRequest, name: str, title: object, **context: object) -> HttpResponse:
     language = "en" if (get_language() or "").startswith("en") else "fr"
     context |= {"title": title, "text": f"site/texts/{name}.{language}.html"}
-    context |= {key.lower(): settings.BOUCLE[key] for key in ("PUBLISHER", "CONTACT", "SOURCE")}
+    context |= {"source": settings.BOUCLE["SOURCE"], **profiles.get_legal_notice(layout.find_visitor_commune(request))}
     return _render_static_page(request, "site/text.html", context)
 
 

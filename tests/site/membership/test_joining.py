@@ -15,6 +15,7 @@ from boucle.foundation.accounts import queries, rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Invitation, User
 from boucle.foundation.core import clock
+from boucle.foundation.server.management.commands import start
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 from boucle.site.setup.datasets.readers import directories
@@ -113,3 +114,19 @@ def test_the_address_comes_from_the_national_directory(client, bron):
     [(town, found)] = directories.iter_services([row], Communes([bron]))
     Finding.objects.create(town=town, dataset="services", key=found.key, kind=found.kind, facts=found.facts)
     assert f'value="{EMAIL}"' in client.get(reverse("site:invite_commune", args=[bron.slug])).text
+
+
+def test_the_secretary_is_shown_what_to_do_next_and_needs_no_administrator(client, bron):
+    Finding.objects.create(town=bron, dataset="schools", key="1", kind="school", facts={"name": "École du Centre"})
+    client.force_login(groups.village(bron.code).lead)
+    urls = [step.url for step in client.get(reverse("moderation:queue")).context["first_steps"]]
+    assert [client.get(url, follow=True).status_code for url in urls] == [200] * 4
+    mayor = {"email": "maire@bron.example", "territory": bron.code, "post": "coordinator", "rights": ["see", "decide"]}
+    client.post(reverse("accounts:invite"), mayor)
+    assert Invitation.objects.get().territory == bron
+    assert len(client.get(reverse("moderation:queue")).context["first_steps"]) == 3
+
+
+def test_start_takes_the_exact_name_of_a_group(lead):
+    group = territories.metropole()
+    assert start.Command().resolve_territory(group.name) == group

@@ -60,6 +60,7 @@ def build_report(room: Room) -> Document:
             _build_timeline(room),
         ],
         place=situation.territory.name,
+        logo=situation.territory.logo,
         state=f"{_format_time(situation.activated_at)} – {end}",
         lede=_("Internal document, as of %(time)s. It quotes the log: check it before sharing it.")
         % {"time": _format_time(clock.now())},

@@ -106,6 +106,7 @@ def _serialize_stalled_lesson(stalled: StalledLesson) -> dict[str, Any]:
     return {
         "title": contribution.title,
         "place": contribution.territory.name,
+        "territory_id": contribution.territory_id,
         "path": reverse("lessons:lesson", args=[contribution.reference]),
         "stage": str(stalled.lesson.get_stage_display()),
         "days": stalled.days,

@@ -8,8 +8,10 @@ from django.db.models import Case, Q, QuerySet, When
 
 from boucle.before.plans.models import Message, Section
 from boucle.before.town.models import Means, Refuge, Reserve
+from boucle.foundation.core import sms
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.models import Territory, Within
+from boucle.foundation.territories.queries import profiles
 
 ACTIVE_STATES = (State.PROPOSED, State.RETURNED, State.PUBLISHED)
 IS_PUBLIC = Q(is_open=True, section__contribution__state=State.PUBLISHED, section__plan__opened_at__isnull=False)
@@ -37,17 +39,27 @@ def list_preset_messages(territory: Territory) -> list[PresetMessage]:
     messages = Message.objects.filter(section__contribution__state__in=ACTIVE_STATES).order_by(
         is_foreign, "section__plan", "section__position", "section", "position", "id"
     )
+    messages = messages.select_related("section__plan__territory")
     published = messages.filter(IS_PUBLIC, section__plan__territory__in=ancestors).exclude(own)
+    found = list(chain(messages.filter(own), published))
+    names = {each: profiles.list_names(each) for each in {message.section.plan.territory for message in found}}
     return [
         PresetMessage(
             title=message.title,
-            text=message.text,
+            text=_sign(message.text, territory, names[message.section.plan.territory]),
             language=message.language,
             hazard=message.hazard,
             channel=message.get_channel_display(),
         )
-        for message in chain(messages.filter(own), published)
+        for message in found
     ]
+
+
+def _sign(text: str, sender: Territory, author_names: list[str]) -> str:
+    """A text that opens with its author's name goes out under the present name of whoever sends it."""
+    name, colon, rest = text.partition(":")
+    is_signed = colon and sms.transliterate(name.strip()) in map(sms.transliterate, author_names)
+    return f"{sms.transliterate(sender.name)} :{rest}" if is_signed else text
 
 
 def select_usable_entries(model: type[E], territory: Territory) -> QuerySet[E]:

@@ -58,6 +58,7 @@ def _get_metadata(plan: Plan, *, is_staff: bool, at: datetime | None, url: str =
     return {
         "header": plan.name,
         "place": plan.territory.name,
+        "logo": plan.territory.logo,
         "audience": _("For the crisis staff: do not publish") if is_staff else _("Public version"),
         "address": settings.ORIGIN + url,
         # A staff copy leads to the sign-in page, because visitors get a 404.

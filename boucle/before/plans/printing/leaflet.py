@@ -134,6 +134,7 @@ def build_document(whole_plan: PlanContent) -> Document:
         ],
         layout="leaflet",
         place=plan.territory.name,
+        logo=plan.territory.logo,
         lede=_("In danger? Call 112."),
         header=plan.name if is_dicrim(plan) else plan.territory.name,
         state=_("Draft: do not hand out yet") if is_draft else formatting.format_date(clock.today()),

@@ -12,7 +12,7 @@ SITE_HEADERS = "site|batiment"
 PEOPLE_WORDS = frozenset("effectif eleves residents enfants personnes occupants patients".split())
 COUNT_WORDS = frozenset("nb nbr nbre nombre de ou et".split())
 SHIFT_WORDS = frozenset({"jour", "nuit", "max", "maximum", "total"})
-TYPE_HEADERS = "type|variete|categorie|nature|kind|famille"
+TYPE_HEADERS = "type|variete|categorie|nature|kind|famille|variety"
 PHONE_HEADERS = f"{vocabulary.PHONE}|numero"  # generic headers, which do not say whose number it is
 PHONE_WORDS = frozenset(vocabulary.PHONE_WORDS.split("|"))
 OTHER_PHONE_WORDS = frozenset("suppleant suppleante remplacant conjoint fax".split())
@@ -37,10 +37,10 @@ CONTACT_HEADERS = {
     "contact_first_name": vocabulary.FIRST_NAME,
     "contact_name": f"personne|{vocabulary.FULL_NAME}|titulaire|{vocabulary.CONTACT_NAME}"
     "|nom du responsable|nom du referent|gardien|detenteur des cles"
-    "|directeur|directrice|directeur/trice|chef d'etablissement|gerant|exploitant",
+    "|directeur|directrice|directeur/trice|chef d'etablissement|gerant|exploitant|contact_name",
     "contact_phone": f"{vocabulary.PRIVATE_PHONE}|telephone portable|tel mobile"
-    "|portable perso|portable personnel|tel perso",
-    "contact_email": "|".join(vocabulary.EMAIL_HEADERS),
+    "|portable perso|portable personnel|tel perso|contact_phone",
+    "contact_email": "|".join([*vocabulary.EMAIL_HEADERS, "contact_email"]),
 }
 
 # Accepted headers by content type and field, separated by "|". The first one found in the file is used.
@@ -60,7 +60,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "discipline": "discipline",
         "rank": "ordre|rang|ordre d'alerte|ordre d'appel|priorite|rank|numero d'ordre|n°",
         "public_phone": f"telephone du service|standard|{vocabulary.LANDLINE}|tel mairie|tel bureau|fixe bureau"
-        f"|telephone bureau|tel pro|telephone professionnel|{PHONE_HEADERS}",
+        f"|telephone bureau|tel pro|telephone professionnel|public_phone|{PHONE_HEADERS}",
         "stands_in_for": "suppleant de|remplace|adjoint de|deputy of|stands in for",
         "deputy_name": "suppleant|suppleante|suppleant(e)|suppleants|nom du suppleant|remplacant|deputy"
         "|suppleant 1|remplacante",
@@ -97,7 +97,7 @@ HEADERS: Mapping[str, Mapping[str, str]] = {
         "beds": "lits|couchages|capacite couchage|capacite couches|beds|lits de camp"
         "|hebergement|capacite d'hebergement|places d'hebergement|nombre de lits|nb lits|nb de lits",
         "hours_without_power": "autonomie|heures|autonomie en heures|hours|autonomie du groupe"
-        "|autonomie du groupe electrogene|autonomie electrique",
+        "|autonomie du groupe electrogene|autonomie electrique|hours_without_power",
         "access": "acces|accessibilite|access|acces pmr|accessibilite pmr|accessible pmr|pmr",
         **CONTACT_HEADERS,
     },

@@ -68,6 +68,11 @@ def load_records(search_filter: filters.BaseFilter, ids: Sequence[int]) -> Itera
         yield from throttling.throttle(_fetch_records(search_filter, ids[first : first + CHUNK_SIZE]))
 
 
+def iter_by_ids(kind: str, ids: Sequence[int]) -> Iterator[Record]:
+    for first in range(0, len(ids), CHUNK_SIZE):
+        yield from _get_loader(kind).fetch(ids[first : first + CHUNK_SIZE])
+
+
 def _fetch_records(search_filter: filters.BaseFilter, ids: Sequence[int]) -> list[Record]:
     if isinstance(search_filter, filters.Filter):
         return _get_loader(search_filter.kind).fetch(ids)

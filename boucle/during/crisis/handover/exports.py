@@ -40,6 +40,7 @@ def build_document(room: Room, handover: queries.Handover, briefing: Briefing, r
         ],
         layout="brief",
         place=room.situation.territory.name,
+        logo=room.situation.territory.logo,
         state=formatting.format_compact_datetime(handover.now),
         header=_("Confidential. For the crisis team only."),
         audience=_("THIS IS AN EXERCISE. None of it is real.") if is_exercise(room) else "",

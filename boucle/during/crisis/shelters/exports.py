@@ -30,6 +30,7 @@ def build_register(shelter: Shelter) -> Document:
         [Part("", blocks=[Table("", head, rows, widths=(10, 5, 7, 10, 12, 4, 4, 4), row_height_mm=10)])],
         layout="landscape",
         place=shelter.room.situation.name,
+        logo=shelter.room.situation.territory.logo,
         lede=_("Somebody is in danger? Call 112."),
         header=_("Confidential. Destroy this sheet once it is entered online."),
         audience=_("THIS IS AN EXERCISE. None of it is real.") if is_exercise(shelter.room) else "",

@@ -24,7 +24,7 @@ from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType
 from boucle.foundation.sms.models import OptOut
 from boucle.foundation.territories.addresses import coverage, tokens
-from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory, Within
 
 CHUNK_SIZE = 1000
@@ -79,8 +79,8 @@ class Area:
     def __init__(self, alert: PublicAlert) -> None:
         places = [commune.pk for commune in alert.communes.all()] or [alert.room.situation.territory_id]
         inside = Within.objects.filter(outside__in=places).values_list("inside", flat=True)
-        around = Within.objects.filter(inside__in=places).values_list("outside", flat=True)
-        self.territory_ids = {*inside, *around}
+        around = Within.objects.filter(inside__in=places, distance__gt=0).values_list("outside", flat=True)
+        self.territory_ids = {*inside.exclude(inside__group_access=GroupAccess.NONE), *around}
         self.circle = areas.parse_circle(alert.circle)
         self.polygon = (
             areas.parse_polygon(alert.polygon).buffer(MARGIN_METRES / coverage.METRES_PER_DEGREE)

@@ -132,7 +132,11 @@ def _send_confirmation_email(pending: PendingProposal, secret: str) -> None:
         template="confirm_proposal",
         dedupe=f"confirm-proposal:{pending.form_key}",
         contact=pending.contact,
-        context={"title": pending.content["title"], "territory": pending.territory.name},
+        context={
+            "title": pending.content["title"],
+            "territory": pending.territory.name,
+            "territory_id": pending.territory_id,
+        },
         once={"private_path": reverse("initiatives:confirm", args=[secret])},
         language=pending.content["language"],
     )

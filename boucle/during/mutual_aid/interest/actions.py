@@ -119,7 +119,12 @@ def decide_call(*, call: InterestCall) -> None:
                 template=Template.HELP,
                 dedupe=f"interest:{application.pk}",
                 contact=application.contact,
-                context={"event": "decided", "title": locked.title, "is_chosen": application.is_chosen},
+                context={
+                    "event": "decided",
+                    "title": locked.title,
+                    "is_chosen": application.is_chosen,
+                    "territory_id": locked.territory_id,
+                },
                 once={"words": application.reason, "private_path": reverse("mutual_aid:interest", args=[locked.pk])},
             )
     locked.decided_at = clock.now()

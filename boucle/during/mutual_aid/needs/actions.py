@@ -24,6 +24,7 @@ from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, fast_select, phones, text
+from boucle.foundation.core.text import join_address
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -33,6 +34,7 @@ from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import find_group
 
 MAX_TITLE_LENGTH = 120
 COMPARED_DIGITS = 6  # the length of the shortest national numbers
@@ -58,6 +60,10 @@ def submit_need(
       links to that page. If `follow` is None, no receipt is sent.
     """
     alarm = alarm or (content["text"] if detector.may_be_in_danger(content["text"]) else "")
+    if territory.has_left and not is_by_agent:  # nobody would read it there, so the group gets it
+        contact = replace(contact, street=join_address(contact.street, territory.name)[:200])
+        territory = find_group(territory)
+        content = {**content, "territory": territory.code}
 
     def complete(submission: lifecycle_actions.ProposalResult) -> None:
         need = submission.contribution.need

@@ -167,7 +167,7 @@ def _join(*texts: str) -> str:
 
 
 def _list_opening(paper: Document) -> Iterator[Text]:
-    if logo := registry.load_logo_png():
+    if logo := registry.load_logo_png(paper.logo):
         width, height = Image.open(io.BytesIO(logo)).size
         yield Text([_build_picture(logo, paper.place, LOGO_HEIGHT_CM * min(width / height, 3))])
     yield Text([Span(paper.title)], "Title")

@@ -10,6 +10,7 @@ import os
 import smtplib
 import socket
 from datetime import date, datetime, timedelta
+from email.utils import formataddr, parseaddr
 from urllib.parse import urlsplit
 
 from django.conf import settings
@@ -29,6 +30,7 @@ from boucle.foundation.messages import engine, queries
 from boucle.foundation.messages.actions import outcome
 from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.territories.queries import profiles
 
 logger = logging.getLogger(__name__)
 
@@ -148,10 +150,20 @@ def build_email_message(email: OutgoingEmail, address: str, backend: BaseEmailBa
     mail = EmailMultiAlternatives(
         subject, body, None, [address], connection=backend, headers=_build_headers(email, unsubscribe_path)
     )
+    _sign_as_territory(mail, email.context.get("territory_id"))
     if email.reply_to is not None and email.reply_to.email:
         mail.reply_to = [clean_email(email.reply_to.email)]
     mail.attach_alternative(page, "text/html")
     return mail
+
+
+def _sign_as_territory(mail: EmailMultiAlternatives, territory_id: int | None) -> None:
+    """The address stays the site's, which is the only one that its SPF and DKIM records cover."""
+    profile = profiles.find_profile(territory_id) if territory_id else None
+    if profile and profile.email_name:
+        mail.from_email = formataddr((profile.email_name, parseaddr(settings.DEFAULT_FROM_EMAIL)[1]))
+    if profile and profile.reply_to:
+        mail.reply_to = [clean_email(profile.reply_to)]
 
 
 def _build_template_context(email: OutgoingEmail, unsubscribe_path: str) -> dict[str, object]:

@@ -39,7 +39,7 @@ def enqueue_email(
     """Queue an email to a contact or a user. If an email already has the key `dedupe`, return that one instead.
 
     `context` holds the template's public values. `once` holds its private values, such as links and user text, and is
-    cleared after sending.
+    cleared after sending. A `territory_id` in `context` gives the email that territory's sender name and Reply-To.
     """
     # Look first: even an ignored insert advances the table's sequence, and that write would wake the worker.
     if queued := fast_select.get_by_unique_field(OutgoingEmail, "dedupe", dedupe):
@@ -131,6 +131,7 @@ def build_contribution_context(contribution: Contribution) -> dict[str, Any]:
         "title": contribution.title,
         "reference": contribution.reference,
         "territory": contribution.territory.name,
+        "territory_id": contribution.territory_id,
         "path": reverse(kind.url_name, args=[contribution.reference]) if kind.url_name else "",
         "is_private": not kind.is_moderated and not kind.url_name,
         "is_silent": kind.is_silent(contribution),

@@ -1,7 +1,7 @@
 """Notify people by email and SMS. Apart from mass alerts and sign-up codes, every SMS is queued here."""
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from typing import Any
 
@@ -78,6 +78,7 @@ def notify(
     mark = f"{_('EXERCISE.')} " if situation is not None and situation.nature not in PUBLIC_NATURES else ""
     url = settings.ORIGIN.rstrip("/") + path if path else ""
     notified, numbers = Notified(), []
+    email = email and replace(email, context={**email.context, "territory_id": territory.pk})
     for person in dict.fromkeys(to):
         mailbox = person.mailbox if isinstance(person, Addressee) else person
         if by is not None and mailbox == by:

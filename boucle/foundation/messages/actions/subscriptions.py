@@ -75,7 +75,11 @@ def _send_confirmation(subscription: Subscription) -> None:
 
 def _build_subscription_context(subscription: Subscription) -> dict[str, str]:
     with translation.override(subscription.language):
-        return {"what": queries.format_subscription(subscription), "territory": subscription.territory.name}
+        return {
+            "what": queries.format_subscription(subscription),
+            "territory": subscription.territory.name,
+            "territory_id": subscription.territory_id,
+        }
 
 
 @transaction.atomic
@@ -132,7 +136,7 @@ def _process_subscription(subscription: Subscription) -> None:
     now = clock.now()
     if subscription.notified_until is not None and subscription.notified_until > now:  # set by a wrong clock
         subscription.notified_until = now - A_DAY
-    contributions = queries.list_digest_items(subscription, now)
+    contributions = [] if subscription.territory.has_left else queries.list_digest_items(subscription, now)
     if contributions:
         _enqueue_digest(subscription, contributions)
         if subscription.search:

@@ -13,12 +13,16 @@ def delete(rows: Rows) -> int:
     return rows.delete()[0]
 
 
-def blank(rows: Rows) -> int:
-    """Empty the rows' personal columns and mask the whole of their free text. Dates and counts remain."""
+def blank(rows: Rows, *, keeps_unique: bool = False) -> int:
+    """Empty the rows' personal columns and mask the whole of their free text. Dates and counts remain.
+
+    `keeps_unique` skips the columns that two rows cannot share, which the table's role erases in its own way.
+    """
     table = registry.TABLES.get(rows.model._meta.label)
     if table is None:
         return 0
-    fields = [rows.model._meta.get_field(name) for name in table.personal.split()]
+    unique = {name for each in rows.model._meta.constraints for name in getattr(each, "fields", ()) if keeps_unique}
+    fields = [rows.model._meta.get_field(name) for name in table.personal.split() if name not in unique]
     masked = mask(rows, lambda text: text and engine.MASK)
     return rows.update(**{field.name: _get_empty_value(field) for field in fields}) if fields else masked
 

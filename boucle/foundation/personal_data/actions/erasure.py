@@ -1,7 +1,7 @@
 """Erase a person at their request, and erase the records whose retention period has ended."""
 
 from collections import defaultdict
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import asdict, dataclass
 from datetime import timedelta
 from typing import Any
@@ -74,6 +74,32 @@ def purge_expired() -> int:
             with transaction.atomic():
                 count += _erase_records(role, rows.filter(pk__in=ids[start : start + BATCH_SIZE]))
     return count
+
+
+def erase_territory(*, territory: Territory, tables: Iterable[registry.Rows], spared_contacts: registry.Rows) -> int:
+    """Erase everybody on file in a territory, then blank all the free text of `tables`, which are its rows.
+
+    It works in batches, and can be run again after a crash. The caller checks that no emergency is open.
+    `spared_contacts` are those that belong to other territories. Accounts are left to the caller.
+    """
+    count = 0
+    for role, found in queries.select_roles_in(territory):
+        rows = found.exclude(**{f"{role.contact}__in": spared_contacts}) if role.contact else found
+        for batch in _iter_batches(rows):
+            with transaction.atomic():
+                count += _erase_records(role, batch)
+    for rows in (each for each in tables if each.model._meta.label in registry.TABLES):
+        for batch in _iter_batches(rows):
+            columns.blank(batch, keeps_unique=True)
+    territories_actions.bump_revision(territory_id=territory.pk)
+    log_access(territory=territory, user=None, operation=Operation.ERASE, count=count)
+    return count
+
+
+def _iter_batches(rows: registry.Rows) -> Iterator[registry.Rows]:
+    ids = list(rows.values_list("pk", flat=True))
+    for start in range(0, len(ids), BATCH_SIZE):
+        yield rows.model._base_manager.filter(pk__in=ids[start : start + BATCH_SIZE]).order_by()
 
 
 def purge_log() -> int:

@@ -16,6 +16,7 @@ from django.utils import timezone
 
 from boucle.foundation.core.page_cache import Application
 from boucle.foundation.server.models import StoredSetting
+from boucle.foundation.territories.models import Logo
 
 RECHECK_SECONDS = 1.0
 ORIGIN, HOSTS, PROXY = "BOUCLE_ORIGIN", "BOUCLE_HOSTS", "BOUCLE_BEHIND_PROXY"
@@ -170,6 +171,9 @@ class RefreshMiddleware:
         return self.application(environ, start)
 
 
-def load_logo() -> bytes:
+def load_logo(key: str = "") -> bytes:
+    """Return the logo of a territory, given its key, or else the site's."""
+    if key and (own := Logo.objects.filter(territory__logo=key).values_list("image", flat=True).first()):
+        return bytes(own)
     stored = StoredSetting.objects.filter(name=LOGO).values_list("file", flat=True)
     return bytes(stored.first() or b"") if settings.BOUCLE["LOGO"] else b""

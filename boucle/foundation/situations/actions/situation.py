@@ -8,7 +8,9 @@ from typing import Any, Unpack
 from uuid import UUID
 
 from django.contrib.auth.base_user import AbstractBaseUser
+from django.core.exceptions import ValidationError
 from django.db import IntegrityError, transaction
+from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.slugs import build_unique_slug
@@ -42,6 +44,7 @@ def activate(
     replay = Situation.objects.filter(form_key=form_key).first() if form_key else None
     if replay is not None:
         return replay
+    _check_still_hosted(territory)
     values: dict[str, Any] = {**queries.build_template_fields(template, territory), **fields}
     themes = values.pop("themes", [])
     situation = Situation(
@@ -163,6 +166,7 @@ def close(*, situation: Situation, by: AbstractBaseUser, report: dict[str, Any])
 @transaction.atomic
 def reopen(*, situation: Situation, phase: Phase, report: dict[str, Any]) -> Situation:
     """Reopen a closed situation. Its contributions are restored by `commons.moderation.actions.reopen`."""
+    _check_still_hosted(situation.territory)
     locked = lock_situation(situation)
     locked.closed_at = locked.closed_by = locked.settled_at = None
     locked.phase, locked.report = phase, report
@@ -196,3 +200,8 @@ def invalidate_pages(situation: Situation) -> None:
     """Invalidate the situation's territory, and those of the crises around it, whose alerts may name its shelters."""
     around = [each.territory_id for each in queries.list_overlapping(situation.territory)]
     territories_actions.bump_revisions(territory_ids=[situation.territory_id, *around])
+
+
+def _check_still_hosted(territory: Territory) -> None:
+    if territory.has_left:  # its alerts would reach nobody
+        raise ValidationError(_("This commune has left the site. Cancel its departure first."))

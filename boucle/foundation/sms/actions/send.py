@@ -7,6 +7,8 @@ import logging
 import math
 import time
 from concurrent.futures import Future, ThreadPoolExecutor, wait
+from copy import copy
+from dataclasses import replace
 
 from django.db import transaction
 
@@ -17,6 +19,7 @@ from boucle.foundation.sms.backends.base import MAX_CONNECTIONS, Backend, Gatewa
 from boucle.foundation.sms.enums import ErrorType, Priority
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import profiles
 
 logger = logging.getLogger(__name__)
 RUN_SECONDS = 5.0  # then the worker checks whether it must stop
@@ -52,7 +55,7 @@ def send_due() -> int:
     if not outcome.can_send_now():
         return 0
     try:
-        backend = backends.get_backend()
+        backend = _load_backend()
     except GatewayError as error:
         outcome.record_gateway_error(error)
         return 0
@@ -62,6 +65,13 @@ def send_due() -> int:
         return len(claimed)
     with ThreadPoolExecutor(MAX_CONNECTIONS, thread_name_prefix="sms") as pool:
         return _run_pipeline(backend, pool, rate=backends.get_rate())
+
+
+def _load_backend() -> Backend:
+    """The territories' senders are read here, because the sending threads do not use the database."""
+    backend = backends.get_backend()
+    backend.senders = profiles.map_sms_senders() if backend.allows_own_senders else {}
+    return backend
 
 
 def _run_pipeline(backend: Backend, pool: ThreadPoolExecutor, rate: float) -> int:
@@ -121,7 +131,7 @@ def _attempt(backend: Backend, message: OutgoingSms) -> outcome.Outcome:
             raise GatewayError(ErrorType.COUNTRY)
         if 0 < capabilities.max_length < len(message.text):
             raise GatewayError(ErrorType.TOO_LONG)
-        return message, backend.send(message)
+        return message, _send_as_territory(backend, message)
     except GatewayError as error:
         return message, error
     except Exception as error:  # an unforeseen response must not lose the outcomes of the other messages
@@ -129,9 +139,22 @@ def _attempt(backend: Backend, message: OutgoingSms) -> outcome.Outcome:
         return message, GatewayError(ErrorType.UNAVAILABLE, type(error).__name__)
 
 
+def _send_as_territory(backend: Backend, message: OutgoingSms) -> str:
+    """If the gateway refuses a territory's sender, use the site's: one commune must not pause everybody's queue."""
+    if sender := backend.senders.get(message.territory_id or 0):
+        renamed = copy(backend)
+        renamed.config = replace(backend.config, sender=sender)
+        try:
+            return renamed.send(message)
+        except GatewayError as error:
+            if error.error_type in (ErrorType.UNAVAILABLE, ErrorType.RATE):
+                raise
+    return backend.send(message)
+
+
 def send_now(*, number: str, text: str, territory: Territory | None, batch: str = "") -> OutgoingSms:
     """Send one SMS without waiting for the queue, or raise GatewayError. It is not retried."""
-    backend = backends.get_backend()
+    backend = _load_backend()
     with transaction.atomic():  # claimed before the worker can see it
         batch = f"{batch}/{ids.uuid7().hex}"
         message = enqueue.enqueue_sms(

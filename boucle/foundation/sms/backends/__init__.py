@@ -46,6 +46,13 @@ def get_capabilities() -> Capabilities:
         return Capabilities(replies=not _build_config().is_sender_a_name)
 
 
+def allows_own_senders() -> bool:
+    try:
+        return get_backend().allows_own_senders
+    except GatewayError:
+        return False
+
+
 def get_rate() -> float:
     """Return the number of messages to send a second, or 0 while the settings are wrong."""
     try:

@@ -114,11 +114,18 @@ class Backend(ABC):
     default_rate = 10.0  # messages a second
     call_out_rate = 0.0  # if higher than the rate, call-outs leave at this one: they are few, and cannot wait
     required: tuple[str, ...] = ()  # fields of Config
+    takes_sender = False  # True: each request names its sender
     is_threaded = True  # False: `send` writes to the database, so it runs in the caller's thread
 
     def __init__(self, config: Config) -> None:
         self.config = config
         self.url = config.url or self.default_url
+        self.senders: dict[int, str] = {}  # the names that territories chose, by territory id
+
+    @property
+    def allows_own_senders(self) -> bool:
+        """Only a name gives way to another name: a number takes replies, which may be calls for help."""
+        return self.takes_sender and self.config.is_sender_a_name
 
     def get_capabilities(self) -> Capabilities:
         """Declare what the gateway can do with these settings, without calling it. Nobody can reply to a name."""

@@ -25,6 +25,7 @@ class BrevoBackend(Backend):
     default_url = "https://api.brevo.com/v3"
     default_rate = 50.0
     required = ("key", "sender")
+    takes_sender = True
 
     def get_capabilities(self) -> Capabilities:
         return replace(super().get_capabilities(), stop_wording=False)

@@ -22,6 +22,7 @@ KANNEL_PRIORITIES = {Priority.CALL_OUT: 3, Priority.SINGLE: 2, Priority.BULK: 0}
 class KannelBackend(Backend):
     default_rate = 1.0
     required = ("url", "user", "key")
+    takes_sender = True
 
     def send(self, message: OutgoingSms) -> str:
         query = {

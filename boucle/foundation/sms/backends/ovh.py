@@ -33,6 +33,7 @@ MAX_LENGTH = 918
 class OvhBackend(Backend):
     default_url = "https://eu.api.ovh.com/1.0"
     required = ("account", "user", "key", "consumer_key")
+    takes_sender = True
 
     def get_capabilities(self) -> Capabilities:
         """Without a sender, SMS leave from a short number, which takes replies but blocks links."""

@@ -12,7 +12,7 @@ from boucle.foundation.core.images import EncodedImage
 from boucle.foundation.territories import events
 from boucle.foundation.territories.engine import names
 from boucle.foundation.territories.enums import GroupAccess, Level
-from boucle.foundation.territories.models import Logo, PostalName, Territory, Within
+from boucle.foundation.territories.models import Departure, Logo, PostalName, Profile, Territory, Within
 from boucle.foundation.territories.queries import hierarchy
 
 MAX_CODE_LENGTH = 20
@@ -107,11 +107,27 @@ def set_logo(*, territory: Territory, logo: EncodedImage | None) -> None:
 
 
 @transaction.atomic
+def save_profile(*, territory: Territory, name: str, **fields: str) -> None:
+    """Set the displayed name, or with "" the official one, and the other columns of `Profile`."""
+    profile, _is_new = Profile.objects.update_or_create(territory=territory, defaults=fields)
+    official_name = profile.official_name or territory.name
+    name = text.clean_line(name) or official_name
+    profile.official_name = "" if name == official_name else official_name
+    profile.former_names = sorted({*profile.former_names, territory.name} - {name})
+    profile.save(update_fields=["official_name", "former_names"])
+    territory.name = name
+    territory.save(update_fields=["name"])
+    bump_revision(territory_id=territory.pk)
+
+
+@transaction.atomic
 def set_group_access(*, commune: Territory, access: GroupAccess, is_chosen: bool = True) -> None:
     """Set what the group may do in a commune. `is_chosen` is False for a default, which the commune is then shown."""
     commune.group_access = access
     commune.access_chosen_at = clock.now() if is_chosen else None
     commune.save(update_fields=["group_access", "access_chosen_at"])
+    if not commune.has_left:
+        Departure.objects.filter(territory=commune).delete()
     bump_revision(territory_id=commune.pk)
     events.group_access_changed.send(sender=Territory, commune=commune)
 

@@ -1,7 +1,7 @@
 """Bulk-load territory lists, writing only what changed."""
 
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from django.db import connection, transaction
@@ -12,7 +12,7 @@ from boucle.foundation.core import actions as core_actions
 from boucle.foundation.territories.engine import names
 from boucle.foundation.territories.engine.places import Place
 from boucle.foundation.territories.enums import Level
-from boucle.foundation.territories.models import PostalName, Territory, Within
+from boucle.foundation.territories.models import PostalName, Profile, Territory, Within
 
 BATCH_SIZE = 2000
 MAX_IN_VALUES = 500  # per IN clause
@@ -35,9 +35,9 @@ class LoadReport:
 
 @transaction.atomic
 def load_territories(*, places: Iterable[Place]) -> LoadReport:
-    """Create or update territories, with their hierarchy and names. Slugs, borders, basins and open flags are kept.
+    """Create or update territories, with their hierarchy and names.
 
-    If this raises UnknownPlaceError, nothing is written.
+    Slugs, chosen names, borders, basins and open flags are kept. If this raises UnknownPlaceError, nothing is written.
     """
     wanted = {place.code: place for place in places}
     territories = {
@@ -46,7 +46,7 @@ def load_territories(*, places: Iterable[Place]) -> LoadReport:
     new = [place for place in wanted.values() if place.code not in territories]
     changed = [
         territories[code]
-        for code, place in wanted.items()
+        for code, place in (wanted | _keep_chosen_names(wanted)).items()
         if code in territories and _copy_fields(territories[code], place)
     ]
     _insert_territories(_assign_slugs(new), {code: territory.pk for code, territory in territories.items()})
@@ -58,6 +58,16 @@ def load_territories(*, places: Iterable[Place]) -> LoadReport:
     if len(wanted) > MAX_IN_VALUES:
         _analyze_tables()
     return LoadReport(len(new), len(changed), len(wanted) - len(new) - len(changed))
+
+
+def _keep_chosen_names(wanted: dict[str, Place]) -> dict[str, Place]:
+    """Return the places that chose their own name, under that name. The loaded one is saved as their official name."""
+    renamed = {}
+    for profile in Profile.objects.exclude(official_name="").select_related("territory"):
+        if place := wanted.get(profile.territory.code):
+            Profile.objects.filter(pk=profile.pk).update(official_name=place.name)
+            renamed[place.code] = replace(place, name=profile.territory.name)
+    return renamed
 
 
 def _analyze_tables() -> None:

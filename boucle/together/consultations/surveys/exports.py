@@ -27,7 +27,11 @@ def build_grid(survey: Survey) -> Document:
     ]
     questions = [Part(each.text, blocks=[Lines(6)], is_unbroken=True) for each in survey.questions.all()]
     return Document(
-        survey.title, [Part("", blocks=heading), *questions], place=survey.territory.name, lede=survey.purpose
+        survey.title,
+        [Part("", blocks=heading), *questions],
+        place=survey.territory.name,
+        logo=survey.territory.logo,
+        lede=survey.purpose,
     )
 
 
@@ -49,7 +53,7 @@ def build_synthesis(survey: Survey) -> Document:
         ),
         Part(_("Survey grid"), blocks=[Paragraph(each.text) for each in survey.questions.all()]),
     ]
-    return Document(survey.title, parts, place=survey.territory.name, lede=survey.purpose)
+    return Document(survey.title, parts, place=survey.territory.name, logo=survey.territory.logo, lede=survey.purpose)
 
 
 def list_csv_rows(survey: Survey) -> Iterator[tuple[object, ...]]:

@@ -178,7 +178,7 @@ def _send(members: Collection[LabMember], key: str, title: str, body: str) -> Re
                 template=Template.LAB_NEWS,
                 dedupe=f"lab:{member.pk}:{key}",
                 contact=member.contact,
-                context={"title": title},
+                context={"title": title, "territory_id": member.lab.territory_id},
                 once={"body": body, "private_path": queries.build_private_path(member)},
             )
     return _count(members)

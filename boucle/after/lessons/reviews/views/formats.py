@@ -41,6 +41,7 @@ def build_worksheet(
         str(meeting_format.title),
         [*_iter_preparation(meeting_format, facts), *_iter_questions(meeting_format)],
         place=place.name,
+        logo=place.logo,
         state=event.name if event else "",
         lede=str(meeting_format.purpose),
         header=f"{meeting_format.title} · {place.name}",

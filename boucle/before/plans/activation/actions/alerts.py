@@ -145,7 +145,7 @@ def _send_alert(
     return messages_actions.enqueue_email(
         template=Template.PLAN_ACTIVATED,
         dedupe=f"activated:{recipient.activation_id}:{recipient_key}",
-        context=context,
+        context={**context, "territory_id": recipient.activation.situation.territory_id},
         once={"tasks": task_lines[:MAX_TASKS_PER_EMAIL], "more": len(task_lines[MAX_TASKS_PER_EMAIL:]), **once},
         language=settings.LANGUAGE_CODE,
         **to,

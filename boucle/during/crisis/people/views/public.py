@@ -91,6 +91,8 @@ def _save_declaration(request: HttpRequest, form: DeclarationForm, context: dict
         )
     if place.level == Level.COMMUNE and place != situation.territory:
         draft = replace(draft, address=text.join_address(draft.address, place.name))
+    if place.has_left:  # the room could not read a case of that commune
+        place = situation.territory
     case = new_cases.add_case(
         situation=situation, draft=draft, report=report, form_key=form.cleaned_data["key"], place=place
     )

@@ -72,6 +72,7 @@ def send_report(*, report: SituationReport, user: User) -> int:
                 template=Template.SITUATION_REPORT,
                 dedupe=_build_dedupe_key(report, reader),
                 contact=reader.contact,
+                context={"territory_id": reader.territory_id},
                 once={
                     **context,
                     "path": reverse("crisis:read_report", args=[token]),

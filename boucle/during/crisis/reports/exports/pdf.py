@@ -35,6 +35,7 @@ def build_document(report: SituationReport) -> Document:
         title,
         list(_iter_parts(report)),
         place=report.room.situation.territory.name,
+        logo=report.room.situation.territory.logo,
         state=state,
         lede="\n".join(lines),
         header=title,

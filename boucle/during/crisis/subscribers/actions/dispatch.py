@@ -170,7 +170,7 @@ def _build_email(alert: PublicAlert, text: AlertText, recipient: Recipient) -> O
         dedupe=f"{queries.get_batch(alert.pk)}:{hashlib.sha256(recipient.destination.encode()).hexdigest()}",
         contact_id=recipient.contact_id,
         language=text.language if text.language in dict(settings.LANGUAGES) else settings.LANGUAGE_CODE,
-        context=_build_email_context(alert, text),
+        context={**_build_email_context(alert, text), "territory_id": alert.room.situation.territory_id},
         once={"leave_path": queries.build_manage_path(recipient.id)},
         is_bulk=True,
         created_at=clock.now(),

@@ -62,6 +62,8 @@ def sign_up(details: Details) -> AlertSubscriber:
 
     Any earlier subscription remains active until the code is entered.
     """
+    if details.territory.has_left:
+        raise NotAllowedError(_("Your commune no longer sends alerts from this site. Ask your town hall."))
     pending = AlertSubscriber.objects.filter(confirmed_at=None, created_at__gt=clock.now() - queries.CODE_VALIDITY)
     if pending.filter(destination=details.destination).count() >= MAX_CODES_A_DAY:
         raise NotAllowedError(_("Too many codes were sent there today. Try again tomorrow, or ask the town hall."))
@@ -110,7 +112,13 @@ def _send_code(subscriber: AlertSubscriber) -> None:
     path = reverse("crisis:confirm_subscription", args=[queries.PENDING_SIGNER.sign(subscriber.pk)])
     subject = _("Confirm that you want the alerts of %(place)s") % {"place": subscriber.territory.name}
     content = {"subject": subject, "text": f"{message}\n\n{settings.ORIGIN.rstrip('/')}{path}?code={code}"}
-    messages_actions.enqueue_email(template=Template.PRERENDERED, contact=subscriber.contact, dedupe=key, once=content)
+    messages_actions.enqueue_email(
+        template=Template.PRERENDERED,
+        contact=subscriber.contact,
+        dedupe=key,
+        context={"territory_id": subscriber.territory_id},
+        once=content,
+    )
 
 
 def confirm_code(*, subscriber: AlertSubscriber, code: str) -> None:

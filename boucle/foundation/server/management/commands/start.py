@@ -24,6 +24,7 @@ from boucle.foundation.server.actions import bootstrap
 from boucle.foundation.server.actions.settings import WILDCARD_TO_LOOPBACK, save_listen_origin, save_time_zone
 from boucle.foundation.server.queries import diagnostics
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 
@@ -100,6 +101,9 @@ class Command(BaseCommand):
         if named:
             return named
         candidates = territories_queries.search_places(query).candidates
+        if not any(candidate.is_exact for candidate in candidates):
+            groups = territories_queries.search_places(query, levels=(Level.EPCI,)).candidates
+            candidates = (*candidates, *groups)
         exact = [candidate for candidate in candidates if candidate.is_exact]
         if len(exact) == 1:
             return exact[0].territory
