@@ -12,8 +12,9 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 
-def is_hosted(place: Territory) -> bool:
-    return place.level == Level.COMMUNE and not place.is_open
+def is_guest(place: Territory) -> bool:
+    """Return whether a commune is served only through its group, and has not left it."""
+    return place.level == Level.COMMUNE and not (place.is_open or place.has_left)
 
 
 def check_download(user: User, commune: Territory) -> None:

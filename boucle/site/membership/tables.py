@@ -6,7 +6,7 @@ needs no declaration, and a test fails for one that leads to no territory.
 
 import re
 from collections.abc import Iterator
-from functools import cache, reduce
+from functools import reduce
 from operator import or_
 from typing import Any
 
@@ -74,7 +74,6 @@ def list_models() -> list[Model]:
     return [each for each in every if excluded.isdisjoint((each._meta.label, each._meta.app_label))]
 
 
-@cache
 def find_path(model: Model) -> str | None:
     """Return the lookup from a table to the territory that owns its rows, or None if there is none."""
     label = model._meta.label

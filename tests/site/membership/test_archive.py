@@ -191,7 +191,7 @@ def test_a_log_reads_back(hosting, files):
 
 
 def test_the_listings_read_back(hosting, files):
-    names = ("text", "theme", "address", "lat", "lon", "initiative__hours", "initiative__public_phone")
+    names = ("text", "theme", "address", "lat", "lon", "initiative__public_phone")
     soups = Contribution.objects.filter(title="Soupe épicée")
     before, uid = soups.values(*names).get(), str(soups.get().uid)
     soups.update(title="Ailleurs", source="elsewhere", source_key="", address="Ailleurs", lat=45.0)

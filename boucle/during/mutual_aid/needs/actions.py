@@ -56,8 +56,7 @@ def submit_need(
 
     - `is_by_agent` is true if staff entered the need for a caller.
     - `alarm` is any text in which the form detected danger. `needs_review` marks possible spam.
-    - `follow` is a function that returns the path of the need's private page, given its secret. The emailed receipt
-      links to that page. If `follow` is None, no receipt is sent.
+    - `follow` turns the need's secret into the path of its private page, for the emailed receipt. None: no receipt.
     """
     alarm = alarm or (content["text"] if detector.may_be_in_danger(content["text"]) else "")
     if territory.has_left and not is_by_agent:  # nobody would read it there, so the group gets it

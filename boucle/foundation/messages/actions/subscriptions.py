@@ -73,7 +73,7 @@ def _send_confirmation(subscription: Subscription) -> None:
     )
 
 
-def _build_subscription_context(subscription: Subscription) -> dict[str, str]:
+def _build_subscription_context(subscription: Subscription) -> dict[str, object]:
     with translation.override(subscription.language):
         return {
             "what": queries.format_subscription(subscription),

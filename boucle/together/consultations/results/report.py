@@ -75,7 +75,6 @@ def build_report(
     return Report(
         title=consultation.contribution.title,
         place=consultation.contribution.territory.name,
-        logo=consultation.contribution.territory.logo,
         method=capfirst(consultation.get_method_display()),
         made_on=format_date(clock.now()),
         reference=consultation.contribution.reference,
