@@ -139,7 +139,7 @@ def _list_claims(plan: Plan, chosen: Iterable[Regime]) -> dict[tuple[str, str, i
         tag_is_partial=F("points__is_partial"),
         **{f"lists_{index}": _build_listed_expression(point) for index, (_regime, point) in enumerate(listed)},
     )
-    pooling = pooled.map_sections(plan)
+    pooling = pooled.map_sections(plan) if any(each.code == pooled.REGIME for each in chosen) else {}
     claims: dict[tuple[str, str, int], tuple[Any, bool]] = {}
     for row in sections.select_related("contribution").order_by("position", "contribution"):
         has_pooled = partial(_has_pooled, plan, pooling.get(row.pk, ""))
