@@ -7,7 +7,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from boucle.before.plans.enums import Hazard
-from boucle.demo import seed
+from boucle.demo import garon_valley, seed
 from boucle.demo.villeurbanne import context
 from boucle.foundation.accounts.models import User
 from boucle.foundation.situations.enums import Nature
@@ -26,6 +26,7 @@ ROLES = {
     "mayor": Role(_("Try as the mayor"), context.MAYOR),
     "dispatcher": Role(_("Try as a dispatcher"), context.DISPATCHER),
     "facilitator": Role(_("Try as a facilitator"), context.FACILITATOR),
+    "group": Role(_("Try as a group of communes"), garon_valley.COORDINATOR),
 }
 
 
@@ -47,6 +48,9 @@ def find_flood() -> Situation | None:
 def build_landing_url(role: str, flood: Situation) -> str:
     if role == "resident":
         return f"{reverse('site:territory', args=[flood.territory.slug])}?situation={flood.slug}"
+    if role == "group":
+        group = garon_valley.find_group()
+        return reverse("site:communes", args=[group.slug]) if group else ""
     if role == "facilitator":
         workshops = Workshop.objects.filter(facilitator__email=context.FACILITATOR.email)
         reference = workshops.order_by("pk").values_list("contribution__reference", flat=True).first()

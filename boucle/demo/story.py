@@ -11,7 +11,7 @@ from functools import partial
 from django.db import transaction
 from django.utils import translation
 
-from boucle.demo import liege_basin, villeurbanne
+from boucle.demo import garon_valley, liege_basin, villeurbanne
 from boucle.demo.consultations import consent, delphi, dots, living_lab, opinions, short_rounds
 from boucle.demo.villeurbanne import flood, listings, notebook, shedding
 from boucle.foundation.core import clock
@@ -60,6 +60,8 @@ ALL_COMMUNES = Part("communes", _load_all_communes)
 PARTS = (
     *FIRST_PARTS,
     Part("delphi", partial(villeurbanne.seed_consultation, delphi.seed)),
+    Part("group", garon_valley.seed_preparation),
+    Part("group-flood", garon_valley.seed_flood),
     Part("shedding", shedding.seed_crisis),
     Part("listings", listings.seed_permanent),
     Part("notebooks", notebook.seed_notebooks),

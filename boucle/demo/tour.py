@@ -1,4 +1,4 @@
-"""The demo's tour: six stops, each of which opens a page in the right role."""
+"""The demo's tour: seven stops, each of which opens a page in the right role."""
 
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -88,6 +88,13 @@ STOPS = {
         "lightbulb",
         "mayor",
         _find_lesson,
+    ),
+    "7": Stop(
+        _("Help the neighbours"),
+        _("Downstream, a group of communes follows two flooded villages and finds them a pump."),
+        "landmark",
+        "group",
+        lambda flood: roles.build_landing_url("group", flood),
     ),
 }
 

@@ -58,7 +58,7 @@ def test_each_stop_of_the_tour_is_one_click_away_and_leads_back(visitor: Client,
     [action] = button.node.xpath("ancestor::form/@action")
     data = {"csrfmiddlewaretoken": visitor.cookies["csrftoken"].value, button["name"]: button["value"]}
     hint = read_page(visitor.post(action, data, follow=True)).get("region", "Visite guidée")
-    assert hint.text.startswith(f"{number}/6") and hint.get("link")["href"] == "/"
+    assert hint.text.startswith(f"{number}/7") and hint.get("link")["href"] == "/"
 
 
 def press(client: Client, page, label: str):
@@ -70,7 +70,7 @@ def press(client: Client, page, label: str):
 
 def test_next_and_previous_walk_the_tour_in_the_role_of_each_stop(visitor: Client) -> None:
     page = visitor.get(tour.find_stop_url("1", roles.find_flood()))
-    for label, numbers in (("Suivant", "23456"), ("Précédent", "54321")):
+    for label, numbers in (("Suivant", "234567"), ("Précédent", "654321")):
         for number in numbers:
             page = press(visitor, page, label)
             assert page.wsgi_request.GET["tour"] == number

@@ -21,7 +21,7 @@ def demo_offer() -> dict[str, Any]:
     return {
         "stops": tour.STOPS,
         "ready_numbers": tour.list_ready_numbers(flood),
-        "roles": roles.ROLES,
+        "roles": {key: role for key, role in roles.ROLES.items() if roles.build_landing_url(key, flood)},
         "basin": liege_basin.find_basin(),
         "is_seeding": bool(missing),
         "done": len(story.PARTS) - len(missing),

@@ -246,7 +246,8 @@ def _build_commune_figures(room: Room, event: group_queries.Event) -> Iterator[F
     page = reverse("crisis:group_board", args=[room.pk])
     heard = [row for row in event.communes if row.has_news]
     for row in [*heard, event.total]:
-        code, label = row.place.code, row.place.name
+        code = row.place.code
+        label: Any = row.place.name
         if row is event.total:
             code, label = "all", _("All communes")
         elif row.place == event.total.place:
