@@ -14,6 +14,7 @@ from django.urls import Resolver404, resolve, reverse
 
 from boucle.before.plans.models import Plan
 from boucle.before.town.enums import Content, StakeType
+from boucle.before.town.models import Refuge
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.crisis import actions as crisis_actions
@@ -33,8 +34,10 @@ from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
+from tests.during.crisis.loans import valley
 from tests.factories import (
     accounts,
+    contributions,
     groups,
     initiatives,
     lessons,
@@ -94,6 +97,17 @@ def plant(town):
     helping.update(text=f"{MARK} entraide")
     Contact.objects.filter(contribution__in=helping).update(name=f"{MARK} voisin")
     town.values |= {"pk": case.pk, "shelter_id": shelter.pk}
+
+
+def plant_loan(town):
+    """The village lends its gym to a neighbour, whose evacuees it checks in."""
+    contributions.theme("hebergement")
+    gym = Refuge.objects.create(town=town.place, name="Gymnase Curie", seats=100, is_offered=True)
+    borrower = groups.village("69063")
+    request = valley.accept(valley.ask(valley.start(borrower), borrower, gym, 20), groups.Town(town.place, town.mayor))
+    stay = register.HouseholdDraft(f"{MARK} accueilli", 2, "")
+    register.check_in(shelter=request.shelter, user=town.mayor, drafts=[stay], form_key=uuid4())
+    town.values |= {"t/pk": request.shelter_id, "t/number": request.pk}
 
 
 def open_elsewhere(town, place):
@@ -157,6 +171,7 @@ def host(town, access):
     Territory.objects.filter(pk=town.place.pk).update(is_open=False)
     territories_actions.set_group_access(commune=town.place, access=access)
     plant(town)
+    plant_loan(town)
     return group
 
 

@@ -5,7 +5,8 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
-from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Sum
+from django.db.models import Case as Switch
+from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Sum, When
 
 from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.tally import Tally
@@ -27,7 +28,7 @@ class Counts:
     place: Territory  # the group, for the total and for people whose commune is not known
     tally: Tally = field(default_factory=Tally)
     crises: list[Situation] = field(default_factory=list)
-    sheltered: int | None = None  # in its shelters, wherever they live
+    sheltered: int | None = None  # in the shelters that it opened or borrowed
     declared: int | None = None  # evacuees, as its last signed report or its shelters' head counts give them
     emergencies: int = 0
     closed_roads: int = 0
@@ -132,7 +133,7 @@ def load_running(group: Territory) -> Event:
 def _count(group: Territory, crises: list[Situation], at: datetime) -> tuple[dict[int, Counts], Counts]:
     ids = [each.pk for each in crises]
     tally, tallies = cases_tally.count_by_commune(ids, at)
-    shelters = Shelter.objects.filter(room__in=ids).order_by().values_list("territory")
+    shelters = Shelter.objects.filter(room__in=ids).order_by().values_list(_build_commune_path(""))
     sheltered = dict(shelters.annotate(Sum("occupancy")))
     communes = {each.territory_id: each.territory for each in crises if each.territory_id != group.pk}
     places = Territory.objects.in_bulk({*tallies, *sheltered} - set(communes)) | communes
@@ -142,10 +143,16 @@ def _count(group: Territory, crises: list[Situation], at: datetime) -> tuple[dic
     return rows, _add_up(Counts(group, tally, crises), list(rows.values()))
 
 
+def _build_commune_path(path: str) -> Switch:
+    """Places that a neighbour lends count for the commune that borrows them, as in its own report."""
+    is_lent = Q(**{f"{path}is_lent": True})
+    return Switch(When(is_lent, then=f"{path}room__situation__territory"), default=f"{path}territory")
+
+
 def _add_head_counts(rows: dict[int, Counts], crisis_ids: list[int]) -> None:
-    """Those in a shelter's register have a case, in their own commune. The others count as its host's evacuees."""
+    """Those in a shelter's register have a case, in their own commune. The others count as the shelter's evacuees."""
     stays = Household.objects.filter(shelter__room__in=crisis_ids, left_at=None, is_superseded=False).order_by()
-    registered = dict(stays.values_list("shelter__territory").annotate(Sum("size")))
+    registered = dict(stays.values_list(_build_commune_path("shelter__")).annotate(Sum("size")))
     for pk, row in rows.items():
         row.declared = max(0, (row.sheltered or 0) - registered.get(pk, 0)) or None
 
