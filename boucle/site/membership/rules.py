@@ -2,6 +2,8 @@
 
 from django.utils.translation import gettext as _
 
+from boucle.during.crisis.enums import RequestStepKind
+from boucle.during.crisis.models import ResourceRequest
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
@@ -28,4 +30,6 @@ def find_obstacle(commune: Territory) -> str:
         return _("You cannot leave during a crisis. First close “%(name)s”.") % {"name": crisis.name}
     if personal_queries.has_emergency(commune):
         return _("An emergency is still open in the commune. Record its outcome before you leave.")
+    if ResourceRequest.objects.filter(territory=commune, state=RequestStepKind.ACCEPTED, is_exercise=False).exists():
+        return _("A loan is still out. Record its return before you leave.")
     return ""

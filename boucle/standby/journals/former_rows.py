@@ -1,7 +1,8 @@
-"""Read the rows that journals and conflicts of earlier releases hold, from before cases and from before teams."""
+"""Read the rows that journals and conflicts of earlier releases hold, from before cases, teams and loans."""
 
 from typing import Any
 
+from boucle.during.crisis.models import NeighbourSite
 from boucle.foundation.situations.models import Situation
 
 MOVED_MODELS = {
@@ -30,6 +31,8 @@ ADDED_COLUMNS: dict[str, dict[str, Any]] = {
     "watch.Household": {"case_id": None, "replaced_by_id": None},
     "watch.AlertCall": {"case_id": None, "due_since": None},
     "watch.Shelter": {"is_lent": False},
+    "watch.ResourceRequest": {"variety": ""} | dict.fromkeys(("partner_id", "means_id", "refuge_id", "shelter_id")),
+    "town.Refuge": {"is_offered": False},
     "watch.Signal": {"is_guessed": False},
     "watch.Message": {"case_id": None, "read_at": None},
     **{label: {"case_id": None} for label in ("exchange.Need", "exchange.Callee")},
@@ -43,6 +46,9 @@ def upgrade(label: str, row: dict[str, Any]) -> dict[str, Any]:
     if label == "watch.Party":
         crises = Situation.objects.filter(pk=row["situation_id"])
         kept["territory_id"] = crises.values_list("territory", flat=True).first()
+    if label == "watch.ResourceRequest" and "territory_id" not in row:
+        sites = NeighbourSite.objects.filter(pk=row["neighbour_id"])
+        kept["territory_id"] = sites.values_list("territory", flat=True).first()
     return ADDED_COLUMNS.get(label, {}) | kept
 
 

@@ -98,13 +98,14 @@ def test_the_groups_report_has_a_row_per_commune_and_their_total(hosting):
     assert "Par commune" in page and "Feraud" not in page
 
 
-def test_the_dead_of_a_village_still_count_once_it_has_closed_its_crisis(hosting):
+def test_the_dead_of_a_village_still_count_once_it_has_closed_its_crisis_and_left(hosting):
     grant(hosting.bron, GroupAccess.ACT)
     dead = record(hosting.bron, "Aimé Feraud", "deceased")
     record(hosting.bron, "Odile Roux", "deceased")
     sharing.share(situation=crisis(hosting.group), case_ids=[dead.pk])
     situations_actions.close(situation=crisis(hosting.bron), by=hosting.bron.lead, report={})
     closing.leave_crisis(crisis(hosting.bron))
+    grant(hosting.bron, GroupAccess.NONE)
     assert Case.objects.count() == 3, "the closed crisis keeps a copy of the shared case"
     assert queries.load_event(crisis(hosting.group)).total.deceased == 2
 

@@ -9,6 +9,7 @@ from django.core.exceptions import ValidationError
 from django.test import Client
 from django.urls import reverse
 
+from boucle.before.town.models import Means
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
@@ -24,6 +25,7 @@ from boucle.foundation.territories.models import Departure, Territory
 from boucle.site.access import routes
 from boucle.site.membership import actions
 from tests import scenes
+from tests.during.crisis.loans import valley
 from tests.factories import contributions, groups, initiatives, mutual_aid, orders, situations
 from tests.factories.lesson_pages import client_for
 from tests.foundation.personal_data import canary
@@ -71,6 +73,12 @@ def test_it_cannot_leave_during_its_own_crisis(hosting):
 def test_it_cannot_leave_an_emergency_behind(hosting):
     mutual_aid.need(hosting.bron.place, DANGER)
     assert "Une urgence est encore ouverte" in leave(hosting.bron.lead).text
+
+
+def test_it_cannot_leave_with_a_loan_out(hosting):
+    pump = Means.objects.create(town=hosting.bron.place, name="Motopompe", variety="water", ownership="pooled")
+    valley.accept(valley.ask(valley.start(hosting.limonest), hosting.limonest, pump), hosting.bron)
+    assert "Un prêt est en cours" in leave(hosting.bron.lead).text
 
 
 def test_an_exercise_or_a_neighbours_crisis_does_not_hold_it_and_cached_pages_change_at_once(hosting, front):

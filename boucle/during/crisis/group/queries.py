@@ -103,11 +103,12 @@ def list_commune_crises(situation: Situation) -> list[Situation]:
     )
     if situation.closed_at:
         found = found.filter(activated_at__lte=situation.closed_at)
-    return [each for each in found if not each.merged_into_id]
+    return [each for each in found if not each.merged_into_id and (each.is_closed or not each.territory.has_left)]
 
 
 def _select_inside(group: Territory) -> SituationQuerySet:
-    inside = Situation.objects.filter(territories_queries.match_granting([group.pk], GroupAccess.FIGURES))
+    """A commune that leaves has closed its crises, and its dead still count in the event that they were part of."""
+    inside = Situation.objects.filter(territories_queries.match_within([group.pk]))
     return inside.filter(territory__level=Level.COMMUNE).select_related("territory").order_by("pk")
 
 
@@ -125,7 +126,8 @@ def load_event(situation: Situation) -> Event:
 def load_running(group: Territory) -> Event:
     """Return the figures of the real crises under way in a group's communes, whether or not it has its own."""
     own = Situation.objects.running().public().filter(territory=group).select_related("territory")
-    crises = [*own, *_select_inside(group).running().public()]
+    inside = _select_inside(group).running().public().exclude(territory__group_access=GroupAccess.NONE)
+    crises = [*own, *inside]
     rows, total = _count(group, crises, clock.now()) if crises else ({}, Counts(group))
     return Event(crises, _rank(rows), [], total)
 
