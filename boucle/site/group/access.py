@@ -18,7 +18,9 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import GroupAccess
 
 MEANINGS = {
-    GroupAccess.FIGURES: gettext_lazy("The state of your plan and, in a crisis, your totals, zones and shelters."),
+    GroupAccess.FIGURES: gettext_lazy(
+        "The state of your plan and, in a crisis, your totals, zones, shelters and team’s numbers."
+    ),
     GroupAccess.NAMES: gettext_lazy("Also read your crisis room and your lists of people, health notes included."),
     GroupAccess.ACT: gettext_lazy("Also alert your residents, edit your plan and invite members, as your staff do."),
 }

@@ -218,7 +218,7 @@ def test_the_call_out_names_a_communes_staff_only_if_it_allows(site, pics, acces
     recipient = activation.recipients.annotate(was_texted=Value(False)).get(user=site.bron.lead)
     item = list_item_sources()[0].build(recipient)
     for shown in (text, f"{item.person.title} {item.person.phone}"):
-        assert len(find_leaks(shown, ("Mairie de Bron", "98 55 55"))) == 2 * is_named
+        assert len(find_leaks(shown, ("Mairie de Bron", "98 55 55"))) == 1 + is_named, "the group must be able to phone"
     assert not activation.recipients.filter(user=site.limonest.lead).exists()
 
 

@@ -16,6 +16,7 @@ from boucle.during.crisis import actions, events
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.group import queries
 from boucle.during.crisis.models import Signal, SituationReport
+from boucle.during.crisis.open_items import queries as open_items
 from boucle.during.crisis.open_items.actions import escalation
 from boucle.during.crisis.people.actions import new_cases, orders
 from boucle.during.crisis.reports import communes, figures
@@ -30,7 +31,7 @@ from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.enums import GroupAccess
 from tests import roles, scenes
 from tests.during.crisis.people import town
-from tests.factories import accounts, addresses, groups, situations
+from tests.factories import accounts, addresses, groups, mutual_aid, situations
 from tests.factories.orders import approve, draft_order, give_order, order_return
 
 
@@ -139,6 +140,22 @@ def test_the_groups_overview_and_map_show_its_communes_shelters_and_head_counts(
     ]
     page = visit(hosting.group).get(reverse("crisis:board", args=[crisis(hosting.group).pk])).text
     assert "spot-shelter" in page and "autres crises" not in page
+
+
+def test_the_group_counts_the_emergencies_that_each_room_counts(hosting):
+    raise_alarm(hosting.bron)
+    record(hosting.bron, "Paul Blanc", "help")
+    mutual_aid.need(hosting.collonges.place, "Au secours, je suis coincé à l'étage, l'eau monte")
+    own = open_items.count_emergencies(open_items.list_open_items(situation=crisis(hosting.bron))).own
+    event = queries.load_event(crisis(hosting.group))
+    assert [row.emergencies for row in (*event.communes, event.total)] == [own, 1, 0, 3]
+
+
+def test_a_village_that_has_left_is_not_led_to_the_groups_crisis(hosting):
+    url = reverse("crisis:group_board", args=[crisis(hosting.group).pk])
+    assert url in visit(hosting.collonges).get(reverse("moderation:queue")).text
+    grant(hosting.collonges, GroupAccess.NONE)
+    assert url not in visit(hosting.collonges).get(reverse("moderation:queue")).text
 
 
 def test_an_exercise_counts_in_no_real_total(hosting):

@@ -136,7 +136,9 @@ def test_instructions_that_staff_review_under_an_order_never_contradict_it(room)
         assert re.search("Hors de la zone évacuée ?Restez chez vous.", page) and WAIT not in page
     situations_actions.update_texts(situation=room.situation, instructions=[f"{LEAVE} du bas.", "Écoutez la radio."])
     end(zone)
-    assert all("Écoutez la radio." in page and LEAVE not in page for page in read_pages(PAGES[::2]))
+    assert not any("Écoutez la radio." in page or LEAVE in page for page in read_pages(PAGES[::2]))
+    situations_actions.update_texts(situation=room.situation, instructions=["Écoutez la radio."])
+    assert all("Écoutez la radio." in page for page in read_pages(PAGES[::2]))
 
 
 def test_whatever_says_to_stay_in_leaves_out_the_evacuated_area(room):
@@ -145,7 +147,7 @@ def test_whatever_says_to_stay_in_leaves_out_the_evacuated_area(room):
     alert(room, "Fumées", "Restez chez vous.")
     page = read_pages()[0]
     assert page.index(LEAVE) < page.index("Mettez-vous à l’abri") < page.index("Restez chez vous.")
-    assert page.count("Hors de la zone évacuée") == 2
+    assert page.count("Hors de la zone évacuée") == page.count("Sauf là où") == 1
 
 
 def test_the_map_shows_the_orders_and_the_open_shelters_on_cached_pages(room):

@@ -31,7 +31,7 @@ class RisksForm(commune_forms.RisksForm):
         choices: Any = field.choices  # always (value, label) pairs
         field.choices = [(code, label) for code, label in choices if "tasks" in model[code]]
         field.initial = [*USUAL_HAZARDS, *described, *pooled.list_hazards(self.territory)]
-        field.help_text = _("The risks that the communes have recorded are ticked.")
+        field.help_text = _("Storms, power cuts and the risks that the communes have recorded are ticked.")
         return field
 
     def build_local(self) -> forms.Field:

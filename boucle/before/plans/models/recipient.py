@@ -57,12 +57,8 @@ class Recipient(models.Model):
 
     @property
     def is_partner(self) -> bool:
-        """Called out from a commune that does not show its names: the list has only their team and its town hall."""
+        """Called out from a commune that does not show its names: the list has only their team and their number."""
         return self.user_id is not None and self.contact_id is None and bool(self.function)
-
-    @property
-    def shown_phone(self) -> str:
-        return self.service_phone if self.is_partner else self.phone
 
     @property
     def has_responded(self) -> bool:

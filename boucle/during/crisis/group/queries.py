@@ -11,8 +11,8 @@ from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Sum, When
 from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.tally import Tally
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.models import Household, LogEntry, Room, Shelter, Signal, SituationReport, Zone
-from boucle.during.crisis.signals import queue
+from boucle.during.crisis.models import Household, LogEntry, Room, Shelter, SituationReport, Zone
+from boucle.during.crisis.open_items.queries import count_event_emergencies
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation, SituationQuerySet
@@ -40,7 +40,7 @@ class Counts:
 
     @property
     def has_news(self) -> bool:
-        return bool(self.crises) or self.has_list or self.sheltered is not None
+        return bool(self.crises or self.emergencies) or self.has_list or self.sheltered is not None
 
     @property
     def is_running(self) -> bool:
@@ -137,9 +137,12 @@ def _count(group: Territory, crises: list[Situation], at: datetime) -> tuple[dic
     tally, tallies = cases_tally.count_by_commune(ids, at)
     shelters = Shelter.objects.filter(room__in=ids).order_by().values_list(_build_commune_path(""))
     sheltered = dict(shelters.annotate(Sum("occupancy")))
+    emergencies = count_event_emergencies(group.pk, crises)
     communes = {each.territory_id: each.territory for each in crises if each.territory_id != group.pk}
-    places = Territory.objects.in_bulk({*tallies, *sheltered} - set(communes)) | communes
+    places = Territory.objects.in_bulk({*tallies, *sheltered, *emergencies} - set(communes)) | communes
     rows = {pk: Counts(place, tallies.get(pk, Tally()), sheltered=sheltered.get(pk)) for pk, place in places.items()}
+    for pk, count in emergencies.items():
+        rows[pk].emergencies = count
     _add_head_counts(rows, ids)
     _add_rooms(rows, [each for each in crises if each.territory_id in communes])
     return rows, _add_up(Counts(group, tally, crises), list(rows.values()))
@@ -164,7 +167,6 @@ def _add_rooms(rows: dict[int, Counts], crises: list[Situation]) -> None:
     for crisis in crises:
         row, room = rows[crisis.territory_id], rooms[crisis.pk]
         row.crises.append(crisis)
-        row.emergencies += room.get("emergencies") or 0
         row.closed_roads += room.get("closed_roads") or 0
         times = [row.news_at, crisis.activated_at, crisis.closed_at, room.get("logged_at")]
         row.news_at = max(filter(None, times))
@@ -179,7 +181,6 @@ def _describe_rooms(ids: list[int]) -> defaultdict[int, dict[str, Any]]:
         "pk",
         declared=Subquery(signed.values("evacuated")[:1]),
         logged_at=Subquery(LogEntry.objects.filter(here).order_by("-number").values("written_at")[:1]),
-        emergencies=_count_in_room(Signal.objects.filter(here, queue.OPEN, queue.URGENT)),
         closed_roads=_count_in_room(Zone.objects.filter(here, kind=ZoneKind.ROAD, ended_at=None)),
     )
     return defaultdict(dict, {room["pk"]: dict(room) for room in rooms})

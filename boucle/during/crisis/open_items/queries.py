@@ -1,5 +1,6 @@
 """Query the open items (anything awaiting staff action) for the dashboard, handover, staff home and closing page."""
 
+from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import compress
@@ -37,6 +38,7 @@ from boucle.foundation.territories.enums import GroupAccess
 
 MAX_URGENT_SHOWN = 50  # emergencies may exceed their group's limit, up to this number
 CHUNK_SIZE = 500  # rows in memory; thousands are late after a rush
+RESPONSES = ("task", "log_entry", "alert")  # they answer an emergency, so counting them would count it twice
 NO_ROWS = Q(pk=None)
 SOURCE_PROVIDERS: list[Callable[[], list[ItemSource]]] = []  # registered by the packages above this one
 
@@ -181,14 +183,28 @@ def count_open(situation: Situation, kind: str, *conditions: Q) -> ScopedCount:
     return ScopedCount(counts["all"] - counts["other"], counts["other"])
 
 
-def count_in_event(group_id: int, crises: Sequence[Situation], kind: str, *conditions: Q) -> int:
-    """Count the open items of a group's crises and, if they are real, those of its communes that have no crisis."""
-    [source] = _find_sources(kind)
+def _select_in_event(source: ItemSource, group_id: int, crises: Sequence[Situation]) -> QuerySet[Any]:
+    """Select the open items of a group's crises and, if they are real, those of its communes that have no crisis."""
     is_counted = Q(**{f"{source.situation_field}__in": crises})
     if crises[0].nature in PUBLIC_NATURES and not crises[0].is_closed:
         is_inside = territories_queries.match_granting([group_id], GroupAccess.FIGURES, source.territory_field)
         is_counted |= Q(is_inside, **{f"{source.situation_field}__isnull": True})
-    return source.rows.filter(is_counted, *conditions).count()
+    return source.rows.filter(is_counted)
+
+
+def count_in_event(group_id: int, crises: Sequence[Situation], kind: str, *conditions: Q) -> int:
+    [source] = _find_sources(kind)
+    return _select_in_event(source, group_id, crises).filter(*conditions).count()
+
+
+def count_event_emergencies(group_id: int, crises: Sequence[Situation]) -> Counter[int]:
+    """Count the emergencies of a group's event, by the id of the territory that holds them."""
+    watched = [each for each in _list_sources() if each.urgent and not each.holder_field and each.kind not in RESPONSES]
+    counts: Counter[int] = Counter()
+    for source in compress(watched, exist_together([each.rows for each in watched])):
+        urgent = _select_in_event(source, group_id, crises).filter(source.urgent)
+        counts += Counter(urgent.order_by().prefetch_related(None).values_list(source.territory_field, flat=True))
+    return counts
 
 
 def count_emergencies(groups: Iterable[ItemGroup]) -> ScopedCount:

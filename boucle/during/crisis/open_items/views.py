@@ -68,11 +68,13 @@ def load_inbox(user: Any) -> dict[str, Any]:
 
 
 def load_summary(user: accounts_queries.AnyUser) -> dict[str, Any]:
-    own = dict(accounts_queries.list_scopes(user).values_list("territory", "territory__level"))
+    scopes = list(accounts_queries.list_scopes(user))
+    own = {each.territory_id: each.territory.level for each in scopes}
+    hosted = [each.territory_id for each in scopes if not each.territory.has_left]
     visible = queries.list_visible_territory_ids(user)
     running = Situation.objects.running().select_related("territory")
     inside = running.filter(territories_queries.match_granting(own, GroupAccess.FIGURES))
-    related = inside | running.filter(territory__inward__inside__in=list(own))
+    related = inside | running.filter(territory__inward__inside__in=hosted)
     situations = (
         related.annotate(can_enter=territories_queries.match_granting(visible, GroupAccess.NAMES))
         .distinct()

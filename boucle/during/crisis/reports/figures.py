@@ -22,7 +22,7 @@ from boucle.during.crisis.enums import EntryKind, MessageCategory, Priority, Top
 from boucle.during.crisis.group import queries as group_queries
 from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.models import Room, SituationReport
-from boucle.during.crisis.open_items.queries import count_emergencies, count_open, list_open_items
+from boucle.during.crisis.open_items.queries import RESPONSES, count_emergencies, count_open, list_open_items
 from boucle.during.crisis.open_items.scope import ScopedCount, join_counts
 from boucle.during.crisis.reports import engine, people
 from boucle.during.crisis.signals import queue
@@ -229,17 +229,13 @@ def _build_event_figures(room: Room, event: group_queries.Event) -> Iterator[Fig
         "sheltered": (_("People in shelters"), total.sheltered),
         "reached": (_("Vulnerable people reached and safe"), safe if registered else None),
         "not_reached": (_("Vulnerable people not reached or not yet safe"), registered - safe if registered else None),
-        "emergencies": (_("Open emergencies"), total.emergencies + _count_own_emergencies(room)),
+        "emergencies": (_("Open emergencies"), total.emergencies),
         "unmet": (_("Unmet needs (open requests)"), people.count_event_requests(event)),
     }
     for name, (label, value) in values.items():
         yield _build_figure(f"people.{name}", format_lazy(_("{label}, all communes"), label=label), value, page)
     if event.doubts:
         yield _build_figure("people.doubts", _("Possible duplicates, not settled yet"), event.doubts, page)
-
-
-def _count_own_emergencies(room: Room) -> int:
-    return room.signals.filter(queue.OPEN, queue.URGENT).count()
 
 
 def _build_commune_figures(room: Room, event: group_queries.Event) -> Iterator[Figure]:
@@ -285,8 +281,7 @@ def build_open_item_figures(room: Room) -> Iterator[Figure]:
     """Yield the counts of open emergencies, requests for help and welfare calls, as the dashboard counts them."""
     groups = {group.kind: group for group in list_open_items(situation=room.situation, limit=0)}
     page = f"{reverse('crisis:open_items')}?situation={room.pk}"
-    # Log entries and alerts are responses to an emergency, so counting them would count that emergency twice.
-    urgent = count_emergencies(group for kind, group in groups.items() if kind not in ("log_entry", "alert"))
+    urgent = count_emergencies(group for kind, group in groups.items() if kind not in RESPONSES)
     label = _("Urgent reports and requests (one person may have several)")
     yield _build_figure("open.urgent", label, urgent.own, page, other=urgent.other)
     requests = count_open(room.situation, "signal", Q(reading=MessageCategory.REQUEST))

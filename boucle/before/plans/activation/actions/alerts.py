@@ -20,13 +20,11 @@ from boucle.before.plans.activation.recipients import (
     match_accounts,
 )
 from boucle.before.plans.models import Activation, Measure, Plan, Recipient
-from boucle.before.town.records.queries import find_town_hall
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.identity import MAILBOX_ONLY, score_match
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages.actions.notifier import list_mobiles
 from boucle.foundation.messages.enums import ErrorType, Template
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.server.queries import mail_server
@@ -35,7 +33,6 @@ from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.enums import GroupAccess
-from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import select_granting_ids
 
 MAX_TASKS_PER_EMAIL = 30
@@ -116,18 +113,10 @@ def _label_partners(activation: Activation, plan: Plan, members: dict[User, Reci
         return list(members.values())
     concerned = set(activation.situation.communes.all()) or set(partners.values())
     naming = set(select_granting_ids([plan.territory_id], GroupAccess.NAMES))
-    phones = {town: _find_landline(town) for town in concerned if town.pk not in naming}
     for user, town in partners.items():
-        if town in phones:
+        if town.pk not in naming:
             members[user].function = site_gettext("Crisis team, %(town)s") % {"town": town.name}
-            members[user].service_phone = phones[town]
     return [each for user, each in members.items() if user not in partners or partners[user] in concerned]
-
-
-def _find_landline(town: Territory) -> str:
-    """A mobile would get each member's call-out, and its reply would answer for them all."""
-    hall = find_town_hall(town)
-    return hall.public_phone if hall and not list_mobiles(hall.public_phone, town) else ""
 
 
 def _assign_and_alert(
