@@ -25,7 +25,7 @@ def draw_jpeg() -> bytes:
 
 @pytest.fixture
 def document(monkeypatch) -> Document:
-    monkeypatch.setattr(registry, "logo_getters", [draw_jpeg])
+    monkeypatch.setattr(registry, "logo_getters", [lambda key: draw_jpeg()])
     table = blocks.Table("", ("Qui", "Quoi"), [("Maire", TYPED)], widths=(1, 3))
     texts = [blocks.Paragraph(TYPED), blocks.Bullets([Bullet("Liste", [TYPED])]), table]
     parts = [

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis import actions
 from boucle.during.crisis.group.escalated import Escalated
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import Signal
+from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.models.transfers import Item
 from boucle.during.crisis.transfers import queries as transfers_queries
 from boucle.during.mutual_aid.matching.identity import find_author_contact
@@ -52,8 +52,11 @@ def _list_callers(record: Item | None) -> list[Contact]:
     if not isinstance(record, Signal):
         return []
     messages = record.messages.select_related("contact", "contribution").defer("photo")[:MAX_CALLERS]
-    found = (each.contact or (each.contribution and find_author_contact(each.contribution)) for each in messages)
-    return list(dict.fromkeys(filter(None, found)))
+    return list(dict.fromkeys(filter(None, map(_find_caller, messages))))
+
+
+def _find_caller(message: Message) -> Contact | None:
+    return find_author_contact(message.contribution) if message.contribution else message.contact
 
 
 def tell_commune(*, item: Item, place: Territory | None, **kwargs: Any) -> None:
