@@ -8,6 +8,7 @@ Each commune in crisis lists 500 doors and 200 households, a tenth of them in di
 import statistics
 import time
 from collections.abc import Callable
+from functools import partial
 from typing import Any
 
 from benchmarks import figures, ground
@@ -48,13 +49,21 @@ def _time(run: Callable[[], Any]) -> float:
     return (time.perf_counter() - started) * 1000
 
 
+def _time_uncached(run: Callable[[], Any]) -> float:
+    """Readers share the figures for five seconds. The first one after that waits for them."""
+    from boucle.foundation.live import summaries
+
+    summaries.get_slot.cache_clear()
+    return _time(run)
+
+
 def _publish_report(room: Any) -> None:
     from boucle.during.crisis.reports.actions import drafts, signatures
     from boucle.during.crisis.reports.exports import pdf
 
     user = room.situation.activated_by
     report = drafts.get_or_create_draft(room=room, user=user)
-    room.reports.update(sentences={"changed": {"text": "La crue monte."}})
+    room.reports.filter(pk=report.pk).update(sentences={"changed": {"text": "La crue monte."}})
     pdf.export_pdf(signatures.sign_report(report=report, user=user, version=report.version, override_reason="bench"))
 
 
@@ -76,8 +85,16 @@ def main() -> None:
     for name, url in {"table of communes": f"/t/{group.slug}/communes/", "board": f"/room/{room.pk}/communes/"}.items():
         if client.get(url).status_code != 200:
             raise SystemExit("A page failed.")
-        median = statistics.median(_time(lambda url=url: client.get(url)) for _run in range(9))
-        figures.report(f"the group's {name}", median, "ms", at_most=MAX_PAGE_MS)
+        read = partial(client.get, url)
+        figures.report(
+            f"the group's {name}", statistics.median(_time(read) for _run in range(9)), "ms", at_most=MAX_PAGE_MS
+        )
+        figures.report(
+            "when it counts again",
+            statistics.median(_time_uncached(read) for _run in range(9)),
+            "ms",
+            at_most=MAX_PAGE_MS,
+        )
     figures.report(
         "its report: draft, signature and PDF", _time(lambda: _publish_report(room)), "ms", at_most=MAX_REPORT_MS
     )

@@ -108,7 +108,7 @@ def list_commune_crises(situation: Situation) -> list[Situation]:
 
 def _select_inside(group: Territory) -> SituationQuerySet:
     """A commune that leaves has closed its crises, and its dead still count in the event that they were part of."""
-    inside = Situation.objects.filter(territories_queries.match_within([group.pk]))
+    inside = Situation.objects.filter(territory__outward__outside=group)
     return inside.filter(territory__level=Level.COMMUNE).select_related("territory").order_by("pk")
 
 

@@ -14,6 +14,7 @@ from boucle.during.crisis import queries as crisis_queries
 from boucle.during.crisis import rules
 from boucle.during.crisis.group import actions, escalated, queries
 from boucle.during.crisis.maps import places
+from boucle.during.crisis.models import Room
 from boucle.during.crisis.open_items.actions import readings
 from boucle.during.crisis.transfers import actions as transfers_actions
 from boucle.during.crisis.transfers import queries as transfers_queries
@@ -25,6 +26,8 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.form_pages import form_page
+from boucle.foundation.live import queries as live_queries
+from boucle.foundation.live.summaries import Reader
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.enums import GroupAccess, Level
@@ -53,15 +56,18 @@ def group_board(request: HttpRequest, number: int) -> HttpResponseBase:
         layout.set_page_context(request, commune, None)
     else:
         raise PermissionDenied(accounts_rules.DENIED_MESSAGES[Right.SEE])
+    channel = Room(pk=situation.pk).channel
+    reader = Reader(request, channel, live_queries.get_last_event_number(channel))
+    context |= reader.get("communes", lambda: _summarize(situation), can_lag=True)
+    context["open_rooms"] = list_open_rooms(request.user, context["event"])
+    return render(request, "crisis/group/board.html", context)
+
+
+def _summarize(situation: Situation) -> dict[str, Any]:
+    """The staff of every commune reload this page, so they share one computation."""
     event = queries.load_event(situation)
     shown = places.list_event_places(event.crisis_ids)
-    context |= {
-        "event": event,
-        "open_rooms": list_open_rooms(request.user, event),
-        "map": places.build_map(situation.territory, shown, []) if shown else None,
-        "places": shown,
-    }
-    return render(request, "crisis/group/board.html", context)
+    return {"event": event, "places": shown, "map": places.build_map(situation.territory, shown, []) if shown else None}
 
 
 class TakeOverForm(forms.Form):

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from functools import cache
 from itertools import compress
 from typing import Any
 from urllib.parse import urlencode
@@ -40,7 +41,8 @@ MAX_URGENT_SHOWN = 50  # emergencies may exceed their group's limit, up to this 
 CHUNK_SIZE = 500  # rows in memory; thousands are late after a rush
 RESPONSES = ("task", "log_entry", "alert")  # they answer an emergency, so counting them would count it twice
 NO_ROWS = Q(pk=None)
-SOURCE_PROVIDERS: list[Callable[[], list[ItemSource]]] = []  # registered by the packages above this one
+Provider = Callable[[], list[ItemSource]]
+SOURCE_PROVIDERS: list[Provider] = []  # registered by the packages above this one
 
 
 @dataclass(frozen=True)
@@ -95,26 +97,35 @@ class ItemGroup:
         return max(0, self.count - len(self.items))
 
 
-def _list_sources() -> list[ItemSource]:
-    signals, *rest = sources.list_item_sources()
+def _list_providers() -> list[Provider]:
     return [
-        signals,
-        *transfers_queries.list_item_sources(),
-        *proposals_queries.list_item_sources(),
-        *proposals_queries.list_worsening_item_sources(),
-        *people_open_items.list_item_sources(),
-        *mutual_aid_open_items.list_item_sources(),
-        *initiatives_open_items.list_report_sources(),
-        *alerts_open_items.list_item_sources(),
-        *subscribers_open_items.list_item_sources(),
-        *open_items.list_item_sources(),
-        *rest,
-        *duplicate_crises.list_item_sources(),
-        *shelters_queries.list_item_sources(),
-        *resources_queries.list_item_sources(),
-        *neighbour_sites_queries.list_item_sources(),
-        *(source for provider in SOURCE_PROVIDERS for source in provider()),
+        sources.list_signal_sources,
+        transfers_queries.list_item_sources,
+        proposals_queries.list_item_sources,
+        proposals_queries.list_worsening_item_sources,
+        people_open_items.list_item_sources,
+        mutual_aid_open_items.list_item_sources,
+        initiatives_open_items.list_report_sources,
+        alerts_open_items.list_item_sources,
+        subscribers_open_items.list_item_sources,
+        open_items.list_item_sources,
+        sources.list_work_sources,
+        duplicate_crises.list_item_sources,
+        shelters_queries.list_item_sources,
+        resources_queries.list_item_sources,
+        neighbour_sites_queries.list_item_sources,
+        *SOURCE_PROVIDERS,
     ]
+
+
+def _list_sources() -> list[ItemSource]:
+    return [source for provider in _list_providers() for source in provider()]
+
+
+@cache
+def _list_kinds(provider: Provider) -> frozenset[str]:
+    """Building a provider's queries is slow, so whoever wants one kind builds only its provider's."""
+    return frozenset(source.kind for source in provider())
 
 
 def list_open_items(
@@ -192,9 +203,8 @@ def _select_in_event(source: ItemSource, group_id: int, crises: Sequence[Situati
     return source.rows.filter(is_counted)
 
 
-def count_in_event(group_id: int, crises: Sequence[Situation], kind: str, *conditions: Q) -> int:
-    [source] = _find_sources(kind)
-    return _select_in_event(source, group_id, crises).filter(*conditions).count()
+def select_in_event(group_id: int, crises: Sequence[Situation], kind: str) -> QuerySet[Any]:
+    return _select_in_event(_find_sources(kind)[0], group_id, crises)
 
 
 def count_event_emergencies(group_id: int, crises: Sequence[Situation]) -> Counter[int]:
@@ -229,7 +239,8 @@ def prepare_urgent_count(source: ItemSource, situation: Situation) -> Callable[[
 
 
 def _find_sources(kind: str) -> list[ItemSource]:
-    return [source for source in _list_sources() if source.kind == kind]
+    providers = [each for each in _list_providers() if kind in _list_kinds(each)]
+    return [source for provider in providers for source in provider() if source.kind == kind]
 
 
 def list_sources_with_items(*skipped_kinds: str) -> list[ItemSource]:

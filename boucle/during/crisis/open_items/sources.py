@@ -31,8 +31,12 @@ DANGER_ANSWER_DELAY = timedelta(minutes=5)
 IS_ALARMING = Q(is_danger_asked=True)
 
 
-def list_item_sources() -> list[ItemSource]:
-    return [build_signal_source(), _build_task_source(), _build_late_action_source(), _build_log_entry_source()]
+def list_signal_sources() -> list[ItemSource]:
+    return [build_signal_source()]
+
+
+def list_work_sources() -> list[ItemSource]:
+    return [_build_task_source(), _build_late_action_source(), _build_log_entry_source()]
 
 
 def build_signal_source() -> ItemSource:

@@ -1,6 +1,6 @@
 """Count the people affected, for the top of a situation report. A count is None if nothing was recorded."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from functools import partial
 
@@ -11,14 +11,13 @@ from boucle.during.cases import tally as cases_tally
 from boucle.during.crisis.enums import MessageCategory
 from boucle.during.crisis.group.queries import Event
 from boucle.during.crisis.models import Household, Message, Room, Shelter
-from boucle.during.crisis.open_items.queries import count_in_event, count_open, select_open
+from boucle.during.crisis.open_items.queries import count_open, select_in_event, select_open
 from boucle.during.crisis.open_items.scope import ScopedCount
 from boucle.during.crisis.shelters import vulnerable
 from boucle.during.crisis.shelters.queries import count_received, select_shelters
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.queries import build_note_message_id
 from boucle.during.mutual_aid.models import Need, RegisteredPerson
-from boucle.foundation.situations.models import Situation
 
 IS_RUMOUR = Q(reading=MessageCategory.RUMOUR)
 IS_REQUEST = (queue.URGENT & ~IS_RUMOUR) | Q(reading=MessageCategory.REQUEST, is_sorted=True)
@@ -50,7 +49,7 @@ def count_people(room: Room) -> PeopleCounts:
     not_safe = registered.filter(cases_queries.IS_OPEN).values("contact")
     waiting = list(RegisteredPerson.objects.filter(contact__in=not_safe).select_related("contact"))
     called_here = Q(contact__in=registered.values("contact"))
-    unmet, unsorted = _count_requests(situation, partial(count_open, situation))
+    unmet, unsorted = _count_requests(partial(count_open, situation), select_open(situation, "shelter_need"))
     is_known = (
         unmet.own
         or unmet.other
@@ -89,18 +88,18 @@ def count_evacuated(room: Room, tally: cases_tally.Tally) -> int | None:
 def count_event_requests(event: Event) -> int:
     """Count the unmet requests for help of a group's crisis and of its communes'."""
 
+    select = partial(select_in_event, event.total.place.pk, event.crises)
+
     def count(kind: str, *conditions: Q) -> ScopedCount:
-        return ScopedCount(count_in_event(event.total.place.pk, event.crises, kind, *conditions))
+        return ScopedCount(select(kind).filter(*conditions).count())
 
-    return _count_requests(event.crises[0], count, event.crises[1:])[0].own
+    return _count_requests(count, select("shelter_need"))[0].own
 
 
-def _count_requests(
-    situation: Situation, count: Callable[..., ScopedCount], others: Sequence[Situation] = ()
-) -> tuple[ScopedCount, ScopedCount]:
+def _count_requests(count: Callable[..., ScopedCount], needy: Iterable[Household]) -> tuple[ScopedCount, ScopedCount]:
     """Return (unmet requests for help, open signals that may turn out to be requests for help)."""
     # An alarming note in a shelter's register also creates a signal. Do not count both.
-    notes = [build_note_message_id(stay) for each in (situation, *others) for stay in select_open(each, "shelter_need")]
+    notes = list(map(build_note_message_id, needy))
     is_new = ~Q(pk__in=Message.objects.filter(external_id__in=notes).values("signal"))
     unmet = count("need") + count("shelter_need")
     # A team's note may only be about equipment, so it counts as a request only after a person has classified it.
