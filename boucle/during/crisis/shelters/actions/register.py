@@ -210,9 +210,8 @@ def mark_needs_met(*, household: Household, user: User | None) -> None:
         locked.needs_met_at = clock.now()
         locked.save(update_fields=["needs_met_at"])
         log(locked.shelter, site_gettext("The needs of a household are met."), user)
-        if user is not None and rules.can_operate(
-            locked.shelter.room, user
-        ):  # only a member of the crisis cell may end an emergency
+        # Only a member of the crisis cell may end an emergency.
+        if user is not None and rules.can_operate(locked.shelter.room, user):
             _end_signal(locked, user)
 
 
