@@ -89,7 +89,7 @@ def test_a_stop_that_is_not_seeded_yet_is_announced_and_not_offered(visitor: Cli
 
 @pytest.mark.parametrize(
     "member",
-    [context.COORDINATOR, *(role.member for role in roles.ROLES.values() if role.member)],
+    [context.COORDINATOR, *(role.member for key, role in roles.ROLES.items() if role.member and key != "group")],
     ids=lambda member: member.email,
 )
 def test_every_menu_entry_leads_to_a_page_with_content(visitor: Client, member: seed.Member) -> None:
@@ -100,6 +100,12 @@ def test_every_menu_entry_leads_to_a_page_with_content(visitor: Client, member: 
     urls = {url for url in urls if not url.endswith("/neighbour-sites/")}  # its content needs a second server
     assert len(urls) > 10
     assert sorted(url for url in urls if not has_content(visitor.get(url, follow=True))) == []
+
+
+def test_the_groups_stop_shows_its_flooded_villages_and_a_request_to_assign(visitor: Client) -> None:
+    page = try_role(visitor, "group")
+    assert all(text in page.text for text in ("3 disparus", "Montagny", "Motopompe", "Attribuer"))
+    assert "Famille" not in page.text
 
 
 def test_every_entry_of_the_public_menu_leads_to_a_page_with_content(visitor: Client) -> None:

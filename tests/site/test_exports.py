@@ -42,7 +42,7 @@ def collect_json_pages(address: str) -> list[str]:
 
 @pytest.mark.usefixtures("demo", "db")
 def test_every_export_holds_every_row_once() -> None:
-    empty = []
+    exported = set()
     for place in territories_queries.list_open_territories():
         for kind in registry.KINDS.values():
             address = f"/api/v1/fiches?territory={place.slug}&kind={kind.code}&format="
@@ -52,5 +52,5 @@ def test_every_export_holds_every_row_once() -> None:
             assert sorted(row["id"] for row in rows) == expected, (place, kind.code)
             assert sorted(each["id"] for each in features) == expected, (place, kind.code)
             assert sorted(collect_json_pages(address + "json")) == expected, (place, kind.code)
-            empty += [kind.code] * (not expected)
-    assert len(set(empty)) < len(registry.KINDS)
+            exported |= {kind.code} if expected else set()
+    assert {"initiative", "section", "lesson"} <= exported

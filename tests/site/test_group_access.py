@@ -162,7 +162,8 @@ def list_urls(*towns):
 def list_own_urls(town, other):
     """Return the routes that name the village or one of its rows."""
     blank = replace(other, values={})
-    shared = set(list_urls(blank))
+    # The page from which its group invites it only says that it has joined.
+    shared = {*list_urls(blank), reverse("site:invite_commune", args=[town.place.slug])}
     return [(access, url) for access, url in iter_staff_urls(town) if url not in shared]
 
 

@@ -32,7 +32,7 @@ def list_rows() -> list[dict[str, str]]:
 def seed_permanent() -> None:
     _seed_listings("", None, clock.now() - PERMANENT_AGE)
     published = Contribution.objects.filter(kind="initiative", situation=None, state=State.PUBLISHED)
-    reported, claimed = published.order_by("pk")[:2]
+    reported, claimed = published.filter(territory=context.get_town()).order_by("pk")[:2]
     visitors.create_report(contribution=reported, text="Le numéro indiqué ne répond plus.", form_key=ids.uuid7())
     visitors.create_claim(
         contribution=claimed,

@@ -188,7 +188,7 @@ def list_offered_lessons(plan: Plan, among: Collection[int] | None = None) -> li
     question = registry.LessonQuery(
         contributions=Section.objects.filter(plan=plan).values_list("pk", flat=True),
         situations=Activation.objects.filter(scenario__plan=plan).values_list("situation", flat=True),
-        places=list(territories_queries.select_granting_ids([plan.territory_id], GroupAccess.NAMES)),
+        places=territories_queries.select_granting_ids([plan.territory_id], GroupAccess.NAMES),
         among=among,
         only_open=True,
         limit=MAX_OFFERED_LESSONS,
