@@ -6,7 +6,7 @@ from typing import Any
 CAP = 1500
 EMAIL_FLOWS = "tests/together/consultations/test_email_flows.py"
 GROUP_WALKS = "tests/site/test_group_access.py"
-# Higher limits, by test id without parameters. Add only a walk of every route; remove a test once it fits the default.
+# Higher limits, by test id without parameters. Add only a walk of every route or link; remove a test once it fits the default.
 MORE: dict[str, int] = {
     # a browser reads committed rows, so these tests cannot share scenes
     "tests/journeys/test_find.py::test_a_first_view_weighs_less_than_fifty_kilobytes": 1800,
@@ -19,6 +19,7 @@ MORE: dict[str, int] = {
     # full demo seeds and reports, and crawls of every page
     "tests/after/library/test_whole_report.py::test_a_full_report_becomes_linked_articles_and_is_imported_once": 18500,
     "tests/journeys/test_links.py::test_no_link_and_no_button_is_dead": 11500,
+    "tests/journeys/test_links.py::test_every_link_of_every_email_opens_and_its_main_button_works": 2200,
     "tests/during/crisis/test_nothing_is_lost.py::test_every_request_stays_visible_and_every_emergency_notifies": 16000,
     "tests/town/test_town.py::test_the_town_holds_its_checks": 20000,
     "tests/site/test_access.py::test_no_staff_route_opens_without_a_right": 6000,

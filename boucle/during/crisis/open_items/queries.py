@@ -209,7 +209,8 @@ def select_in_event(group_id: int, crises: Sequence[Situation], kind: str) -> Qu
 
 def count_event_emergencies(group_id: int, crises: Sequence[Situation]) -> Counter[int]:
     """Count the emergencies of a group's event, by the id of the territory that holds them."""
-    watched = [each for each in _list_sources() if each.urgent and not each.holder_field and each.kind not in RESPONSES]
+    skipped = (*RESPONSES, "resource_request")  # a loan has its own card
+    watched = [each for each in _list_sources() if each.urgent and not each.holder_field and each.kind not in skipped]
     counts: Counter[int] = Counter()
     for source in compress(watched, exist_together([each.rows for each in watched])):
         urgent = _select_in_event(source, group_id, crises).filter(source.urgent)
