@@ -6,7 +6,8 @@ from typing import Any
 CAP = 1500
 EMAIL_FLOWS = "tests/together/consultations/test_email_flows.py"
 GROUP_WALKS = "tests/site/test_group_access.py"
-# Higher limits, by test id without parameters. Add only a walk of every route or link; remove a test once it fits the default.
+# Higher limits, by test id without parameters. Add only a walk of every route or link.
+# Remove a test once it fits the default.
 MORE: dict[str, int] = {
     # a browser reads committed rows, so these tests cannot share scenes
     "tests/journeys/test_find.py::test_a_first_view_weighs_less_than_fifty_kilobytes": 1800,

@@ -3,10 +3,10 @@
 from dataclasses import replace
 from typing import Any
 
-from boucle.before.plans import actions as plans_actions
 from boucle.before.plans.entries import types
 from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.interview import actions as interview_actions
+from boucle.before.plans.printing import actions as printing_actions
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Means, Refuge
 from boucle.before.town.records.actions import editing
@@ -73,8 +73,7 @@ def _adopt_plan(place: Territory, user: User, answers: dict[str, Any]) -> None:
     for step, data in answers.items():
         interview_actions.save_step(territory=place, user=user, step=step, data=data)
     plan = interview_actions.create_plans(territory=place, user=user)
-    # Without a printed copy: this part runs in a forked process, where Typst would wait for its parent's threads.
-    plans_actions.add_milestone(plan=plan, user=user, type=MilestoneType.ADOPTED, on=clock.today())
+    printing_actions.record_milestone(plan=plan, user=user, type=MilestoneType.ADOPTED, on=clock.today())
 
 
 def seed_flood() -> None:

@@ -45,7 +45,7 @@ class Command(BaseCommand):
             _load_streets()
             story.run_queued_jobs()
             return
-        self.seed(story.FIRST_PARTS)
+        self.seed_in_child(story.FIRST_PARTS)
         self.print_introduction(host, port)
         connections.close_all()  # a forked process must open its own
         seeder = multiprocessing.get_context("fork").Process(
@@ -59,6 +59,15 @@ class Command(BaseCommand):
             position = {"done": story.PARTS.index(part) + 1, "total": len(story.PARTS)}
             self.print_line(_("Demo data: %(done)d of %(total)d") % position)
             story.seed_part(part)
+
+    def seed_in_child(self, parts: Iterable[story.Part]) -> None:
+        """Seeding prints plans, and Typst would then hang in every process forked from this one."""
+        connections.close_all()
+        child = multiprocessing.get_context("fork").Process(target=self.seed, args=[parts], daemon=True)
+        child.start()
+        child.join()
+        if child.exitcode:
+            raise SystemExit(1)
 
     def seed_while_serving(self, server_pid: int) -> None:
         signal.signal(signal.SIGINT, signal.SIG_IGN)  # the server handles Ctrl-C, and ends this process as it exits
