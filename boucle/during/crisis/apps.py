@@ -185,13 +185,13 @@ def _register_transfers() -> None:
     from django.db.models.signals import post_save
 
     from boucle.during.crisis import events
-    from boucle.during.crisis.group.actions import tell_commune
+    from boucle.during.crisis.group.actions import notify_commune
     from boucle.during.crisis.models import Room
     from boucle.during.crisis.transfers import actions
     from boucle.during.mutual_aid.models import Need
 
     events.others_concerned.connect(actions.offer_to_concerned)
-    events.others_concerned.connect(tell_commune)
+    events.others_concerned.connect(notify_commune)
     post_save.connect(actions.offer_new_need, sender=Need)
     post_save.connect(actions.offer_to_new_room, sender=Room)
 

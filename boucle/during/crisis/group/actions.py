@@ -59,7 +59,7 @@ def _find_caller(message: Message) -> Contact | None:
     return find_author_contact(message.contribution) if message.contribution else message.contact
 
 
-def tell_commune(*, item: Item, place: Territory | None, **kwargs: Any) -> None:
+def notify_commune(*, item: Item, place: Territory | None, **kwargs: Any) -> None:
     """Tell a commune without a room, once, that its group got an emergency. This receives `others_concerned`."""
     if place is None or place.level != Level.COMMUNE:
         return
