@@ -125,7 +125,7 @@ def test_an_export_is_fully_reimported_into_an_empty_site(bron: Territory, expor
     before = list(Contribution.objects.order_by("title").values_list(*names))
     Contribution.objects.update(source="elsewhere", source_key="")
     ImportRun.objects.all().delete()
-    rows = [[cell if place else cell[:-4] + "0000" for place, cell in enumerate(row)] for row in exported[1:]]
+    rows = [[cell if place else "0000" + cell[4:] for place, cell in enumerate(row)] for row in exported[1:]]
     run = read(bron, save([exported[0], *rows]), "export.csv")
     assert run_import(run) == {"taken": 2}, list(imports.iter_report_rows(run))
     made = Contribution.objects.filter(source_key__gt="").order_by("title").values_list(*names)
