@@ -61,6 +61,11 @@ LACKING = pytest.mark.skip(reason="the folder of shared data is not beside the p
 STAGE = scenes.Stage()
 
 
+def pytest_sessionstart() -> None:
+    """Collect garbage less often: with Python's default, it takes a third of the time spent loading the tests."""
+    gc.set_threshold(50_000, 20, 50)
+
+
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     """Mark the tests that use a browser or the database; the others do not depend on the engine."""
@@ -90,7 +95,6 @@ def pytest_collection_finish(session: pytest.Session) -> None:
     session.items[:] = scenes.sort_by_scene(session.items)
     gc.collect()
     gc.freeze()
-    gc.set_threshold(50_000, 20, 50)
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
