@@ -1,5 +1,6 @@
 """Regenerate the schema script for new databases: `python -m tests.tables`, after each new migration."""
 
+import gc
 import os
 import tempfile
 from pathlib import Path
@@ -26,6 +27,8 @@ def main() -> None:
     import django
 
     django.setup()
+    gc.freeze()  # as in conftest.py: migrations create many objects, and collecting them is slow
+    gc.set_threshold(50_000, 20, 50)
     from boucle.foundation.server.schema import SCHEMA_SCRIPT
 
     with tempfile.TemporaryDirectory() as folder:

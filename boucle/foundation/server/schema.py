@@ -3,7 +3,7 @@
 import re
 import sqlite3
 from collections.abc import Collection, Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import ExitStack, contextmanager, nullcontext
 from pathlib import Path
 from typing import Any
 
@@ -11,8 +11,9 @@ from django.contrib.contenttypes.models import ContentType
 from django.core.management.sql import emit_post_migrate_signal, emit_pre_migrate_signal
 from django.db import connection
 from django.db.migrations.executor import MigrationExecutor
-from django.db.migrations.state import ModelState, ProjectState
-from django.db.migrations.utils import field_is_referenced
+from django.db.migrations.state import ModelState, ProjectState, StateApps
+from django.db.migrations.utils import get_references
+from django.utils.functional import SimpleLazyObject
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import progress
@@ -47,9 +48,17 @@ class IncrementalState(ProjectState):
         with self._reloading_alone():
             super().add_field(*args, **kwargs)
 
+    def remove_field(self, *args: Any, **kwargs: Any) -> None:
+        with self._reloading_alone():
+            super().remove_field(*args, **kwargs)
+
     def add_index(self, *args: Any) -> None:
         with self._reloading_alone():
             super().add_index(*args)
+
+    def remove_index(self, *args: Any) -> None:
+        with self._reloading_alone():
+            super().remove_index(*args)
 
     def add_constraint(self, *args: Any) -> None:
         with self._reloading_alone():
@@ -60,19 +69,40 @@ class IncrementalState(ProjectState):
             super().remove_constraint(*args)
 
     def alter_field(self, app_label: str, model_name: str, name: str, field: Any, preserve_default: bool) -> None:
-        is_target = field_is_referenced(self, (app_label, model_name), (name, field))  # foreign keys follow its type
+        is_target = self._is_foreign_key_target((app_label, model_name), name, field)
         with nullcontext() if is_target else self._reloading_alone():
             super().alter_field(app_label, model_name, name, field, preserve_default)
+
+    def rename_field(self, app_label: str, model_name: str, old_name: str, new_name: str) -> None:
+        field = self.models[app_label, model_name].fields[old_name]
+        is_target = self._is_foreign_key_target((app_label, model_name), old_name, field)
+        with nullcontext() if is_target else self._reloading_alone():
+            super().rename_field(app_label, model_name, old_name, new_name)
 
     def reload_model(self, app_label: str, model_name: str, delay: bool = False) -> None:
         if not self.is_reloading_alone or "apps" not in self.__dict__:
             super().reload_model(app_label, model_name, delay)
-        elif self.apps.get_model(app_label, model_name)._meta.many_to_many:  # its join tables are models too
-            super().reload_model(app_label, model_name, delay=True)
-        else:
-            self.is_delayed = True  # so that Django renders everything again before a data migration
-            self.apps.unregister_model(app_label, model_name)
-            self.apps.render_multiple([self.models[app_label, model_name]])
+            return
+        self.is_delayed = True  # so that everything is rendered again for a data migration
+        for field in self.apps.get_model(app_label, model_name)._meta.local_many_to_many:
+            join_model = field.remote_field.through
+            if isinstance(join_model, type) and join_model._meta.auto_created:  # rendering creates it again
+                self.apps.unregister_model(app_label, join_model._meta.model_name)
+        self.apps.unregister_model(app_label, model_name)
+        self.apps.render_multiple([self.models[app_label, model_name]])
+
+    def clear_delayed_apps_cache(self) -> None:
+        """Render every model again only if the data migration asks for one: many only run SQL."""
+        if self.is_delayed:
+            self.__dict__["apps"] = SimpleLazyObject(lambda: StateApps(self.real_apps, self.models))
+
+    def _is_foreign_key_target(self, model: tuple[str, str], name: str, field: Any) -> bool:
+        """Foreign keys follow their target's name and type.
+
+        Django counts a many-to-many field as a reference to every field, though it only uses the primary key.
+        """
+        references = get_references(self, model, (name, field))
+        return any(field.primary_key or not source.many_to_many for _model, _name, source, _kind in references)
 
     @contextmanager
     def _reloading_alone(self) -> Iterator[None]:
@@ -103,6 +133,20 @@ def migrate(*, only: Collection[Migration] | None = None, on_progress: progress.
     if only is None:
         ContentType.objects.clear_cache()
         emit_post_migrate_signal(verbosity=0, interactive=False, db=connection.alias)
+
+
+@contextmanager
+def checking_foreign_keys_once() -> Iterator[None]:
+    """Check foreign keys at the end of the block. On SQLite, Django reads every table after each migration.
+
+    The caller must discard all the migrations if this fails.
+    """
+    with ExitStack() as stack:
+        if connection.vendor == "sqlite":  # PostgreSQL needs the checks that some migrations ask for
+            connection.check_constraints = lambda table_names=None: None  # type: ignore[method-assign]  # no setting
+            stack.callback(delattr, connection, "check_constraints")
+        yield
+    connection.check_constraints()
 
 
 def can_use_script() -> bool:

@@ -1,5 +1,6 @@
 """`boucle upgrade`: every migration or none."""
 
+import re
 import sys
 from collections.abc import Iterator
 from io import StringIO
@@ -7,13 +8,13 @@ from pathlib import Path
 
 import pytest
 from django.core.management import CommandError, call_command
-from django.db import connection
+from django.db import IntegrityError, connection
 from django.db.migrations.loader import MigrationLoader
 from pytest_django import Settings
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, progress
 from boucle.foundation.server import migrations
-from boucle.foundation.server.backups import dump, retention
+from boucle.foundation.server.backups import atomic_migrate, dump, retention
 from boucle.foundation.server.models import Heartbeat
 from boucle.foundation.server.queries import diagnostics
 
@@ -84,6 +85,17 @@ def test_an_upgrade_does_not_start_without_a_backup(tmp_path: Path, settings: Se
     }
     with pytest.raises(CommandError, match=r"rien n’a changé\. .*copies est inutilisable"):
         call_command("upgrade")
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_migration_that_breaks_a_foreign_key_is_undone(tmp_path: Path, next_release: None) -> None:
+    migration = tmp_path / "next_release" / "m9999_moon.py"
+    orphan = 'RunSQL("UPDATE running_heartbeat SET moon_id = 7")'
+    migration.write_text(re.sub(r"RunPython\(\w+\)", orphan, migration.read_text()))
+    Heartbeat.objects.create(name="worker", at=clock.now())
+    with pytest.raises(IntegrityError, match="moon_id"):
+        atomic_migrate.migrate_atomically(progress.ignore)
+    assert len(diagnostics.list_missing_migrations()) == 1
 
 
 @pytest.mark.django_db

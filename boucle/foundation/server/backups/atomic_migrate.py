@@ -24,5 +24,5 @@ def migrate_in_transaction(on_progress: progress.Callback) -> None:
     if connection.vendor == "postgresql":
         with connection.cursor() as cursor:
             cursor.execute(f"SET LOCAL lock_timeout = '{LOCK_TIMEOUT}'")
-    schema.migrate(on_progress=on_progress)
-    connection.check_constraints()
+    with schema.checking_foreign_keys_once():
+        schema.migrate(on_progress=on_progress)

@@ -30,7 +30,7 @@ def use_sqlite_file(path: Path) -> Iterator[None]:
 
 
 def migrate(path: Path, on_progress: progress.Callback = progress.ignore) -> None:
-    with use_sqlite_file(path):
+    with use_sqlite_file(path), schema.checking_foreign_keys_once():
         schema.migrate(on_progress=on_progress)
 
 
