@@ -1,13 +1,16 @@
 """The state of the SMS queue and of the gateway."""
 
 import math
+from collections.abc import Collection
 from dataclasses import dataclass
 from decimal import Decimal
+from functools import cached_property
 from typing import cast
 
 from django.conf import settings
 from django.db import connection
-from django.db.models import Count, Min, QuerySet
+from django.db.models import Count, Min, Q, QuerySet, Sum
+from django.utils import timezone
 
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.sms import backends
@@ -17,18 +20,27 @@ from boucle.foundation.sms.models import GatewayState, IncomingSms, OptOut, Outg
 from boucle.foundation.territories.models import Territory
 
 WARNING_SHARE = 0.8  # of the daily limit
+MAX_SEGMENTS = 255  # of one message: its header counts them in one byte
+
+TerritoryIds = Collection[int | None]  # None stands for the messages that have no territory
 
 
 @dataclass(frozen=True)
 class Usage:
-    """The number of SMS billed today, and the daily limit. A long message is billed as several SMS."""
+    """The number of SMS billed to the site today, and the daily limit. A long message is billed as several SMS.
+
+    The limit applies to each territory, so that one commune cannot use up what another needs for its alert.
+    """
 
     used: int
     limit: int  # 0 if there is no limit, or if it is lifted for today
 
-    @property
-    def remaining(self) -> float:
-        return max(0, self.limit - self.used) if self.limit else math.inf
+    def allows(self, segments: int, territory_id: int | None) -> bool:
+        return self.allows_everybody(segments) or self._count_against(territory_id) + segments <= self.limit
+
+    def allows_everybody(self, segments: int) -> bool:
+        """This needs no query."""
+        return not self.limit or self.used + segments <= self.limit
 
     @property
     def cost(self) -> Decimal:
@@ -40,7 +52,20 @@ class Usage:
 
     @property
     def is_near_limit(self) -> bool:
-        return bool(self.limit) and self.used >= WARNING_SHARE * self.limit
+        threshold = WARNING_SHARE * self.limit
+        return 0 < threshold <= self.used and threshold <= self._count_against(None)
+
+    @cached_property
+    def by_territory(self) -> dict[int, int]:
+        midnight = timezone.localtime(clock.now()).replace(hour=0, minute=0, second=0, microsecond=0)
+        sent = OutgoingSms.objects.filter(sent_at__gte=midnight, territory__isnull=False)
+        return dict(sent.order_by().values_list("territory").annotate(Sum("segments")))
+
+    def _count_against(self, territory_id: int | None) -> int:
+        """Count all but what other territories sent. A message without a territory is held with the busiest one."""
+        sent = self.by_territory
+        own = sent.get(territory_id, 0) if territory_id else max(sent.values(), default=0)
+        return self.used - sum(sent.values()) + own
 
 
 def has_gateway() -> bool:
@@ -114,17 +139,28 @@ def compute_cost(segments: int) -> Decimal:
     return segments * cast(Decimal, settings.BOUCLE["SMS_PRICE"])
 
 
-def get_blocking_error() -> ErrorType | None:
-    """Return the error that is blocking the SMS queue, for display to staff."""
+def get_blocking_error(territory_id: int | None = None) -> ErrorType | None:
+    """Return the error that is blocking the SMS of this territory, or by default of any, for display to staff."""
     state = get_gateway_state()
     if state.error:
         return ErrorType(state.error)
-    held = select_queued().exclude(priority=Priority.CALL_OUT).first()
-    return ErrorType.LIMIT if held and held.segments > get_usage(state).remaining else None
+    held = find_held_territories(get_usage(state))
+    is_held = territory_id in held if territory_id else bool(held)
+    return ErrorType.LIMIT if is_held else None
+
+
+def find_held_territories(usage: Usage) -> set[int | None]:
+    """Return the territories whose next message, call-outs aside, would exceed the daily limit."""
+    if usage.allows_everybody(MAX_SEGMENTS):
+        return set()
+    next_sizes: dict[int | None, int] = {}
+    while due := list_due(1, skipped=next_sizes, from_priority=Priority.SINGLE):
+        next_sizes[due[0].territory_id] = due[0].segments
+    return {pk for pk, segments in next_sizes.items() if not usage.allows(segments, pk)}
 
 
 def select_queued() -> QuerySet[OutgoingSms]:
-    """Return the queued messages in sending order."""
+    """Return the queued messages by priority, then oldest first."""
     return OutgoingSms.objects.filter(next_at__isnull=False).order_by("priority", "id")
 
 
@@ -132,18 +168,25 @@ def select_due() -> QuerySet[OutgoingSms]:
     return select_queued().filter(next_at__lte=clock.now(), expires_at__gt=clock.now())
 
 
-def list_due(limit: int) -> list[OutgoingSms]:
-    """Return the first rows of `select_due`. The sender asks several times a second, partly under the write lock."""
+def list_due(limit: int, *, skipped: TerritoryIds, from_priority: Priority = Priority.CALL_OUT) -> list[OutgoingSms]:
+    """Return the first rows of `select_due`, with only the call-outs of the `skipped` territories.
+
+    The sender asks several times a second, partly under the write lock.
+    """
     now = connection.ops.adapt_datetimefield_value(clock.now())
-    condition = "WHERE next_at IS NOT NULL AND next_at <= %s AND expires_at > %s ORDER BY priority, id LIMIT %s"
-    return fast_select.select(OutgoingSms, condition, now, now, limit)
+    condition = "next_at IS NOT NULL AND priority >= %s AND next_at <= %s AND expires_at > %s"
+    if skipped:
+        marks = ", ".join(["%s"] * len(skipped))
+        condition = f"(priority = {Priority.CALL_OUT} OR COALESCE(territory_id, 0) NOT IN ({marks})) AND {condition}"
+    parameters = [*(pk or 0 for pk in skipped), from_priority.value, now, now, limit]
+    return fast_select.select(OutgoingSms, f"WHERE {condition} ORDER BY priority, id LIMIT %s", *parameters)
 
 
 def seconds_until_next_send() -> float:
     state, now = get_gateway_state(), clock.now()
     queued = select_queued().filter(expires_at__gt=now)
-    if get_blocking_error() == ErrorType.LIMIT:
-        queued = queued.filter(priority=Priority.CALL_OUT)
+    for territory_id in find_held_territories(get_usage(state)):
+        queued = queued.filter(Q(priority=Priority.CALL_OUT) | ~Q(territory=territory_id))
     if not queued.exists():
         return math.inf
     is_paused = state.paused_until is not None and state.paused_until > now

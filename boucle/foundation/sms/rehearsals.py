@@ -79,7 +79,7 @@ def _check_queue(message: OutgoingSms) -> tuple[StepState, str]:
         return StepState.FAILED, message.get_error_display()
     if message.expires_at <= clock.now():  # only a running worker records the expiry
         return StepState.FAILED, str(ErrorType.EXPIRED.label)
-    if error := queries.get_blocking_error() or message.error:
+    if error := queries.get_blocking_error(message.territory_id) or message.error:
         state = queries.get_gateway_state()
         return StepState.QUEUED, str(GatewayError(ErrorType(error), state.detail if state.error == error else ""))
     if clock.now() - message.created_at > MAX_PENDING:

@@ -259,12 +259,12 @@ class SmsForm(SettingsForm):
     )
     sms_signing_key = SecretField(label=gettext_lazy("Webhook signing key"), help_text="Android")
     sms_daily_limit = forms.IntegerField(
-        label=gettext_lazy("Maximum number of SMS a day"),
+        label=gettext_lazy("Maximum number of SMS a day per commune"),
         help_text=gettext_lazy("Crisis team call-outs are sent even above this limit."),
         min_value=1,
         required=False,
     )
-    sms_daily_budget = _build_euro_field(gettext_lazy("Maximum spending a day, in euros"))
+    sms_daily_budget = _build_euro_field(gettext_lazy("Maximum spending a day per commune, in euros"))
     sms_price = _build_euro_field(gettext_lazy("Price of one SMS, in euros"))
 
     def clean(self) -> dict[str, Any]:

@@ -16,6 +16,7 @@ from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.messages.models import MailboxMail
 from boucle.foundation.sms import events, jobs, queries
 from boucle.foundation.sms.actions import enqueue, outcome, receive
+from boucle.foundation.sms.actions.send import RoundRobin
 from boucle.foundation.sms.backends.base import Receipt
 from boucle.foundation.sms.enums import Priority
 from boucle.foundation.sms.models import IncomingSms, OutgoingSms
@@ -28,8 +29,13 @@ NUMBERS = [f"+3363998{number:04}" for number in range(100, 110)]
 DROWNING = "Stop, mon voisin se noie rue Basse"
 
 
-def queue_alert():
-    enqueue.enqueue_many(batch="alert:1", numbers=NUMBERS, text="Restez chez vous", territory=None)
+def queue_alert(territory=None, batch="alert:1"):
+    enqueue.enqueue_many(batch=batch, numbers=NUMBERS, text="Restez chez vous", territory=territory)
+
+
+def take_turn(turns):
+    turns.start_turn()
+    return turns.claim(1)[0]
 
 
 def later(**delay):
@@ -54,6 +60,31 @@ def test_a_call_out_overtakes_an_alert():
     queue_alert()
     call_out = enqueue.enqueue_sms(batch="c", number=NUMBER, text="Venez", territory=None, priority=Priority.CALL_OUT)
     assert outcome.claim_messages(1) == [call_out]
+
+
+def test_communes_take_turns_and_a_call_out_waits_for_none():
+    places, turns = [contributions.commune(), contributions.commune("Oullins"), None], RoundRobin()
+    for number, place in enumerate(places):
+        queue_alert(place, f"alert:{number}")
+    assert [take_turn(turns).territory for _turn in range(7)] == [*places, *places, places[0]]
+    urgent = enqueue.enqueue_sms(
+        batch="c", number=NUMBER, text="Venez", territory=places[0], priority=Priority.CALL_OUT
+    )
+    assert take_turn(turns) == urgent
+
+
+def test_a_commune_at_its_daily_limit_holds_no_other(gateway, coordinator, monkeypatch):
+    monkeypatch.setitem(settings.BOUCLE, "SMS_DAILY_LIMIT", 6)
+    busy, other = contributions.commune(), contributions.commune("Oullins")
+    with later():
+        assert send(batch="without-territory").status == "sent"  # counts for each commune
+        queue_alert(busy)
+        assert jobs.send_all_due() == 5
+        queue_alert(other, "alert:2")
+        assert [queries.get_blocking_error(pk) for pk in (busy.pk, other.pk, None)] == ["limit", None, "limit"]
+        assert (queries.seconds_until_next_send(), jobs.send_all_due()) == (0, 5)
+        assert (queries.count_by_status("alert:2")["sent"], queries.seconds_until_next_send()) == (5, float("inf"))
+        assert "chaque commune séparément" in coordinator.get("/state/sms/").text
 
 
 def test_a_batch_queued_twice_is_sent_once(gateway):

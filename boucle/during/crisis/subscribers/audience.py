@@ -209,6 +209,7 @@ def load_subscribers(after: int) -> tuple[list[Recipient], int | None]:
 
 @dataclass
 class Preview:
+    territory_id: int
     gateway_error: ErrorType | None
     channels: Counter[str] = field(default_factory=Counter)
     # Number of subscribers in each street; 0 may mean a misspelt name.
@@ -224,12 +225,13 @@ class Preview:
 
     @property
     def exceeds_limit(self) -> bool:
-        return self.segments > sms_queries.get_usage().remaining
+        return bool(self.segments) and not sms_queries.get_usage().allows(self.segments, self.territory_id)
 
 
 def preview_audience(alert: PublicAlert) -> Preview:
     audience = Audience(alert)
-    preview = Preview(sms_queries.get_blocking_error(), streets=dict.fromkeys(alert.streets, 0))
+    sender_id = alert.room.situation.territory_id
+    preview = Preview(sender_id, sms_queries.get_blocking_error(sender_id), streets=dict.fromkeys(alert.streets, 0))
     prefix = sms_queries.get_reachable_prefix()
     skipped, callees = set(OptOut.objects.values_list("number", flat=True)), Callees()
     after: int | None = 0

@@ -91,7 +91,7 @@ def load_delivery(alert: PublicAlert) -> Delivery | None:
         email=email,
         push=dict(alert.pushes.order_by().values_list("status").annotate(Count("pk"))),
         calls={"waiting": waiting, "reached": alert.calls.count() - waiting},
-        gateway_error=sms_queries.get_blocking_error() if sms[Status.QUEUED] else None,
+        gateway_error=sms_queries.get_blocking_error(alert.room.situation.territory_id) if sms[Status.QUEUED] else None,
         is_mail_down=bool(email["queued"]) and messages_queries.is_mail_server_down(),
         is_purged=clock.now() - alert.sent_at > DELIVERY_RETENTION,
     )

@@ -41,32 +41,43 @@ def lock_gateway_state() -> GatewayState:
     return state
 
 
-def can_send_now() -> bool:
+def can_send_now(*, skipped: queries.TerritoryIds = ()) -> bool:
     """Return whether a message can be sent now. It only reads, so an idle worker never takes SQLite's write lock."""
-    first = next(iter(queries.list_due(1)), None)
-    if first is None:
+    if not queries.list_due(1, skipped=()):
         return False
     state = queries.get_gateway_state()
     is_paused = state.paused_until and timedelta() < state.paused_until - clock.now() <= timedelta(
         seconds=MAX_PAUSE_SECONDS
     )
-    return not is_paused and _fits_limit(first, state)
+    return not is_paused and bool(_list_sendable(1, queries.get_usage(state), skipped))
 
 
-def _fits_limit(message: OutgoingSms, state: GatewayState) -> bool:
-    return message.priority == Priority.CALL_OUT or message.segments <= queries.get_usage(state).remaining
+def _list_sendable(limit: int, usage: queries.Usage, skipped: queries.TerritoryIds) -> list[OutgoingSms]:
+    """Return the next due messages, passing over the territories at the head of the queue that are at their limit."""
+    while (due := queries.list_due(limit, skipped=skipped)) and not _fits_limit(due[0], usage):
+        skipped = [*skipped, due[0].territory_id]
+    return due
+
+
+def _fits_limit(message: OutgoingSms, usage: queries.Usage, claimed_segments: int = 0) -> bool:
+    if message.priority == Priority.CALL_OUT:
+        return True
+    return usage.allows(claimed_segments + message.segments, message.territory_id)
 
 
 @transaction.atomic(savepoint=False)
-def claim_messages(limit: int, *, only: OutgoingSms | None = None) -> list[OutgoingSms]:
+def claim_messages(
+    limit: int, *, only: OutgoingSms | None = None, skipped: queries.TerritoryIds = ()
+) -> list[OutgoingSms]:
     """Return up to `limit` due messages for this worker to send, and count them against the daily limit.
 
     Their next attempt is postponed, so that no other worker takes them meanwhile.
     """
     state, claimed = lock_gateway_state(), []
     limit = 1 if state.error else limit  # if the gateway is failing, try only one message
-    for message in queries.select_due().filter(pk=only.pk) if only else queries.list_due(limit):
-        if not _fits_limit(message, state):
+    usage = queries.get_usage(state)
+    for message in queries.select_due().filter(pk=only.pk) if only else _list_sendable(limit, usage, skipped):
+        if not _fits_limit(message, usage, claimed_segments=state.segments_used - usage.used):
             break
         state.segments_used += message.segments
         claimed.append(message)

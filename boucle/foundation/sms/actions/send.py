@@ -25,6 +25,7 @@ logger = logging.getLogger(__name__)
 RUN_SECONDS = 5.0  # then the worker checks whether it must stop
 TICK_SECONDS = 0.25  # each tick writes in one transaction
 LOOKAHEAD_SECONDS = 0.6  # messages are claimed this early, so that sending goes on while the database is busy
+ALONE_SECONDS = 1.0  # between two searches for other territories, while only one is sending
 MAX_IN_FLIGHT = 2 * MAX_CONNECTIONS  # a claim must outlast the wait for a connection, and then the request
 RATE_SHARE = 0.97  # requests arrive less evenly than they leave, and must still be within the gateway's rate
 
@@ -47,12 +48,38 @@ class RateLimiter:
         return max(time.monotonic(), self.last_at + 1 / (rate * RATE_SHARE))
 
 
+class RoundRobin:
+    """Claim each territory's messages in turn, so that one commune's alert never waits for the end of another's."""
+
+    def __init__(self) -> None:
+        self.served: set[int | None] = set()
+        self.alone_until = -math.inf
+
+    def start_turn(self) -> None:
+        """Start a new round if nobody else waits. This may read the whole queue: call it without the write lock."""
+        if time.monotonic() < self.alone_until:
+            self.served.clear()
+        elif self.served and not outcome.can_send_now(skipped=self.served):
+            if len(self.served) == 1:
+                self.alone_until = time.monotonic() + ALONE_SECONDS
+            self.served.clear()
+
+    def claim(self, limit: int) -> list[OutgoingSms]:
+        claimed = outcome.claim_messages(limit, skipped=self.served)
+        self.served.update(each.territory_id for each in claimed)
+        if len(claimed) < limit:  # the end of the queue ends the round
+            self.served.clear()
+        return claimed
+
+
 limiter, call_out_limiter = RateLimiter(), RateLimiter()
+round_robin = RoundRobin()  # outlives a run, in which a slow gateway may take a single message
 
 
 def send_due() -> int:
     """Send due messages for at most RUN_SECONDS, and return the number of attempts."""
     if not outcome.can_send_now():
+        round_robin.served.clear()
         return 0
     try:
         backend = _load_backend()
@@ -60,7 +87,8 @@ def send_due() -> int:
         outcome.record_gateway_error(error)
         return 0
     if not backend.is_threaded:
-        claimed = outcome.claim_messages(100)
+        round_robin.start_turn()
+        claimed = round_robin.claim(100)
         outcome.record_outcomes([_attempt(backend, message) for message in claimed])
         return len(claimed)
     with ThreadPoolExecutor(MAX_CONNECTIONS, thread_name_prefix="sms") as pool:
@@ -88,6 +116,8 @@ def _run_pipeline(backend: Backend, pool: ThreadPoolExecutor, rate: float) -> in
         pacer, pace, slots = _choose_pace(backend, rate)
         is_probing = bool(in_flight and queries.get_gateway_state().error)  # a failing gateway gets one at a time
         slots = min(slots, MAX_IN_FLIGHT - len(in_flight)) if is_sending and not is_probing else 0
+        if slots:
+            round_robin.start_turn()
         claimed = _record_and_claim([future.result() for future in done], slots) if done or slots else []
         count += len(claimed)
         in_flight |= {pool.submit(_attempt_at, pacer.reserve(pace), backend, message) for message in claimed}
@@ -113,7 +143,7 @@ def _record_and_claim(results: list[outcome.Outcome], slots: int) -> list[Outgoi
     if results:
         # Record failures last, so that a success in the same tick does not cancel the pause that they cause.
         outcome.record_outcomes(sorted(results, key=lambda each: isinstance(each[1], GatewayError)))
-    return outcome.claim_messages(slots) if slots and (not has_failed or outcome.can_send_now()) else []
+    return round_robin.claim(slots) if slots and (not has_failed or outcome.can_send_now()) else []
 
 
 def _attempt_at(start: float, backend: Backend, message: OutgoingSms) -> outcome.Outcome:

@@ -217,7 +217,7 @@ def update_call_lists() -> int:
 def _update_call_list(alert: PublicAlert) -> int:
     messages = OutgoingSms.objects.filter(batch=queries.get_batch(alert.pk))
     is_unreached = Q(status=Status.FAILED) & ~Q(error=ErrorType.OPTED_OUT)
-    if sms_queries.get_blocking_error():
+    if sms_queries.get_blocking_error(alert.room.situation.territory_id):
         is_unreached |= Q(status=Status.QUEUED, created_at__lt=clock.now() - MAX_PENDING)
     unreached = messages.filter(is_unreached).values("number")
     subscribers = AlertSubscriber.objects.filter(destination__in=unreached, confirmed_at__isnull=False)

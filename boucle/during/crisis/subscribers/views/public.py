@@ -26,8 +26,8 @@ FORM_METHODS = ["GET", "HEAD", "POST"]
 MAX_SIGN_UPS_AN_HOUR = 200  # from one network: a shelter's Wi-Fi serves hundreds of people
 
 
-def _is_sms_blocked() -> bool:
-    return sms_queries.has_gateway() and sms_queries.get_blocking_error() not in (None, ErrorType.RATE)
+def _is_sms_blocked(territory_id: int) -> bool:
+    return sms_queries.has_gateway() and sms_queries.get_blocking_error(territory_id) not in (None, ErrorType.RATE)
 
 
 @never_cache
@@ -52,7 +52,7 @@ def sign_up(request: HttpRequest, slug: str) -> HttpResponseBase:
         "form": form,
         "place": territory,
         "push_key": web_push.get_public_key(),
-        "is_sms_blocked": _is_sms_blocked(),
+        "is_sms_blocked": _is_sms_blocked(territory.pk),
     }
     return render(request, "crisis/subscribers/sign_up.html", context, status=form_actions.get_form_status(form))
 
@@ -72,7 +72,7 @@ def confirm_subscription(request: HttpRequest, token: str) -> HttpResponseBase:
         return redirect(queries.build_manage_path(subscriber.pk))
     key = f"alert-code:{subscriber.pk}"
     sms, email = OutgoingSms.objects.filter(batch=key).first(), OutgoingEmail.objects.filter(dedupe=key).first()
-    is_held = sms and sms.status == Status.QUEUED and _is_sms_blocked()
+    is_held = sms and sms.status == Status.QUEUED and _is_sms_blocked(subscriber.territory_id)
     has_failed = is_held or (sms and sms.needs_call) or (email and email.delivery_state == "failed")
     context = {"form": form, "subscriber": subscriber, "has_failed": has_failed}
     return render(request, "crisis/subscribers/confirm.html", context, status=form_actions.get_form_status(form))
