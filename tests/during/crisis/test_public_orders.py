@@ -16,7 +16,7 @@ from playwright.sync_api import expect
 
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.models import Shelter
+from boucle.during.crisis.models import PublicAlert, Shelter
 from boucle.foundation.core import clock
 from boucle.foundation.situations import actions as situations_actions
 from boucle.foundation.situations.actions.situation import invalidate_pages
@@ -139,6 +139,28 @@ def test_instructions_that_staff_review_under_an_order_never_contradict_it(room)
     assert not any("Écoutez la radio." in page or LEAVE in page for page in read_pages(PAGES[::2]))
     situations_actions.update_texts(situation=room.situation, instructions=["Écoutez la radio."])
     assert all("Écoutez la radio." in page for page in read_pages(PAGES[::2]))
+
+
+@pytest.mark.parametrize("is_order", [True, False])
+def test_an_earlier_alert_stops_saying_to_await_the_order_once_it_is_given(room, is_order):
+    zone = give(room, GRIMAUD, kind=ZoneKind.CONFINED) if is_order else None
+    sent = alert(room, "Incendie", "Fermez tout. Évacuez seulement sur ordre.", WAIT, zone=zone)
+    dutch = sent.texts[0] | {"language": "nl", "steps": ["Sluit alles.", "Evacueer alleen op bevel."]}
+    PublicAlert.objects.update(texts=[sent.texts[0], dutch])
+    assert all("seulement sur ordre" in page for page in read_pages(PAGES[:2]))
+    give(room, COURT)
+    pages = read_pages()
+    assert all("Fermez tout." in page and "sur ordre" not in page for page in pages)
+    assert "Sluit alles." in pages[1] and "op bevel" not in pages[1]
+
+
+def test_advice_to_wait_that_says_more_is_kept_for_those_outside_the_evacuated_area(room):
+    advice = "Coupez le gaz et n’évacuez que sur ordre."
+    alert(room, "Incendie", advice)
+    give(room, COURT)
+    assert re.search(f"Hors de la zone évacuée ?{advice}", read_pages()[0])
+    alert(room, "Pont coupé", "N’évacuez pas par le pont.")
+    assert re.search("Pont coupé ?N’évacuez pas par le pont", read_pages()[0])
 
 
 def test_whatever_says_to_stay_in_leaves_out_the_evacuated_area(room):

@@ -110,7 +110,7 @@ def _judge(home: areas.Home, *, is_doubtful: bool) -> Answer:
     doubtful = [each for each, verdict in verdicts if verdict is None or (is_doubtful and not verdict)]
     alerts = [each for each in applying if isinstance(each, LocalizedAlert) and not each.is_evacuation]
     if order := next((each for each in applying if each.is_evacuation), None):
-        return Answer(Verdict.LEAVE, home, [order, *(each for each in alerts if not each.says_to_shelter)])
+        return Answer(Verdict.LEAVE, home, [order, *(each for each in alerts if not each.says_to_stay)])
     order = next(filter(_is_order, applying), None)
     if order and not any(each.is_evacuation for each in doubtful):
         return Answer(Verdict.STAY, home, [order, *alerts], [each for each in doubtful if not _is_order(each)])

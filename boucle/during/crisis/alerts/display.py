@@ -108,6 +108,7 @@ class LocalizedAlert:
 
     alert: PublicAlert
     is_lapsed: bool = False
+    is_beside_evacuation: bool = False
 
     @property
     def room_id(self) -> int:
@@ -127,6 +128,8 @@ class LocalizedAlert:
         texts = build_alert_texts(self.alert)
         if self.is_lapsed:
             texts = [replace(each, until=_format_lapse(self.alert, each.language)) for each in texts]
+        if self.is_beside_evacuation:
+            texts = [replace(each, steps=responses.drop_waiting_advice(each.steps)) for each in texts]
         return sorted(texts, key=lambda each: each.language != language or each.untranslated_steps > 0)
 
     @property
@@ -189,8 +192,11 @@ class LocalizedAlert:
         return queries.is_evacuation(self.alert)
 
     @property
-    def says_to_shelter(self) -> bool:
-        return self.alert.type != CapMessageType.CANCEL and responses.SHELTER in queries.list_responses(self.alert)
+    def says_to_stay(self) -> bool:
+        if self.alert.type == CapMessageType.CANCEL:
+            return False
+        says_to_wait = any(map(responses.has_waiting_advice, [self.first.headline, *self.first.steps]))
+        return says_to_wait or responses.SHELTER in queries.list_responses(self.alert)
 
     @cached_property
     def banner_changes(self) -> list[changes.Change]:

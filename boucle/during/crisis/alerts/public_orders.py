@@ -65,6 +65,7 @@ class LocalizedOrder:
 
     orders: tuple[Order, ...]
     alert: PublicAlert | None = None
+    is_beside_evacuation: bool = False
 
     @property
     def zone(self) -> Zone:
@@ -186,7 +187,7 @@ class LocalizedOrder:
 
     def _complete_steps(self, text: display.AlertText) -> list[str]:
         """Add the instruction and the shelter, unless the alert's own words give them."""
-        steps = list(text.steps)
+        steps = responses.drop_waiting_advice(text.steps) if self.is_beside_evacuation else list(text.steps)
         if self.alert is None or self.orders[0].response not in queries.list_responses(self.alert):
             codes = ["leave"] if self.is_evacuation else ["inside", "windows"]
             steps = [*phrases.list_step_labels(codes, text.language), *steps]
@@ -293,7 +294,10 @@ def merge(
         else:
             others.append(display.localize_for_public(alert))
     shown += [LocalizedOrder((each,)) for each in unannounced if each.concerns(place)]
-    return sorted([*shown, *others], key=lambda each: not each.is_evacuation)
+    shown += others
+    if any(each.is_evacuation for each in shown):
+        shown = [replace(each, is_beside_evacuation=True) for each in shown]
+    return sorted(shown, key=lambda each: not each.is_evacuation)
 
 
 def list_returns(place: Territory, orders: Sequence[Order]) -> list[Return]:

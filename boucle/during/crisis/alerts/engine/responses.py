@@ -27,6 +27,26 @@ AWAITS_ORDER = re.compile(
     r"\b(?:n.evacuez|ne (?:partez|quittez)|(?:evacu\w+|leave|partez) (?:seulement|uniquement|only))\b"
     r".*\b(?:ordre|demande|told|ordered)|\bn.evacuez pas|\bdo not evacuate|\battendez l.ordre"
 )
+# In the languages of the model alerts. Unlike AWAITS_ORDER, it spares "N'évacuez pas par le pont".
+WAITING_ADVICE = re.compile(
+    r"(?:(?:(?:n.evacuez|ne partez) que|(?:evacuez|partez) (?:seulement|uniquement)) sur ordre(?: des \w+)?"
+    r"|(?:evacuate|leave) only (?:if|when) (?:told|ordered)(?: to)?"
+    r"|evacueer alleen op bevel|verlassen sie es nur auf anordnung)\W*"
+)
+SENTENCE_BREAK = re.compile(r"(?<=[.!?])\s+")
+
+
+def has_waiting_advice(text: str) -> bool:
+    return WAITING_ADVICE.search(fold(text)) is not None
+
+
+def drop_waiting_advice(steps: Iterable[str]) -> list[str]:
+    """Return the steps without the sentence "Evacuate only if told to". A sentence that says more is kept."""
+    kept = (
+        " ".join(each for each in SENTENCE_BREAK.split(step) if not WAITING_ADVICE.fullmatch(fold(each)))
+        for step in steps
+    )
+    return list(filter(None, kept))
 
 
 def says_to_await_order(sentence: str) -> bool:
