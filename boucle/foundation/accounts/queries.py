@@ -213,8 +213,7 @@ def has_own_coordinator(territory_id: int) -> bool:
 def find_joined_group(invitation: Invitation) -> Territory | None:
     """Return the group whose site a commune joins by this invitation, which is that of its first coordinator."""
     commune = invitation.territory
-    is_hosted = commune.level == Level.COMMUNE and not commune.is_open
-    if not is_hosted or invitation.post != Post.COORDINATOR or has_own_coordinator(commune.pk):
+    if not commune.is_guest or invitation.post != Post.COORDINATOR or has_own_coordinator(commune.pk):
         return None
     group = find_group(commune)
     return group if group != commune else None

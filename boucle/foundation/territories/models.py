@@ -71,6 +71,15 @@ class Territory(models.Model):
         return self.name
 
     @property
+    def is_guest(self) -> bool:
+        """Whether this is a commune that the site can serve only through its group. It may have left."""
+        return self.level == Level.COMMUNE and not self.is_open
+
+    @property
+    def is_current_guest(self) -> bool:
+        return self.is_guest and not self.has_left
+
+    @property
     def has_left(self) -> bool:
         return self.group_access == GroupAccess.NONE
 

@@ -57,7 +57,7 @@ def leave_group(*, commune: Territory, user: User, address: str, phone: str, web
     """End the group's access and the commune's public pages now, and set the day of its erasure."""
     accounts_rules.check_speak_for(user, commune.pk)
     commune = Territory.objects.select_for_update(no_key=True).get(pk=commune.pk)
-    if not rules.is_guest(commune):
+    if not commune.is_current_guest:
         raise NotAllowedError(_("This commune is not hosted by a group."))
     if obstacle := rules.find_obstacle(commune):
         raise NotAllowedError(obstacle)

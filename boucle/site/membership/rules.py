@@ -10,13 +10,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.personal_data import queries as personal_queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
-
-
-def is_guest(place: Territory) -> bool:
-    """Return whether a commune is served only through its group, and has not left it."""
-    return place.level == Level.COMMUNE and not (place.is_open or place.has_left)
 
 
 def check_download(user: User, commune: Territory) -> None:

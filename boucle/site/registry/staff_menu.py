@@ -43,9 +43,13 @@ def _is_coordinator(scopes: Scopes) -> bool:
     return any(scope.post == Post.COORDINATOR for scope in scopes)
 
 
-def _speaks_for_hosted_commune(scopes: Scopes) -> bool:
+def _speaks_for_guest(scopes: Scopes) -> bool:
     own = [scope.territory for scope in scopes if scope.post == Post.COORDINATOR]
-    return bool(own) and all(each.level == Level.COMMUNE and not each.is_open for each in own)
+    return bool(own) and all(each.is_guest for each in own)
+
+
+def _speaks_for_current_guest(scopes: Scopes) -> bool:
+    return _speaks_for_guest([scope for scope in scopes if not scope.territory.has_left])
 
 
 def _coordinates_commune(scopes: Scopes) -> bool:
@@ -211,14 +215,14 @@ STAFF_MENU = (
             StaffMenuItem(
                 _("Archive and departure"),
                 "site:membership",
-                _speaks_for_hosted_commune,
+                _speaks_for_guest,
                 in_territory=True,
                 is_public=True,
             ),
             StaffMenuItem(
                 _("Rights of the group"),
                 "site:group_access",
-                _speaks_for_hosted_commune,
+                _speaks_for_current_guest,
                 in_territory=True,
                 is_public=True,
             ),

@@ -25,7 +25,6 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 from boucle.site.group import queries as group_queries
 from boucle.site.membership import queries as membership_queries
-from boucle.site.membership.rules import is_guest
 
 register = template.Library()
 
@@ -52,7 +51,7 @@ def readiness(user: User) -> dict[str, Any]:
         "figures": _list_figures(place),
         "place": place,
         "to_confirm": sum(count_pending(place).values()),
-        "first_steps": membership_queries.list_first_steps(place, user) if is_guest(place) else [],
+        "first_steps": membership_queries.list_first_steps(place, user) if place.is_current_guest else [],
     }
 
 

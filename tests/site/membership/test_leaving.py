@@ -141,6 +141,15 @@ def test_a_call_for_help_already_on_its_way_goes_to_the_group(left, route):
     assert rules.can(left.group.lead, Right.OPERATE, territory_id=need.territory_id, theme_id=None)
 
 
+def test_the_menu_of_a_commune_that_has_left_offers_its_archive_but_not_the_groups_rights(left):
+    client = client_for(left.bron.lead)
+    archive, rights = (reverse(name, args=["bron"]) for name in ("site:membership", "site:group_access"))
+    page = client.get(archive).text
+    assert f'href="{archive}"' in page and rights not in page
+    client.post(reverse("site:cancel_departure", args=["bron"]))
+    assert rights in client.get(archive).text
+
+
 def test_cancelling_restores_the_pages_and_the_rights_and_nothing_is_erased(left):
     client = client_for(left.bron.lead)
     assert "Annuler le départ" in client.get(reverse("site:membership", args=["bron"])).text

@@ -131,7 +131,10 @@ def find_group(place: Territory) -> Territory:
 
 
 def is_hosted(place: Territory) -> bool:
-    """Return whether a commune lies in a group that the site serves, and has not left it."""
+    """Return whether a commune lies in a group that the site serves, and has not left it.
+
+    Unlike a guest, it may be open itself: it then chooses the group's rights, but cannot leave.
+    """
     if place.level != Level.COMMUNE or place.group_access == GroupAccess.NONE:
         return False
     return Within.objects.filter(inside=place, distance__gt=0, outside__is_open=True).exists()

@@ -27,7 +27,7 @@ def membership_detail(request: MemberRequest, slug: str) -> HttpResponse:
     context = {
         "departure": departure,
         "is_late": departure is not None and departure.erase_on < clock.today(),
-        "can_leave": rules.is_guest(commune),
+        "can_leave": commune.is_current_guest,
         "days": actions.ERASURE_DELAY.days,
     }
     return render(request, "site/membership/membership.html", context)
@@ -46,7 +46,7 @@ def download_archive(request: MemberRequest, slug: str) -> HttpResponseBase:
 def leave_group(request: MemberRequest, slug: str) -> HttpResponse:
     """Leave the group's site, and say where residents should go."""
     commune, back = _get_own_commune(request, slug), reverse("site:membership", args=[slug])
-    if not rules.is_guest(commune):
+    if not commune.is_current_guest:
         return redirect(back)
 
     def save(data: dict[str, Any]) -> None:
