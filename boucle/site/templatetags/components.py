@@ -276,13 +276,17 @@ def event(content: SafeString, when: Text, **attributes: Any) -> SafeString:
 
 
 @register.simple_block_tag
-def table(content: SafeString, *columns: Text, caption: Text = "", note: Text = "", **attributes: Any) -> SafeString:
+def table(
+    content: SafeString, *names: Text | list[Text], caption: Text = "", note: Text = "", **attributes: Any
+) -> SafeString:
     """Render rows under their column names. On a phone each row is a block, and each cell shows its column's name.
 
     A column named "" holds the row's action. A column whose first cell has the class `number` is aligned with it.
-    A column named None is left out. `caption` names the table for screen readers; `note` does so visibly.
+    A column named None is left out, and a list gives several columns.
+    `caption` names the table for screen readers; `note` does so visibly.
     """
-    columns = tuple(name for name in columns if name is not None)
+    lists = (each if isinstance(each, list) else [each] for each in names)
+    columns = tuple(name for each in lists for name in each if name is not None)
     rows, numbers = _label_cells(content, columns)
     action = format_html('<span class="visually-hidden">{}</span>', _("Action"))
     heads = [

@@ -7,6 +7,7 @@ from typing import Any
 
 from django.db.models import Case as Switch
 from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Sum, When
+from django.utils.translation import gettext_lazy as _
 
 from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.tally import Tally
@@ -19,6 +20,16 @@ from boucle.foundation.situations.models import Situation, SituationQuerySet
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
+
+# The attributes of `Counts` that the board and the report show, in order.
+COMMUNE_COLUMNS = {
+    "deceased": _("Deaths"),
+    "hospital": _("Injured"),
+    "missing": _("Missing people"),
+    "unaccounted": _("To account for"),
+    "evacuated": _("Evacuees"),
+    "sheltered": _("In shelters"),
+}
 
 
 @dataclass
@@ -33,6 +44,10 @@ class Counts:
     emergencies: int = 0
     closed_roads: int = 0
     news_at: datetime | None = None
+
+    @property
+    def cells(self) -> list[int | None]:
+        return [getattr(self, name) for name in COMMUNE_COLUMNS]
 
     @property
     def has_list(self) -> bool:

@@ -59,6 +59,7 @@ def group_board(request: HttpRequest, number: int) -> HttpResponseBase:
     channel = Room(pk=situation.pk).channel
     reader = Reader(request, channel, live_queries.get_last_event_number(channel))
     context |= reader.get("communes", lambda: _summarize(situation), can_lag=True)
+    context["columns"] = list(queries.COMMUNE_COLUMNS.values())
     context["open_rooms"] = list_open_rooms(request.user, context["event"])
     return render(request, "crisis/group/board.html", context)
 

@@ -6,6 +6,7 @@ from itertools import groupby
 
 from django.utils.translation import gettext as _
 
+from boucle.during.crisis.group.queries import COMMUNE_COLUMNS
 from boucle.during.crisis.reports import figures
 
 MAX_SILENT_ROWS = 10  # more would bury the communes that have news, so they are named on one line
@@ -31,9 +32,9 @@ def build_table(compared: Iterable[figures.ComparedFigure]) -> CommuneTable | No
     if len(silent) > MAX_SILENT_ROWS:
         note = _("No news: %(names)s") % {"names": ", ".join(silent)}
     else:
-        blanks = [NOT_KNOWN] * len(figures.COMMUNE_COLUMNS)
+        blanks = [NOT_KNOWN] * len(COMMUNE_COLUMNS)
         rows += [[_("%(name)s: no news") % {"name": name}, *blanks] for name in silent]
-    return CommuneTable([_("Commune"), *map(str, figures.COMMUNE_COLUMNS.values())], [*rows, total], note)
+    return CommuneTable([_("Commune"), *map(str, COMMUNE_COLUMNS.values())], [*rows, total], note)
 
 
 def _format_cell(cell: figures.ComparedFigure) -> str:

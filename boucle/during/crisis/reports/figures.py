@@ -59,14 +59,6 @@ CASUALTY_LABELS = {
     "hospital": _("Injured people recorded"),
     "missing": _("Missing people recorded"),
 }
-COMMUNE_COLUMNS = {
-    "deceased": _("Deaths"),
-    "hospital": _("Injured"),
-    "missing": _("Missing people"),
-    "unaccounted": _("To account for"),
-    "evacuated": _("Evacuees"),
-    "sheltered": _("In shelters"),
-}
 MAX_HIGHLIGHTS = 5  # figures quoted in the email
 
 Translations = dict[str, str]  # by language code
@@ -99,7 +91,7 @@ class ComparedFigure:
     @property
     def full_label(self) -> str:
         if self.figure.group == COMMUNES:
-            column = COMMUNE_COLUMNS.get(self.figure.name.rpartition(".")[2], gettext("No news"))
+            column = group_queries.COMMUNE_COLUMNS.get(self.figure.name.rpartition(".")[2], gettext("No news"))
             return f"{self.label} · {column}"
         if self.figure.group != "topics":
             return self.label
@@ -248,7 +240,7 @@ def _build_commune_figures(room: Room, event: group_queries.Event) -> Iterator[F
             code, label = "all", _("All communes")
         elif row.place == event.total.place:
             label = _("Commune not known")
-        for column in COMMUNE_COLUMNS:
+        for column in group_queries.COMMUNE_COLUMNS:
             yield _build_figure(f"{COMMUNES}.{code}.{column}", label, getattr(row, column), page)
     for place in [*(row.place for row in event.communes if not row.has_news), *event.silent]:
         yield _build_figure(f"{COMMUNES}.{place.code}.silent", place.name, None, page)

@@ -51,7 +51,7 @@ def _iter_parts(report: SituationReport) -> Iterator[Part]:
     if people := figures.list_people_figures(rows):
         yield Part(_("Human impact"), facts=note, blocks=[_build_table("", people)])
     if table := communes.build_table(rows):
-        numbers = (False, *[True] * len(figures.COMMUNE_COLUMNS))
+        numbers = (False, *[True] * len(table.head[1:]))
         yield Part(_("By commune"), facts=table.note, blocks=[Table("", table.head, table.rows, numbers)])
     if any(row.figure.is_counter for row in rows):  # a report of an earlier release was signed without a map
         yield from crisis_map.list_public_parts(report.room, report.to_at)
