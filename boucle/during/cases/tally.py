@@ -29,6 +29,7 @@ from boucle.during.cases.queries import (
 from boucle.foundation.situations.models import Situation
 
 DOOR_COLUMNS = ("status", "instruction", "is_displaced")
+DOUBT_COLUMNS = ("pk", "territory_id", "similar_to_id", "kind", "current", "headcount", "counts", "evacuated")
 IS_BY_HEAD = Q(kind=CaseKind.SITE) | Q(counts__isnull=False)  # or a household of which only some are in a shelter
 
 
@@ -141,12 +142,13 @@ def _match_evacuated_by(situation: Situation) -> Q:
     return Q(zone=None) | ~Q(pk__in=only_followed)
 
 
-def _list_doubtful(cases: QuerySet[Case]) -> list[Case]:
+def _list_doubtful(cases: QuerySet[Case]) -> list[Any]:
     asking = cases.exclude(similar_to=None)
-    return list(cases.filter(Q(similar_to__isnull=False) | Q(pk__in=asking.values("similar_to"))))
+    doubtful = cases.filter(Q(similar_to__isnull=False) | Q(pk__in=asking.values("similar_to")))
+    return list(doubtful.values_list(*DOUBT_COLUMNS, named=True))
 
 
-def _take_lower_reading(tally: Tally, doubtful: list[Case]) -> None:
+def _take_lower_reading(tally: Tally, doubtful: list[Any]) -> None:
     """Until somebody answers, count possible duplicates as the same people wherever that gives the lower figure."""
     entries = list(map(_describe_doubt, doubtful))
     tally.in_doubt = doubts.count_doubtfully_safe(entries)

@@ -6,6 +6,7 @@ from uuid import uuid4
 import pytest
 from django.test import Client
 from django.urls import reverse
+from lxml import html
 
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.actions import closing, links, sharing
@@ -14,7 +15,7 @@ from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, events
 from boucle.during.crisis.enums import Origin
-from boucle.during.crisis.group import queries
+from boucle.during.crisis.group import escalated, queries
 from boucle.during.crisis.models import Signal, SituationReport
 from boucle.during.crisis.open_items import queries as open_items
 from boucle.during.crisis.open_items.actions import escalation
@@ -198,6 +199,20 @@ def test_an_emergency_that_nobody_takes_reaches_the_group_which_can_take_it(host
         assert crisis(hosting.bron).room.entries.filter(text__contains="lu par l’intercommunalité").count() == 1
         taken = duty.post(url, {"item": f"signal:{signal.pk}", "crisis": crisis(hosting.group).pk}, follow=True)
     assert (taken.status_code, Signal.objects.get().room_id) == (200, crisis(hosting.group).pk)
+
+
+def test_a_member_who_was_not_rung_costs_the_overview_no_query_of_rights(hosting, django_assert_num_queries):
+    raise_alarm(hosting.bron)
+    escalation.escalate_items()
+    with django_assert_num_queries(1) as captured:
+        assert escalated.list_escalated(hosting.group.lead) == []
+    assert "accounts_scope" not in captured[0]["sql"]
+
+
+def test_the_board_and_the_report_name_the_same_columns(hosting):
+    page = visit(hosting.group).get(reverse("crisis:group_board", args=[crisis(hosting.group).pk]))
+    heads = html.fromstring(page.text).xpath("//thead//th/text()")
+    assert heads == ["Commune", *map(str, queries.COMMUNE_COLUMNS.values())]
 
 
 def test_the_group_cannot_take_what_was_not_escalated_to_it(hosting):

@@ -31,13 +31,17 @@ class Escalated:
 
 def list_escalated(user: User) -> list[Escalated]:
     """Return the dangers for which the member was rung, in communes for which they cannot act."""
-    scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.OPERATE), theme=None)
     rung = Escalation.objects.filter(
         emails__user=user,
         is_urgent=True,
         notified_at__gt=clock.now() - MAX_AGE,
-        territory__in=accounts_queries.list_covered_territories(scopes, GroupAccess.FIGURES),
-    ).exclude(territory__in=accounts_queries.list_covered_territories(scopes))
+        territory__group_access__lt=GroupAccess.ACT,
+    )
+    if not rung.exists():  # each reload of a group's overview asks, and the query of rights is slow to build
+        return []
+    scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.OPERATE), theme=None)
+    rung = rung.filter(territory__in=accounts_queries.list_covered_territories(scopes, GroupAccess.FIGURES))
+    rung = rung.exclude(territory__in=accounts_queries.list_covered_territories(scopes))
     by_key = {each.key: each for each in rung.select_related("territory")}
     if not by_key:
         return []

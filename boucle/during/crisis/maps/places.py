@@ -37,7 +37,7 @@ from boucle.foundation.territories.basemap import tile_source
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import match_granting
+from boucle.foundation.territories.queries import match_granting, select_granting_ids
 
 WIDTH, HEIGHT = 480, 400
 MAX_HELP_POINTS, MAX_ZONE_POINTS = 300, 5_000
@@ -139,7 +139,9 @@ def _list_commune_places(room: Room) -> list[Place]:
     group = room.situation.territory
     if group.level == Level.COMMUNE or is_exercise(room) or room.situation.is_closed:
         return []
-    inside = Situation.objects.running().public().filter(match_granting([group.pk], GroupAccess.FIGURES))
+    inside = (
+        Situation.objects.running().public().filter(territory__in=select_granting_ids([group.pk], GroupAccess.FIGURES))
+    )
     found = list_event_places(list(inside.filter(territory__level=Level.COMMUNE).values_list("pk", flat=True)))
     listed = (
         {reverse("crisis:zone", args=row) for row in _select_zones(room).values_list("room", "pk")} if found else ()
