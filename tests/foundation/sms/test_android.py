@@ -88,6 +88,7 @@ def test_a_site_without_https_is_told_so(gateway, settings):
 def test_call_outs_skip_the_slow_rate_and_the_phones_backlog(gateway, monkeypatch):
     monkeypatch.setitem(settings.BOUCLE, "SMS_RATE", 0)
     monkeypatch.setattr(sending, "limiter", sending.RateLimiter())
+    monkeypatch.setattr(sending, "round_robin", sending.RoundRobin())
     monkeypatch.setattr(sending, "RUN_SECONDS", 2.5)
     numbers = [NUMBER, "+33639980002"]
     enqueue.enqueue_many(batch="alert:1", numbers=numbers, text="Sortez", territory=None)
