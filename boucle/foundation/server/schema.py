@@ -85,16 +85,16 @@ class IncrementalState(ProjectState):
             return
         self.is_delayed = True  # so that everything is rendered again for a data migration
         for field in self.apps.get_model(app_label, model_name)._meta.local_many_to_many:
-            join_model = field.remote_field.through
-            if isinstance(join_model, type) and join_model._meta.auto_created:  # rendering creates it again
-                self.apps.unregister_model(app_label, join_model._meta.model_name)
+            join_table = getattr(field.remote_field.through, "_meta", None)  # a swapped model has none
+            if join_table and join_table.auto_created:  # rendering creates it again
+                self.apps.unregister_model(app_label, join_table.model_name)
         self.apps.unregister_model(app_label, model_name)
         self.apps.render_multiple([self.models[app_label, model_name]])
 
     def clear_delayed_apps_cache(self) -> None:
         """Render every model again only if the data migration asks for one: many only run SQL."""
         if self.is_delayed:
-            self.__dict__["apps"] = SimpleLazyObject(lambda: StateApps(self.real_apps, self.models))
+            self.__dict__["apps"] = SimpleLazyObject(lambda: StateApps(list(self.real_apps), self.models))
 
     def _is_foreign_key_target(self, model: tuple[str, str], name: str, field: Any) -> bool:
         """Foreign keys follow their target's name and type.
