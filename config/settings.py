@@ -69,6 +69,7 @@ INSTALLED_APPS = [
     "boucle.during.mutual_aid",
     "boucle.during.crisis",
     "boucle.after.lessons",
+    "boucle.after.recovery",
     "boucle.after.library",
     "boucle.together.consultations",
     "boucle.together.directory",

@@ -30,6 +30,7 @@ routes: list[Route] = [
     path("", include("boucle.during.mutual_aid.urls")),
     # Likewise, the debrief needs lessons, which the crisis room cannot import.
     path("", include(([*crisis_urls.urlpatterns, *debrief_urls.urlpatterns], crisis_urls.app_name))),
+    path("", include("boucle.after.recovery.urls")),
     path("", include("boucle.after.lessons.urls")),
     path("", include("boucle.after.library.urls")),
     path("", include("boucle.together.consultations.urls")),

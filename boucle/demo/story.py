@@ -13,7 +13,7 @@ from django.utils import translation
 
 from boucle.demo import garon_valley, liege_basin, villeurbanne
 from boucle.demo.consultations import consent, delphi, dots, living_lab, opinions, short_rounds
-from boucle.demo.villeurbanne import flood, listings, notebook, shedding
+from boucle.demo.villeurbanne import flood, listings, notebook, recovery, shedding
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.models import Delivery
@@ -63,6 +63,7 @@ PARTS = (
     Part("group", garon_valley.seed_preparation),
     Part("group-flood", garon_valley.seed_flood),
     Part("shedding", shedding.seed_crisis),
+    Part("recovery", recovery.seed_recovery),
     Part("listings", listings.seed_permanent),
     Part("notebooks", notebook.seed_notebooks),
     Part("actors", villeurbanne.seed_actors),

@@ -50,6 +50,7 @@ from tests.factories import (
     plan_active,
     plan_entries,
     plans,
+    recovery,
     rooms,
     tasks,
     workshops,
@@ -78,6 +79,7 @@ class Town:
 def town() -> Town:
     place = mutual_aid.place()
     mayor, observer = accounts.coordinator(place), accounts.observer(place)
+    victim = recovery.file(recovery.start(recovery.crisis(place), mayor))
     workshop, leaver = workshops.workshop(place=place)
     plan = plans.plan(place, user=mayor)
     section = plan_entries.section(Content.DIRECTORY, plan, keeper=leaver)
@@ -100,6 +102,8 @@ def town() -> Town:
         "name": room.situation.slug,
         "uid": task.uid,
         "room/number": room.pk,
+        "rooms/number": victim.recovery_id,
+        "rooms/pk": victim.pk,
         "plans/number": activation.scenario_id,
         "activations/number": activation.pk,
         "signal": rooms.signal(room, "Un arbre barre la route").pk,

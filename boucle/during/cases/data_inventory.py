@@ -17,7 +17,7 @@ PEOPLE = Activity(
     basis=Basis.PUBLIC_TASK,
     retention=_(
         "Shelter register: %(names)d days after leaving, or %(open)d with an unmet need. List of people: %(names)d "
-        "days after the crisis, unless an emergency is open"
+        "days after the crisis, unless an emergency or a victim’s file is open"
     ),
     periods={"names": rules.NAME_RETENTION, "open": rules.UNRESOLVED_RETENTION},
     has_health_data=True,

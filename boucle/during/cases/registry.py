@@ -2,8 +2,12 @@
 
 from collections.abc import Callable, Collection, Mapping
 
+from django.db.models import Q
+
 from boucle.during.cases.engine.standing import Stay
 
+# Each matches the cases that outlive their crisis, because a recovery continues them.
+STILL_FOLLOWED: list[Callable[[], Q]] = []
 # By case id, its line in a shelter's register. None: a line that a later stay replaces.
 STAY_FINDERS: list[Callable[[Collection[int]], Mapping[int, Stay | None]]] = []
 # By situation id, the hours for which good news of a person counts.

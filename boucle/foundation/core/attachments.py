@@ -35,14 +35,24 @@ def clean_uploads(uploads: Sequence[Any]) -> list[Attachment]:
     return [_clean_upload(upload) for upload in uploads]
 
 
-def _clean_upload(upload: Any) -> Attachment:
+def clean_image(upload: Any) -> Attachment:
+    name, stem = _read_name(upload)
+    try:
+        return Attachment(f"{stem}.webp", IMAGE_CONTENT_TYPE, images.reencode(upload).image)
+    except images.ImageError as error:
+        raise ValidationError(f"{name}: {_(error.message)}") from error
+
+
+def _read_name(upload: Any) -> tuple[str, str]:
     name = text.clean_line(PurePath(upload.name or "").name)
-    stem, extension = PurePath(name).stem[:100] or _("file"), PurePath(name).suffix.lower()
+    return name, PurePath(name).stem[:100] or _("file")
+
+
+def _clean_upload(upload: Any) -> Attachment:
+    name, stem = _read_name(upload)
+    extension = PurePath(name).suffix.lower()
     if extension in IMAGE_EXTENSIONS or str(upload.content_type).startswith("image/"):
-        try:
-            return Attachment(f"{stem}.webp", IMAGE_CONTENT_TYPE, images.reencode(upload).image)
-        except images.ImageError as error:
-            raise ValidationError(f"{name}: {_(error.message)}") from error
+        return clean_image(upload)
     if upload.size > MAX_FILE_BYTES:
         raise ValidationError(_("“%(name)s” is larger than 10 MB.") % {"name": name})
     return Attachment(f"{stem}{extension[:20]}", DOWNLOAD_CONTENT_TYPE, upload.read())

@@ -49,6 +49,7 @@ DECLARED = {
             " neighbours note offline_worker plan plan_docx plan_odt plan_pdf propose role_pdf section sheet_pdf"
             " stakes_geojson versions"
         ),
+        "recovery": "declare public",
         "server": "health metrics ready",
         "search": "follow global",
         "site": "about accessibility charter guide guides home language logo rights territory",
@@ -84,6 +85,7 @@ DECLARED = {
         "messages": "confirm unsubscribe",
         "moderation": "still_true",
         "plans": "call_out erase_note follow restore_note revise_note withdraw_note",
+        "recovery": "follow mark own_photo",
         "sms": "test_link webhook",
         "standby": "api laptop laptop_sms sign_in",
         "tasks": "entrusted",
@@ -134,6 +136,10 @@ DECLARED = {
         "crisis": "reader sync_entries",
     },
     Access.OPERATE: {
+        "recovery": (
+            "add_places calls certificate close_file cost costs costs_xlsx file file_command files find identity"
+            " new_cost new_file photo procedures receipt summary survey"
+        ),
         "mutual_aid": "add_registered_person call end_campaign need_command next_call one_call registered_person",
         "crisis": (
             "add_party alert_calls call change_alert confirm_signal deny_signal door_streets field_staff"
@@ -143,6 +149,7 @@ DECLARED = {
         ),
     },
     Access.EXPORT: {
+        "recovery": "victims",
         "moderation": "export",
         "plans": "directory_csv means_csv staff_means_geojson staff_stakes_geojson",
     },

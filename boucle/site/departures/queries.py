@@ -6,6 +6,7 @@ from typing import Any
 from django.db.models import Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
+from boucle.after.recovery.models import File
 from boucle.before.plans.activation import recipients
 from boucle.before.plans.models import Recipient, Section
 from boucle.before.town.models import Person
@@ -50,6 +51,7 @@ OWNED = (
     Holding(Consultation.objects.all(), "facilitator", label=_("Consultations")),
 )
 FOLLOWED = (
+    Holding(File.objects.all(), "owner", "recovery__territory", _("Follow-up of victims"), "recovery__situation__name"),
     Holding(Signal.objects.filter(ended_at=None), "holder", "room__situation__territory", _("Signals"), "title"),
     Holding(Need.objects.all(), "owner", label=_("Requests for help"), title="contribution__reference"),
     Holding(Callee.objects.all(), "owner", "campaign__territory", _("Welfare calls"), "campaign__territory__name"),

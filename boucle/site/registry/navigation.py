@@ -23,15 +23,15 @@ from boucle.site.registry.accessibility import MENTION
 class Entry:
     label: Any  # lazy translation
     route: str
-    package: str = ""  # dotted path; the entry is current when the page's view is in this package
+    package: str | tuple[str, ...] = ""  # dotted paths; the entry is current when its view is in one of them
     in_territory: bool = True  # its route takes the territory's slug
     needs_email: bool = False
 
 
 MAIN_MENU = (
     Entry(_("Prepare"), "plans:list", "boucle.before"),
-    Entry(_("Help one another"), "initiatives:list", "boucle.during"),
-    Entry(_("Learn"), "lessons:list", "boucle.after"),
+    Entry(_("Help one another"), "initiatives:list", ("boucle.during", "boucle.after.recovery")),
+    Entry(_("Learn"), "lessons:list", ("boucle.after.lessons", "boucle.after.library")),
     Entry(_("Take part"), "consultations:list", "boucle.together"),
 )
 NOTEBOOK_LABELS: dict[str, Any] = {NotebookPreset.KIT: _("Emergency kit"), NotebookPreset.PARENTS: _("Parents")}

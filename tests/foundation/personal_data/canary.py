@@ -12,7 +12,6 @@ from boucle.before.town.enums import Content
 from boucle.before.town.records.actions import editing
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import StatusSource
-from boucle.during.crisis.closure.actions import situation as closure
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Household, Signal
 from boucle.during.crisis.reports.actions import readers
@@ -47,7 +46,7 @@ from boucle.together.directory.mapping import actions as mapping_actions
 from boucle.together.workshops.lab import actions as lab_actions
 from boucle.together.workshops.people import actions as people_actions
 from tests.during.crisis.test_shelters import arrive, open_typed
-from tests.factories import accounts, consultations, contributions, mutual_aid, plan_entries, plans, workshops
+from tests.factories import accounts, consultations, contributions, mutual_aid, plan_entries, plans, recovery, workshops
 from tests.factories.lesson_pages import client_for
 
 NAME, PHONE, E164, EMAIL = "Zoé Kwartz", "06 39 98 77 41", "+33639987741", "zkwartz@exemple.fr"
@@ -139,7 +138,8 @@ def live_through_a_crisis(crew):
     )
     IncomingSms.objects.create(number=E164, text="Mon perroquet va bien", received_at=now)
     jobs.process_outbox()
-    closure.close_situation(situation=room.situation, user=user)
+    started = recovery.start(room.situation, user)
+    recovery.file(started, **vars(DETAILS), description="La cage du perroquet", closed_at=now)
 
 
 def take_part_in_town_life(crew):

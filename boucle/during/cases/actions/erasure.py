@@ -4,13 +4,15 @@ from django.db import models
 from django.db.models import CharField, Q, QuerySet, Value
 from django.db.models.functions import Cast, Concat, StrIndex, Substr
 
+from boucle.during.cases import registry
 from boucle.during.cases.models import Case
 from boucle.during.cases.rules import NAME_RETENTION
 from boucle.foundation.core import clock
 
 
 def match_expired_cases() -> Q:
-    return Q(situation__closed_at__lt=clock.now() - NAME_RETENTION) & ~Q(key__contains=":purged:")
+    is_old = Q(situation__closed_at__lt=clock.now() - NAME_RETENTION) & ~Q(key__contains=":purged:")
+    return Q(is_old, *(~match() for match in registry.STILL_FOLLOWED))
 
 
 def erase_cases(cases: QuerySet[Case]) -> None:

@@ -39,8 +39,7 @@ class StreetIndex:
         )
 
     def place(self, case: Case) -> None:
-        match = HOUSE_NUMBER.search(case.address)
-        case.number = int(match[1] or match[2]) if match else 0
+        case.number = parse_house_number(case.address)
         written = FRENCH_NUMBER.sub("1 ", case.address)  # so that neighbours share one look-up
         if written not in self.found:
             self.found[written] = self._find_street(written)
@@ -54,6 +53,11 @@ class StreetIndex:
             names = [name for key in self.by_word if streets.is_in_street(words, [key]) for name in self.by_word[key]]
         named = (name for name in names if streets.names_street(address, name.partition(" (")[0]))
         return max(named, key=lambda name: len(set(text.tokenize(name)) & set(words)), default="")
+
+
+def parse_house_number(address: str) -> int:
+    match = HOUSE_NUMBER.search(address)
+    return int(match[1] or match[2]) if match else 0
 
 
 def select_evacuated_zones(situation: Situation) -> QuerySet[Zone]:

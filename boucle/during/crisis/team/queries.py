@@ -1,7 +1,9 @@
 """Queries on the teams and roles of a crisis, their members and their tasks."""
 
 from collections import defaultdict
+from collections.abc import Callable
 from dataclasses import dataclass
+from typing import Any
 
 from django.db.models import Q, QuerySet
 
@@ -18,6 +20,8 @@ from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task, TaskQuerySet
 
 MAX_TASK_MESSAGES = 20
+# Each takes a team and a street, and returns a part of the team's page, with its `template` and `offline_urls`.
+SURVEY_FINDERS: list[Callable[[Team, str], dict[str, Any]]] = []
 
 
 def list_roles(room: Room) -> list[str]:
@@ -76,6 +80,10 @@ def find_team_path(contact: Contact) -> str:
     """A closed crisis's team has no page once its tasks have ended. Its members' own links still show these."""
     team = Team.objects.filter(members__contact=contact, situation__closed_at=None).first()
     return team.path if team else ""
+
+
+def find_survey(team: Team, street: str) -> dict[str, Any]:
+    return next(filter(None, (find(team, street) for find in SURVEY_FINDERS)), {})
 
 
 def select_contacts(team: Team) -> QuerySet[Contact]:

@@ -60,4 +60,6 @@ def _fit(field: Any, value: Any) -> Any:
 def _get_empty_value(field: Any) -> Any:
     if field.null:
         return None
+    if isinstance(field, models.BinaryField):
+        return b""
     return field.get_default() if field.blank or field.has_default() else engine.MASK

@@ -36,7 +36,8 @@ MAX_ENDED_TASKS = 5
 def team_page(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
     """Show a team its emergencies, its tasks and the doors of one street. A POST answers a task.
 
-    Each street is saved on the phone, for when the network fails. Once the crisis is closed, only open tasks remain.
+    Each street is saved on the phone, for when the network fails. A closed crisis leaves only open tasks and the
+    damage survey.
     """
     team = find_linked_team(request, pk, key)
     if team is None:
@@ -45,9 +46,12 @@ def team_page(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
     if request.method == "POST":
         return answer_task(request, tasks, None)
     open_tasks = list(tasks.open()[:MAX_LISTED_TASKS])
-    if team.situation.is_closed and not open_tasks:
+    survey = team_queries.find_survey(team, request.GET.get("street", ""))
+    if team.situation.is_closed and not open_tasks and not survey:
         return render_closed(request)
     context = {
+        "survey": survey,
+        "offline_urls": survey.get("offline_urls", ""),
         "rescues": [task for task in open_tasks if task.is_rescue],
         "tasks": [task for task in open_tasks if not task.is_rescue],
         "ended": list(tasks.exclude(ended_at=None).order_by("-ended_at")[:MAX_ENDED_TASKS]),

@@ -8,7 +8,7 @@
       const button = [...form.querySelectorAll("button")].find(one => one.value === mark);
       if (!button) continue;
       form.closest("li").querySelector("small b").textContent = button.textContent;
-      form.querySelector("details").open = false;
+      form.querySelector("details")?.removeAttribute("open");
     }
   }
   document.addEventListener("outbox:change", showPendingMarks);

@@ -41,14 +41,14 @@ def assign_streets(*, room: Room, user: User, name: str, streets: Sequence[str])
         if taken := [street for street in other.streets if street in streets]:
             other.streets = [street for street in other.streets if street not in taken]
             other.save(update_fields=["streets"])
-            _text_streets(other, site_gettext("%(team)s, another team takes over: %(streets)s."), taken)
+            text_streets(other, site_gettext("%(team)s, another team takes over: %(streets)s."), taken)
     if added := [street for street in streets if street not in team.streets]:
         team.streets = sorted([*team.streets, *added])
         team.save(update_fields=["streets"])
         template = site_gettext("Door to door, %(team)s: %(streets)s.")
         entry = template % {"team": team.name, "streets": ", ".join(added)}
         entries.create_entry(room=room, draft=entries.EntryDraft(entry[:2000], is_follow_up=True), user=user)
-        _text_streets(team, template, added)
+        text_streets(team, template, added)
     return team
 
 
@@ -104,7 +104,7 @@ def _disable_links(team: Team, user: User, template: str) -> None:
     cancel_notifications(prefix=queries.build_sms_prefix(team))
 
 
-def _text_streets(team: Team, template: str, streets: Sequence[str]) -> None:
+def text_streets(team: Team, template: str, streets: Sequence[str]) -> None:
     named = ", ".join(streets[:MAX_TEXTED_STREETS])
     if others := len(streets[MAX_TEXTED_STREETS:]):
         named += f" (+{others})"

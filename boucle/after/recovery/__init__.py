@@ -1,0 +1,1 @@
+"""A commune's recovery from a crisis: victims' files, the survey of doors, requests for recognition, and costs."""

@@ -1,0 +1,41 @@
+"""Record the commune's costs and their receipts."""
+
+from collections.abc import Sequence
+from typing import Any
+from uuid import UUID
+
+from django.db import transaction
+from django.utils import timezone
+
+from boucle.after.recovery import rules
+from boucle.after.recovery.enums import CostKind
+from boucle.after.recovery.models import Cost, Receipt, Recovery
+from boucle.during.crisis.enums import OrderKind
+from boucle.during.crisis.models import MunicipalOrder
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import ids
+from boucle.foundation.core.attachments import Attachment
+
+
+@transaction.atomic
+def save_cost(*, recovery: Recovery, user: User, key: UUID, receipts: Sequence[Attachment] = (), **values: Any) -> Cost:
+    rules.check_operate(recovery, user)
+    cost, _is_new = recovery.costs.update_or_create(form_key=key, defaults=values)
+    stored = {bytes(each) for each in cost.receipts.values_list("content", flat=True)}
+    Receipt.objects.bulk_create(Receipt(cost=cost, **vars(each)) for each in receipts if each.content not in stored)
+    return cost
+
+
+def delete_cost(*, cost: Cost, user: User) -> None:
+    rules.check_operate(cost.recovery, user)
+    cost.delete()
+
+
+def add_requisitions(*, recovery: Recovery) -> None:
+    """List the requisitions that the commune's mayor ordered, for staff to price."""
+    orders = MunicipalOrder.objects.filter(room=recovery.situation_id, kind=OrderKind.REQUISITION)
+    if recovery.situation.territory_id != recovery.territory_id:
+        orders = orders.filter(commune=recovery.territory.name)
+    for order in orders:
+        day = timezone.localdate(order.issued_at)
+        recovery.costs.create(kind=CostKind.REQUISITION, title=order.subject, on=day, form_key=ids.uuid7())

@@ -1,0 +1,79 @@
+"""Take in what a household declares, online or at the desk, and its later news."""
+
+from collections.abc import Mapping
+from typing import Any
+from uuid import UUID
+
+from django.db import transaction
+from django.utils import translation
+from django.utils.translation import gettext as _
+
+from boucle.after.recovery import rules
+from boucle.after.recovery.actions import files, notices
+from boucle.after.recovery.models import File, Recovery
+from boucle.after.recovery.queries import files as queries
+from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.queries import list_nearest_coordinators
+from boucle.foundation.core import clock
+from boucle.foundation.core.languages import site_language
+from boucle.foundation.danger import detector
+from boucle.foundation.messages.actions.notifier import Email, notify
+
+
+@transaction.atomic
+def declare(
+    *,
+    recovery: Recovery,
+    form_key: UUID,
+    values: Mapping[str, Any],
+    user: User | None = None,
+    is_suspect: bool = False,
+) -> File:
+    """Open a file. `user` is the member at the desk. A form that looks like spam is kept, but writes to nobody."""
+    # A page saved on a phone keeps its key, and may serve two households.
+    key = files.derive_key(recovery.pk, form_key, sorted(values.items()))
+    if user:
+        rules.check_operate(recovery, user)
+        values = {**values, "owner": user, "is_checked": True}
+    else:
+        values = {**values, "language": translation.get_language()}
+    file, is_new = files.open_file(recovery=recovery, form_key=key, values=values)
+    if not is_new:
+        return file
+    if not is_suspect:
+        notices.send_link(file=file)
+    if user:
+        files.update_case(file, user)
+    else:
+        _alert_staff(file, file.description)
+    return file
+
+
+@transaction.atomic
+def add_news(*, file: File, text: str, values: Mapping[str, Any]) -> None:
+    """A household's news puts its file back before staff, even a closed one."""
+    file = files.reload(file)
+    files.add_note(file, text, is_from_household=True)
+    files.save_changes(file, {**values, "is_checked": False, "closed_at": None}, "")
+    _alert_staff(file, text)
+
+
+@site_language()
+def _alert_staff(file: File, text: str) -> None:
+    """At most once an hour for each file and reason. The message names nobody."""
+    is_danger = detector.is_plain_danger(text)
+    if is_danger:
+        subject = _("A victim’s message may describe a danger")
+    elif File.objects.filter(queries.match_roofless(), pk=file.pk).exists():
+        subject = _("A household must be rehoused")
+    else:
+        return
+    notify(
+        to=[*list_nearest_coordinators(file.recovery.territory_id), *filter(None, [file.owner])],
+        key=f"victim:{file.pk}:{is_danger}:{clock.now():%Y%m%d%H}",
+        territory=file.recovery.territory,
+        text=f"{subject}. {file}.",
+        path=file.path,
+        email=Email(subject=subject),
+        is_urgent=is_danger,
+    )

@@ -1,0 +1,26 @@
+from django.apps import AppConfig
+
+MINUTE_SECONDS = 60
+HOUR_SECONDS = 60 * 60
+
+
+class RecoveryConfig(AppConfig):
+    name = "boucle.after.recovery"
+    label = "recovery"
+
+    def ready(self) -> None:
+        from boucle.after.recovery.actions import files, notices
+        from boucle.after.recovery.queries import recoveries
+        from boucle.after.recovery.queries.files import match_followed_cases
+        from boucle.during.cases import events, registry
+        from boucle.during.crisis.open_items.queries import SOURCE_PROVIDERS
+        from boucle.during.crisis.team.queries import SURVEY_FINDERS
+        from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+
+        events.reported.connect(files.follow_case)
+        registry.STILL_FOLLOWED.append(match_followed_cases)
+        SOURCE_PROVIDERS.append(recoveries.list_item_sources)
+        SURVEY_FINDERS.append(recoveries.find_survey)
+        register_periodic(PeriodicTask("notices to victims", MINUTE_SECONDS, notices.send_due))
+        register_periodic(PeriodicTask("SMS sent to victims", HOUR_SECONDS, notices.settle_sms))
+        register_periodic(PeriodicTask("recovery deadlines", HOUR_SECONDS, notices.remind_of_deadlines))

@@ -1,0 +1,142 @@
+"""The commune's paperwork: certificates, summaries of its requests, and spreadsheets."""
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
+from typing import Any
+
+from django.db.models import Count, Q, Sum
+from django.utils import timezone
+from django.utils.translation import gettext as _
+
+from boucle.after.recovery.enums import CostKind, Damage, Decision
+from boucle.after.recovery.models import Cost, File, Recognition, Recovery
+from boucle.after.recovery.queries import deadlines, files
+from boucle.foundation.core import clock, formatting
+from boucle.foundation.documents.blocks import Block, Document, Lines, Paragraph, Part, Table
+
+
+def build_certificate(file: File) -> Document:
+    recovery = file.recovery
+    commune = recovery.territory
+    signatory = _("The burgomaster") if commune.country == "BE" else _("The mayor")
+    values = {"mayor": signatory, "place": commune.name, "day": formatting.format_date(clock.today())}
+    facts = {
+        _("First name and surname"): file.household.name,
+        _("Address of the damage"): file.household.street,
+        _("People in the household"): file.size or "",
+        _("Occupancy status"): file.get_tenure_display(),
+        _("Event"): recovery,
+        _("Start of the event"): formatting.format_date(recovery.starts_at),
+        _("End of the event"): formatting.format_date(recovery.ends_at),
+        _("Damage to the home"): file.get_damage_display(),
+    }
+    for each in deadlines.list_own_standings(file):
+        if each.recognition.decision == Decision.GRANTED:
+            facts[str(each.recognition)] = f"{each.status} {each.recognition.reference}"
+    blocks: list[Block] = [
+        Paragraph(_("%(mayor)s certifies that the commune has recorded this household as a disaster victim.") % values),
+        _build_facts(facts),
+        Paragraph(_("This certificate is neither an expert’s report nor a claim to the insurer."), "note"),
+        Paragraph(_("%(place)s, %(day)s. %(mayor)s (name, signature and stamp):") % values),
+        Lines(3),
+    ]
+    return _build_document(recovery, _("Disaster victim’s certificate"), str(file), [Part("", blocks=blocks)])
+
+
+def build_summary(standing: deadlines.Standing) -> Document:
+    request = standing.recognition
+    recovery = request.recovery
+    start, end = request.period
+    facts = {
+        _("Commune"): f"{recovery.territory.name} ({recovery.territory.code.removeprefix('BE-')})",
+        _("Start of the event"): formatting.format_datetime(start),
+        _("End of the event"): formatting.format_datetime(end),
+    }
+    for each in deadlines.list_deadlines(recovery):
+        if each.recognition == request and not each.is_for_residents:
+            facts[_("Deadline for the request")] = each.date_label
+    damaged = recovery.costs.filter(kind=CostKind.DAMAGE)
+    public = [[each.title, formatting.format_decimal(float(each.amount)) if each.amount else ""] for each in damaged]
+    parts = [
+        Part("", blocks=[*(Paragraph(each, "note") for each in standing.warnings), _build_facts(facts)]),
+        Part(_("Damage recorded so far"), blocks=[_build_facts(_count_damage(request))]),
+        Part(_("Prevention measures"), blocks=[Paragraph(request.prevention) if request.prevention else Lines(3)]),
+    ]
+    if public:
+        head = [_("For the whole event"), _("Amount before tax (€)")]
+        parts.append(Part(str(CostKind.DAMAGE.label), blocks=[Table("", head, public, numbers=(False, True))]))
+    document = _build_document(recovery, _("Summary for the request for recognition"), str(request), parts)
+    return replace(document, state=formatting.format_date(clock.today()))
+
+
+def iter_victim_rows(rows: Iterable[File]) -> Iterator[list[Any]]:
+    columns: dict[str, Callable[[File], Any]] = {
+        _("File number"): lambda file: file.pk,
+        _("First name and surname"): lambda file: file.household.name if file.contact else _("Erased file"),
+        _("Address of the damage"): lambda file: file.household.street,
+        _("Telephone"): lambda file: file.household.phone,
+        _("Email"): lambda file: file.household.email,
+        _("People in the household"): lambda file: file.size,
+        _("Occupancy status"): File.get_tenure_display,
+        _("Insurance company"): lambda file: file.insurer,
+        _("Cause of the damage"): lambda file: str(file.recognition or ""),
+        _("Damage to the home"): File.get_damage_display,
+        _("What is damaged"): lambda file: file.description,
+        _("Where the household sleeps"): File.get_lodging_display,
+        _("Lodged until"): lambda file: file.lodging_until,
+        _("Date of the declaration"): lambda file: timezone.localdate(file.opened_at),
+        _("State of the file"): lambda file: file.state_label,
+    }
+    return _iter_rows(columns, rows)
+
+
+def iter_cost_rows(rows: Iterable[Cost]) -> Iterator[list[Any]]:
+    columns: dict[str, Callable[[Cost], Any]] = {
+        _("Date"): lambda cost: cost.on,
+        _("Type"): Cost.get_kind_display,
+        _("What it is for"): lambda cost: cost.title,
+        _("Supplier or association"): lambda cost: cost.supplier,
+        _("Amount before tax (€)"): lambda cost: cost.amount,
+        _("Number of hours"): lambda cost: cost.hours,
+        _("Supporting documents"): lambda cost: ", ".join(each.name for each in cost.receipts.all()),
+    }
+    return _iter_rows(columns, rows)
+
+
+def _iter_rows(columns: dict[str, Callable[[Any], Any]], rows: Iterable[Any]) -> Iterator[list[Any]]:
+    yield list(columns)
+    for row in rows:
+        yield [read(row) for read in columns.values()]
+
+
+def _count_damage(request: Recognition) -> dict[str, Any]:
+    counts = files.select_victims(request).aggregate(
+        households=Count("pk"),
+        people=Sum("size", default=0),
+        buildings=Count("address_key", distinct=True, filter=~Q(address_key="")),
+        unfit=Count("pk", filter=Q(damage=Damage.UNINHABITABLE)),
+        unchecked=Count("pk", filter=files.IS_TO_CHECK),
+        unsized=Count("pk", filter=Q(size=None)),
+        unplaced=Count("pk", filter=Q(address_key="")),
+        unassigned=Count("pk", filter=Q(recognition=None)),
+    )
+    facts = {
+        _("Stricken households"): counts["households"],
+        _("People in these households"): counts["people"],
+        _("Damaged buildings (distinct addresses)"): counts["buildings"],
+        _("Uninhabitable homes"): counts["unfit"],
+        _("Files still to check, perhaps duplicates"): counts["unchecked"] or "",
+        _("Files without a number of people"): counts["unsized"] or "",
+        _("Files without an address, or erased"): counts["unplaced"] or "",
+    }
+    if request.recovery.recognitions.count() > 1:
+        facts[_("Files also counted under the other phenomena")] = counts["unassigned"] or ""
+    return facts
+
+
+def _build_facts(facts: dict[str, Any]) -> Table:
+    return Table("", ["", ""], [[label, str(value)] for label, value in facts.items() if value != ""], widths=(1, 1))
+
+
+def _build_document(recovery: Recovery, title: str, lede: str, parts: list[Part]) -> Document:
+    return Document(title, parts, place=recovery.territory.name, logo=recovery.territory.logo, lede=lede)

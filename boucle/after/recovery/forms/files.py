@@ -1,0 +1,127 @@
+"""The forms of a victim's file: the household's own, and those of staff."""
+
+from typing import Any
+from uuid import uuid4
+
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from boucle.after.recovery.enums import Damage, Lodging, Need, Tenure
+from boucle.after.recovery.models import Recovery
+from boucle.after.recovery.queries import files, recoveries
+from boucle.foundation.core import phones
+from boucle.foundation.core.fields import DateField, EmailField, IdField, LineField, PhoneField, TextField, textarea
+from boucle.foundation.guard.forms import GuardedForm, HelpRequestForm
+
+UNKNOWN = [("", _("Not known"))]
+NOT_STORED = (*GuardedForm.base_fields, "seen", "note")
+
+
+class FileForm(forms.Form):
+    def __init__(self, *args: Any, recovery: Recovery, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.recovery = recovery
+        self.phone_country = phones.get_region(recovery.territory.country, recovery.territory.code)
+        if "recognition" in self.fields:
+            self.adjust("recognition", queryset=recovery.recognitions.all())
+            if recovery.recognitions.count() < 2:
+                del self.fields["recognition"]
+
+    def adjust(self, name: str, **attributes: Any) -> None:
+        for attribute, value in attributes.items():
+            setattr(self.fields[name], attribute, value)
+
+    @property
+    def values(self) -> dict[str, Any]:
+        return {name: value for name, value in self.cleaned_data.items() if name not in NOT_STORED}
+
+
+class HouseholdFields(FileForm):
+    name = LineField(label=_("First name and surname"), max_length=80)
+    street = LineField(label=_("Address of the damage"), help_text=_("Number, street and flat."), max_length=200)
+    phone = PhoneField(label=_("Telephone"), max_length=100, required=False)
+    email = EmailField(label=_("Email"), max_length=254, required=False)
+    size = forms.IntegerField(label=_("People in the household"), min_value=0, max_value=5000, required=False)
+    tenure = forms.ChoiceField(label=_("Occupancy status"), choices=[("", "—"), *Tenure.choices], required=False)
+    insurer = LineField(label=_("Insurance company"), max_length=120, required=False)
+    recognition: forms.Field = forms.ModelChoiceField(
+        None, label=_("Cause of the damage"), empty_label=_("Several, or not known"), required=False
+    )
+    description = TextField(label=_("What is damaged"), max_length=5000, required=False, widget=textarea(3))
+
+
+class LodgingFields(FileForm):
+    lodging = forms.ChoiceField(
+        label=_("Where the household sleeps"), choices=UNKNOWN + Lodging.choices, required=False
+    )
+    lodging_place = LineField(label=_("Name or address of the lodging"), max_length=200, required=False)
+    lodging_until = DateField(label=_("Lodged until"), required=False)
+
+
+class StateFields(LodgingFields):
+    damage = forms.ChoiceField(label=_("Damage to the home"), choices=Damage.choices, widget=forms.RadioSelect)
+    needs = forms.MultipleChoiceField(
+        label=_("Help needed"), choices=Need.choices, required=False, widget=forms.CheckboxSelectMultiple
+    )
+
+
+class NewFileForm(HouseholdFields, StateFields):
+    lodging = forms.ChoiceField(
+        label=_("Where the household sleeps"),
+        choices=[each for each in Lodging.choices if each[0] != Lodging.RETURNED],
+        widget=forms.RadioSelect,
+    )
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.adjust("damage", choices=[each for each in Damage.choices if each[0] != Damage.NONE])
+
+
+class DeclarationForm(NewFileForm, HelpRequestForm):
+    """It takes no photo, so that no upload can fail with it. They are added on the next page."""
+
+
+class DeskForm(NewFileForm):
+    key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid4)
+    case: forms.Field = forms.ModelChoiceField(None, widget=forms.HiddenInput, required=False)
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.adjust("case", queryset=files.select_listed(self.recovery))
+
+
+class NewsForm(LodgingFields):
+    note = TextField(label=_("Your message"), max_length=5000, required=False, widget=textarea(3))
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        for name in LodgingFields.base_fields:  # so that an old page does not undo what staff arranged since
+            self.adjust(name, show_hidden_initial=True)
+
+    @property
+    def values(self) -> dict[str, Any]:
+        values = super().values
+        return values if values.keys() & self.changed_data else {}
+
+
+class IdentityForm(HouseholdFields):
+    seen = IdField(widget=forms.HiddenInput)
+
+
+class FollowUpForm(StateFields):
+    seen = IdField(widget=forms.HiddenInput)
+    owner: forms.Field = forms.ModelChoiceField(None, label=_("File followed by"), required=False, empty_label="—")
+    next_step = LineField(
+        label=_("Upcoming step"), help_text=_("The household sees it."), max_length=200, required=False
+    )
+    next_on = DateField(label=_("Date of this step"), required=False)
+    note = TextField(label=_("Internal note"), max_length=5000, required=False, widget=textarea(2))
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.adjust("owner", queryset=recoveries.select_staff(self.recovery))
+
+
+class CloseForm(FileForm):
+    seen = IdField(widget=forms.HiddenInput)
+    note = LineField(label=_("Reason for closing"), max_length=300)

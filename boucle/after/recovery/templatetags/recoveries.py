@@ -1,0 +1,36 @@
+"""The links to recoveries that other packages' pages show."""
+
+from decimal import Decimal
+from typing import Any
+
+from django import template
+
+from boucle.after.recovery.queries import recoveries
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import formatting
+from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
+
+register = template.Library()
+
+
+@register.inclusion_tag("recovery/public_links.html")
+def public_recoveries(place: Territory, situation: Situation | None = None) -> dict[str, Any]:
+    found = [each for each in recoveries.list_under_way(place) if situation in (None, each.situation)]
+    return {"recoveries": found, "place": place}
+
+
+@register.inclusion_tag("recovery/staff_links.html")
+def staff_recoveries(user: User, situation: Situation | None = None) -> dict[str, Any]:
+    """List the member's recoveries and those that they may start: all of them, or those of one closed crisis."""
+    if situation is None:
+        return {"recoveries": recoveries.select_operated(user), "startable": recoveries.list_startable(user)}
+    if not situation.is_closed:
+        return {}
+    startable = [situation] if recoveries.select_startable_communes(situation, user).exists() else []
+    return {"recoveries": recoveries.select_operated(user).filter(situation=situation), "startable": startable}
+
+
+@register.filter
+def amount(value: Decimal | None) -> str:
+    return "" if value is None else formatting.format_euros(float(value), with_cents=bool(value % 1))
