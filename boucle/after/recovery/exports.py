@@ -56,7 +56,7 @@ def build_summary(standing: deadlines.Standing) -> Document:
         if each.recognition == request and not each.is_for_residents:
             facts[_("Deadline for the request")] = each.date_label
     damaged = recovery.costs.filter(kind=CostKind.DAMAGE)
-    public = [[each.title, formatting.format_decimal(float(each.amount)) if each.amount else ""] for each in damaged]
+    public = [[each.title, formatting.format_amount(each.amount)] for each in damaged]
     parts = [
         Part("", blocks=[*(Paragraph(each, "note") for each in standing.warnings), _build_facts(facts)]),
         Part(_("Damage recorded so far"), blocks=[_build_facts(_count_damage(request))]),
@@ -115,9 +115,9 @@ def _count_damage(request: Recognition) -> dict[str, Any]:
         people=Sum("size", default=0),
         buildings=Count("address_key", distinct=True, filter=~Q(address_key="")),
         unfit=Count("pk", filter=Q(damage=Damage.UNINHABITABLE)),
-        unchecked=Count("pk", filter=files.IS_TO_CHECK),
+        unchecked=Count("pk", filter=files.build_tabs()["check"]),
         unsized=Count("pk", filter=Q(size=None)),
-        unplaced=Count("pk", filter=Q(address_key="")),
+        unplaced=Count("pk", filter=Q(address_key="", contact__isnull=False)),
         unassigned=Count("pk", filter=Q(recognition=None)),
     )
     facts = {
@@ -127,7 +127,7 @@ def _count_damage(request: Recognition) -> dict[str, Any]:
         _("Uninhabitable homes"): counts["unfit"],
         _("Files still to check, perhaps duplicates"): counts["unchecked"] or "",
         _("Files without a number of people"): counts["unsized"] or "",
-        _("Files without an address, or erased"): counts["unplaced"] or "",
+        _("Files without an address"): counts["unplaced"] or "",
     }
     if request.recovery.recognitions.count() > 1:
         facts[_("Files also counted under the other phenomena")] = counts["unassigned"] or ""

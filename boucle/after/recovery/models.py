@@ -115,7 +115,8 @@ class File(models.Model):
     owner = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     next_step = models.CharField(max_length=200, blank=True)
     next_on = models.DateField(null=True, blank=True)
-    is_checked = models.BooleanField(default=False)  # staff have read all that residents and teams put in it
+    is_checked = models.BooleanField(default=False)  # staff have confirmed its damage
+    has_news = models.BooleanField(default=False)  # from the household, which staff have yet to read
     may_be_duplicate = models.BooleanField(default=False)
     merged_into = models.ForeignKey("self", models.CASCADE, null=True, blank=True, related_name="merged")
     form_key = models.UUIDField(unique=True)  # idempotency key
@@ -147,13 +148,19 @@ class File(models.Model):
         return reverse("recovery:follow", args=[self.link_key])
 
     @property
+    def private_url(self) -> str:
+        return settings.ORIGIN.rstrip("/") + self.private_path
+
+    @property
     def step_label(self) -> str:
         return ", ".join(filter(None, [self.next_step, formatting.format_date(self.next_on)]))
 
     @property
     def state_label(self) -> str:
         """For staff only: a doubt would tell a household that somebody else declared at its address."""
-        return _("Possible duplicate") if self.may_be_duplicate else self.progress_label
+        if self.may_be_duplicate:
+            return _("Possible duplicate")
+        return _("News from the household") if self.has_news else self.progress_label
 
     @property
     def has_lodging_ended(self) -> bool:

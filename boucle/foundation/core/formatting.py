@@ -4,6 +4,7 @@
 """
 
 from datetime import date, datetime, timedelta
+from decimal import Decimal
 
 from django.utils import formats, timezone, translation
 from django.utils.translation import gettext as _
@@ -130,6 +131,13 @@ def format_euros(amount: float | None, *, with_cents: bool = False) -> str:
     if amount is None:
         return ""
     return f"{format_decimal(amount) if with_cents else format_integer(amount)}\u00a0€"
+
+
+def format_amount(euros: Decimal | None) -> str:
+    """Format an exact sum, with its cents only if it has some."""
+    if euros is None:
+        return ""
+    return f"{formats.number_format(round(euros, 2), 2 if euros % 1 else 0, force_grouping=True)}\u00a0€"
 
 
 def format_integers(**numbers: float) -> dict[str, str]:

@@ -48,8 +48,8 @@ def test_the_desk_opens_a_file_from_a_case_without_retyping(crew, recovery, mayo
 def test_a_declaration_counts_once_and_a_bad_photo_loses_nothing(recovery, client):
     url = f"{recovery.public_path}declare/"
     data = dict(read_form(client.get(url), "name")) | factory.ANSWERS | {"email": "lea@example.org"}
-    link = client.post(url, data).url
-    assert client.post(url, data).url == link
+    link = client.post(url, data).context["file"].private_path
+    assert link in client.post(url, data).text
     assert link in OutgoingEmail.objects.get(contact__email="lea@example.org").once["text"]
     photos = [SimpleUploadedFile("cave.heic", b"?"), SimpleUploadedFile("mur.png", uploads.image("RGB", (9, 9), "PNG"))]
     page = client.post(link, {"add_photos": 1, "photos": photos}, follow=True)
@@ -98,9 +98,13 @@ def test_a_households_news_alerts_staff_and_a_stale_form_does_not_overwrite_it(c
     stale = dict(read_form(mayor.get(file.path), "lodging")) | {"note": "Confidentiel"}
     submit(client, file.private_path, "lodging", lodging="nowhere")
     assert "à reloger" in crew.mayor.emails.last().once["subject"]
-    refused = mayor.post(file.path, stale)
-    assert (refused.status_code, recovery.files.last().lodging) == (422, "nowhere")
-    assert mayor.post(file.path, dict(read_form(refused, "lodging"))).status_code == 302
+    page = mayor.post(file.path, stale, follow=True)
+    assert "Confidentiel" in page.text
+    assert (page.context["file"].has_news, page.context["can_certify"]) == (True, True)
+    submit(mayor, file.path, "lodging", needs=["money"])
+    assert recovery.files.values_list("lodging", "has_news", "needs").last() == ("nowhere", False, ["money"])
+    submit(mayor, file.path, "lodging", needs=[])
+    assert recovery.files.last().needs == []
     assert "Confidentiel" not in client.get(file.private_path).text
 
 

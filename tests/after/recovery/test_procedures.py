@@ -11,9 +11,10 @@ from django.urls import reverse
 from pypdf import PdfReader
 from python_calamine import CalamineWorkbook
 
-from boucle.after.recovery.actions import notices
+from boucle.after.recovery.actions import erasure, notices
 from boucle.after.recovery.queries import deadlines, files
 from boucle.during.crisis.closure.actions.situation import close_situation
+from boucle.during.crisis.workspace.actions import CrisisDraft, start_crisis
 from boucle.foundation.core import clock
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.messages.models import OutgoingEmail
@@ -135,6 +136,23 @@ def test_the_paperwork_is_prefilled(crew, recovery, mayor, url):
     assert "Foyers sinistrés 3 Personnes dans ces foyers 8 Bâtiments endommagés (adresses distinctes) 1" in summary
     assert "ne transmet rien" in summary
     assert [row[1] for row in read_sheet(mayor.get(url("victims")))[1:]] == ["Famille Exemple", "Léa Modèle", "=1+1"]
+
+
+def test_an_erasure_keeps_the_count_of_buildings_and_leaves_no_doubt_behind(recovery, mayor, url):
+    alone = factory.file(recovery, name="Noé Témoin", street="9 rue Basse")
+    first = factory.file(recovery)
+    factory.file(recovery, name="Ana Voisine")
+    erasure.empty_files(recovery.files.filter(pk__in=[alone.pk, first.pk]))
+    assert "(adresses distinctes) 2" in read_pdf(mayor.get(url("summary", recovery.recognitions.first().pk, "pdf")))
+    assert files.count_files(recovery)["doubts"] == 0
+
+
+def test_the_event_starts_when_staff_said_that_the_crisis_did(crew, mayor):
+    begun = clock.now() - timedelta(days=3)
+    draft = CrisisDraft("Crue de la nuit", "real", uuid4(), starts_at=begun, distinct_from=crew.room.pk)
+    situation = start_crisis(territory=crew.room.situation.territory, user=crew.mayor, draft=draft)
+    close_situation(situation=situation, user=crew.mayor)
+    assert mayor.get(reverse("recovery:start", args=[situation.pk])).context["form"].initial["starts_at"] == begun
 
 
 def test_costs_add_up_by_kind_and_keep_their_receipts(recovery, mayor, url):

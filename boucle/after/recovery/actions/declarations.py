@@ -54,7 +54,7 @@ def add_news(*, file: File, text: str, values: Mapping[str, Any]) -> None:
     """A household's news puts its file back before staff, even a closed one."""
     file = files.reload(file)
     files.add_note(file, text, is_from_household=True)
-    files.save_changes(file, {**values, "is_checked": False, "closed_at": None}, "")
+    files.save_changes(file, {**values, "has_news": True, "closed_at": None}, "")
     _alert_staff(file, text)
 
 

@@ -28,6 +28,7 @@ from boucle.foundation.lifecycle.models import Contact
 
 DETAILS = ("name", "email", "phone", "street")  # of the contact; any other value is a column of the file
 LODGING = ("lodging", "lodging_place", "lodging_until")
+VERDICTS = ("is_checked", "has_news", "closed_at")
 MERGED = ("case", "size", "tenure", "insurer", "owner", "next_step", "next_on", "language")
 
 
@@ -69,14 +70,18 @@ def derive_key(*origin: object) -> UUID:
 
 
 @transaction.atomic
-def update_file(*, file: File, user: User, seen: int | None, values: Mapping[str, Any], note: str = "") -> File:
-    """Save what staff entered. `seen` is the version that their page showed, so that no news is overwritten."""
+def update_file(*, file: File, user: User, seen: int | None, values: Mapping[str, Any], note: str = "") -> bool:
+    """Save what staff entered. Return whether their page, which showed version `seen`, was up to date.
+
+    If it was not, the file is neither checked nor closed, because they have not read its latest news.
+    """
     rules.check_operate(file.recovery, user)
     file = reload(file)
-    if seen != file.version:
-        raise NotAllowedError(_("This file changed meanwhile. Read its history, then save again."))
+    is_current = seen == file.version
+    if not is_current:
+        values = {name: value for name, value in values.items() if name not in VERDICTS}
     save_changes(file, values, note, user)
-    return file
+    return is_current
 
 
 def save_changes(file: File, values: Mapping[str, Any], note: str, user: User | None = None) -> None:
@@ -175,6 +180,8 @@ def _combine(kept: File, newer: File) -> dict[str, Any]:
     values = {name: getattr(newer, name) or getattr(kept, name) for name in MERGED}
     values |= {name: getattr(newer.household, name) or getattr(kept.household, name) for name in DETAILS}
     values |= {name: getattr(newer if newer.lodging else kept, name) for name in LODGING}
+    if kept.address_key == newer.address_key:  # the longer one may give the flat
+        values["street"] = max(kept.household.street, newer.household.street, key=len)
     has_other_lookalike = queries.select_lookalikes(kept).filter(recovery=kept.recovery).exclude(pk=newer.pk).exists()
     return values | {
         "damage": max(kept.damage, newer.damage, key=Damage.values.index),
@@ -183,6 +190,7 @@ def _combine(kept: File, newer: File) -> dict[str, Any]:
         "recognition": kept.recognition if kept.recognition_id == newer.recognition_id else None,
         "is_checked": kept.is_checked and newer.is_checked,
         "may_be_duplicate": kept.may_be_duplicate and has_other_lookalike,
+        "has_news": kept.has_news or newer.has_news,
         "closed_at": None,
     }
 

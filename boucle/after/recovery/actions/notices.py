@@ -30,7 +30,7 @@ def send_link(*, file: File) -> Notified:
     with translation.override(file.language or settings.LANGUAGE_CODE):
         text = _("%(place)s: your damage is on file. You must also declare it to your insurer.")
         text %= {"place": file.recovery.territory.name}
-        return _notify(file, f"victim-link:{file.pk}:{file.version}", _("Your damage declaration"), text)
+        return _notify(file, f"victim-link:{file.pk}:{file.version}", f"{file.recovery} · {file}", text)
 
 
 def send_due() -> int:

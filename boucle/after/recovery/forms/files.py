@@ -90,25 +90,33 @@ class DeskForm(NewFileForm):
         self.adjust("case", queryset=files.select_listed(self.recovery))
 
 
-class NewsForm(LodgingFields):
-    note = TextField(label=_("Your message"), max_length=5000, required=False, widget=textarea(3))
+class EditForm(FileForm):
+    """It saves only the fields that were edited, so that an old page does not undo what others entered since."""
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
-        for name in LodgingFields.base_fields:  # so that an old page does not undo what staff arranged since
+        for name in self.fields.keys() - NOT_STORED:
             self.adjust(name, show_hidden_initial=True)
 
     @property
     def values(self) -> dict[str, Any]:
-        values = super().values
-        return values if values.keys() & self.changed_data else {}
+        return {name: value for name, value in super().values.items() if name in self.changed_data}
+
+    @property
+    def shown_choices(self) -> list[str]:
+        """The initial values of radio buttons and checkboxes, which the field component does not render."""
+        return [each.as_hidden(only_initial=True) for each in self if each.use_fieldset]
 
 
-class IdentityForm(HouseholdFields):
+class NewsForm(EditForm, LodgingFields):
+    note = TextField(label=_("Your message"), max_length=5000, required=False, widget=textarea(3))
+
+
+class IdentityForm(EditForm, HouseholdFields):
     seen = IdField(widget=forms.HiddenInput)
 
 
-class FollowUpForm(StateFields):
+class FollowUpForm(EditForm, StateFields):
     seen = IdField(widget=forms.HiddenInput)
     owner: forms.Field = forms.ModelChoiceField(None, label=_("File followed by"), required=False, empty_label="—")
     next_step = LineField(

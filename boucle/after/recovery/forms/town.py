@@ -1,5 +1,6 @@
 """The forms of the commune's own work: the event, its requests and deadlines, the survey and costs."""
 
+import re
 from datetime import date, datetime
 from decimal import Decimal
 from typing import Any
@@ -18,6 +19,7 @@ from boucle.foundation.territories.models import Territory
 
 MAX_PLACES = 200  # typed at once
 MIN_YEAR = 2000
+GROUPED_THOUSANDS = re.compile(r"[1-9]\d{0,2}(\.\d{3})+")  # "2.400", as Belgians write it
 
 
 def _validate_past(value: date | datetime) -> None:
@@ -153,6 +155,8 @@ class MoneyField(forms.DecimalField):
         written = "".join(str(value or "").split()).strip("€")
         if "," in written and "." in written:
             written = written.replace(min(",", ".", key=written.index), "")
+        if GROUPED_THOUSANDS.fullmatch(written):
+            written = written.replace(".", "")
         return super().to_python(written.replace(",", "."))
 
 

@@ -51,6 +51,11 @@ class Deadline:
         return bool(request.sent_on or request.decision or self.correction.is_done)
 
     @property
+    def was_sent_late(self) -> bool:
+        sent_on = self.recognition.sent_on if self.recognition else None
+        return self.is_done and sent_on is not None and sent_on > self.due_on
+
+    @property
     def is_pressing(self) -> bool:
         return self.is_to_meet and self.days_left <= NEAR_DAYS
 

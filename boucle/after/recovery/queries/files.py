@@ -19,7 +19,7 @@ LODGING_NOTICE = timedelta(days=7)  # the time that staff get to find the next r
 MAX_FOUND = 20
 IS_OPEN = Q(closed_at=None)
 IS_VICTIM = ~Q(damage=Damage.NONE)
-IS_TO_CHECK = Q(is_checked=False) | Q(may_be_duplicate=True)
+IS_TO_CHECK = Q(is_checked=False) | Q(has_news=True) | Q(may_be_duplicate=True)
 IS_DISPLACED = Q(lodging__in=AWAY) | (Q(damage=Damage.UNINHABITABLE) & ~Q(lodging__in=SETTLED))
 HAS_SENT_SMS = Q(sms__status__in=(Status.SENT, Status.DELIVERED))
 IS_NOTIFIED = Q(is_settled=True) | Q(email__sent_at__isnull=False) | HAS_SENT_SMS

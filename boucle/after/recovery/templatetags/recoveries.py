@@ -1,6 +1,5 @@
 """The links to recoveries that other packages' pages show."""
 
-from decimal import Decimal
 from typing import Any
 
 from django import template
@@ -31,6 +30,4 @@ def staff_recoveries(user: User, situation: Situation | None = None) -> dict[str
     return {"recoveries": recoveries.select_operated(user).filter(situation=situation), "startable": startable}
 
 
-@register.filter
-def amount(value: Decimal | None) -> str:
-    return "" if value is None else formatting.format_euros(float(value), with_cents=bool(value % 1))
+register.filter("amount", formatting.format_amount)

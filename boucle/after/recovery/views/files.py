@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from django.contrib import messages
 from django.core.paginator import Paginator
 from django.forms import model_to_dict
 from django.http import Http404, HttpResponse
@@ -18,6 +19,7 @@ from boucle.after.recovery.models import File, Recovery
 from boucle.after.recovery.queries import deadlines, recoveries
 from boucle.after.recovery.queries import files as queries
 from boucle.after.recovery.views import lookups, uploads
+from boucle.during.cases.engine.matching import Name
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.rules import can_operate
 from boucle.foundation.accounts import rules as accounts_rules
@@ -26,7 +28,6 @@ from boucle.foundation.accounts.views.current_user import MemberRequest, member_
 from boucle.foundation.core import clock, params, text
 from boucle.foundation.core.form_pages import form_page, get_post_data
 from boucle.foundation.documents.responses import send_document
-from boucle.foundation.guard.forms import copy_with_value
 from boucle.foundation.lifecycle.views.form_actions import run_with_message
 
 TAB_LABELS = {
@@ -46,6 +47,7 @@ def file_list(request: MemberRequest, number: int) -> HttpResponse:
     tab = request.GET.get("tab", "")
     if tab not in tabs:
         tab = next((name for name in tabs if counts[name]), "rehouse")
+    to_meet = [each for each in deadlines.list_deadlines(recovery) if each.is_to_meet]
     ranked = queries.rank(queries.select_files(recovery).filter(tabs[tab]))
     page = Paginator(ranked, lookups.PAGE_SIZE).get_page(request.GET.get("page"))
     context = {
@@ -57,7 +59,8 @@ def file_list(request: MemberRequest, number: int) -> HttpResponse:
         "files": _show(request, list(page)),
         "doors": recoveries.count_doors(recovery),
         "costs": recoveries.sum_costs(recovery),
-        "deadline": next((each for each in deadlines.list_deadlines(recovery) if each.is_to_meet), None),
+        "pressing": [each for each in to_meet if each.is_pressing],
+        "deadline": next((each for each in to_meet if each.days_left >= 0), None),
         "unnotified": recoveries.count_unnotified(recovery),
     }
     return render(request, "recovery/files.html", context)
@@ -114,7 +117,7 @@ def file_detail(request: MemberRequest, number: int, pk: int) -> HttpResponse:
         request,
         file,
         form,
-        {"is_checked": True, "closed_at": None},
+        {"is_checked": True, "has_news": False, "closed_at": None, "owner": file.owner or request.user},
         template="recovery/file.html",
         get_context=lambda: _describe(request, file),
     )
@@ -138,7 +141,13 @@ def close_file(request: MemberRequest, number: int, pk: int) -> HttpResponse:
         lede = f"{_('This household is not back home.')} {lede}"
     form = _build_form(request, CloseForm, file)
     return _edit(
-        request, file, form, {"closed_at": clock.now()}, title=_("Close the file"), lede=lede, cancel_url=file.path
+        request,
+        file,
+        form,
+        {"closed_at": clock.now(), "has_news": False},
+        title=_("Close the file"),
+        lede=lede,
+        cancel_url=file.path,
     )
 
 
@@ -209,11 +218,13 @@ def _build_form(request: MemberRequest, form: type[FileForm], file: File) -> Fil
 
 def _edit(request: MemberRequest, file: File, form: FileForm, values: dict[str, Any], **page: Any) -> HttpResponse:
     def save(data: dict[str, Any]) -> None:
-        form.data = copy_with_value(form.data, "seen", str(file.version))  # a stale form is refused only once
         note = data.get("note", "")
-        actions.update_file(file=file, user=request.user, seen=data["seen"], values=form.values | values, note=note)
+        if actions.update_file(file=file, user=request.user, seen=data["seen"], values=values | form.values, note=note):
+            messages.success(request, _("Your changes are saved."))
+        else:
+            messages.warning(request, _("What you typed is saved, but this file changed meanwhile. Read its history."))
 
-    return form_page(request, form, save=save, success=_("Your changes are saved."), next_url=file.path, **page)
+    return form_page(request, form, save=save, next_url=file.path, **page)
 
 
 def _prefill(request: MemberRequest, recovery: Recovery) -> dict[str, Any]:
@@ -233,6 +244,8 @@ def _prefill(request: MemberRequest, recovery: Recovery) -> dict[str, Any]:
 def _describe(request: MemberRequest, file: File) -> dict[str, Any]:
     recovery = file.recovery
     lookalikes = _show(request, list(queries.select_lookalikes(file)[: queries.MAX_FOUND]))
+    name = Name(file.household.name)
+    lookalikes.sort(key=lambda each: name.spellings.isdisjoint(Name(each.household.name).words))  # namesakes first
     cases = [] if file.case_id else queries.search_cases(recovery, file.household.name, file.household.phone)
     access.log_access(situation=recovery.situation, cases=cases, user=request.user)
     return {

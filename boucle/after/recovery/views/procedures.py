@@ -16,6 +16,7 @@ from boucle.after.recovery.forms import town as forms
 from boucle.after.recovery.models import Recovery
 from boucle.after.recovery.queries import deadlines, files, recoveries
 from boucle.after.recovery.views import lookups
+from boucle.before.plans.models import Activation
 from boucle.foundation.accounts.rules import can_coordinate
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import formatting, params
@@ -35,7 +36,11 @@ def start(request: MemberRequest, number: int) -> HttpResponse:
     if not communes:
         started = or_404(recoveries.select_operated(request.user).filter(situation=situation).first())
         return redirect("recovery:files", started.pk)
-    dates = {"starts_at": situation.activated_at, "ends_at": situation.closed_at}
+    activation = Activation.objects.filter(situation=situation).first()  # staff may have dated it back
+    dates = {
+        "starts_at": activation.started_at if activation else situation.activated_at,
+        "ends_at": situation.closed_at,
+    }
     return form_page(
         request,
         forms.StartForm,

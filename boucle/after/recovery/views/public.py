@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from django.conf import settings
 from django.forms import model_to_dict
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
@@ -56,8 +55,8 @@ def declare(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
         request,
         form,
         save=save,
-        success=_("Your declaration is saved. You can now add photos."),
-        next_url=lambda file: file.private_path,
+        # A page rather than a redirect, so that the outbox keeps it for a declaration that is sent late.
+        next_url=lambda file: render(request, "recovery/receipt.html", {"file": file}),
         template="recovery/declare.html",
         recovery=recovery,
         retention=rules.RETENTION.days,
@@ -70,8 +69,8 @@ def follow(request: HttpRequest, key: str) -> HttpResponseBase:
     """Show a household its file and its deadlines. It can add photos and news."""
     file = _get_own_file(request, key)
     if "add_photos" in request.POST:
-        if uploads.save_photos(request, file):
-            declarations.add_news(file=file, text="", values={})
+        if count := uploads.save_photos(request, file):
+            declarations.add_news(file=file, text=_("Photos added: %(count)d.") % {"count": count}, values={})
         return redirect(request.path)
     form = NewsForm(get_post_data(request), recovery=file.recovery, initial=model_to_dict(file))
     response = form_page(
@@ -86,7 +85,6 @@ def follow(request: HttpRequest, key: str) -> HttpResponseBase:
         standings=deadlines.list_own_standings(file),
         photos=file.photos.defer("content"),
         notes=file.notes.filter(is_from_household=True)[:MAX_SHOWN_MESSAGES],
-        link=settings.ORIGIN.rstrip("/") + request.path,
     )
     return page_cache.mark_private(response)
 
