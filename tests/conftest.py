@@ -5,6 +5,7 @@ import os
 import shutil
 import socket
 import sys
+import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -22,7 +23,7 @@ from playwright.sync_api import Browser, ConsoleMessage, Page, Request, Response
 from pytest_django import DjangoDbBlocker
 from pytest_django.live_server_helper import LiveServer
 
-from tests import engines, scenes, statements, tiers, whitespace
+from tests import call_stack, engines, scenes, statements, tiers, whitespace
 from tests.front import front  # noqa: F401  # fixture
 from tests.outages import page_with_worker, proxy  # noqa: F401  # fixtures
 from tests.site import axe
@@ -62,8 +63,9 @@ STAGE = scenes.Stage()
 
 
 def pytest_sessionstart() -> None:
-    """Collect garbage less often: with Python's default, it takes a third of the time spent loading the tests."""
-    gc.set_threshold(50_000, 20, 50)
+    gc.set_threshold(50_000, 20, 50)  # by default, collecting garbage takes a third of the time to load the tests
+    for function in (pytest.Function.setup, pytest.Function.runtest, threading.Thread.run):
+        call_stack.reserve_under(function)
 
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects
