@@ -21,7 +21,7 @@ ALL_ITEMS = 500
 
 def check_calls_reach_their_commune(town: Town, calls: list[Call]) -> None:
     """Everybody who was named to Boucle is found by their own commune, and is given to no other."""
-    listed = {place: _list_open_urls(place) for place in town.places} if calls else {}
+    listed = _list_open_urls(town.places) if calls else {}
     for call in calls:
         items = find_items(call.word)
         assert items, f"{call.word} is lost."
@@ -83,9 +83,13 @@ def _select_transfers(item, place: Territory):
     return Transfer.objects.filter(transfers_queries.match_item(item), room__situation__territory=place)
 
 
-def _list_open_urls(place: Territory) -> set[str]:
-    groups = list_groups(list_sources_with_items(), None, [place.pk], limit=ALL_ITEMS)
-    return {item.url for group in groups for item in group.items}
+def _list_open_urls(places: list[Territory]) -> dict[Territory, set[str]]:
+    sources = list_sources_with_items()
+    urls = {}
+    for place in places:
+        groups = list_groups(sources, None, [place.pk], limit=ALL_ITEMS)
+        urls[place] = {item.url for group in groups for item in group.items}
+    return urls
 
 
 def _list_urls(item) -> list[str]:
