@@ -24,7 +24,7 @@ from django.utils import timezone, translation
 
 ROOT = Path(__file__).resolve().parents[1]
 CACHE_FOLDER = ROOT / "var" / "tests"
-MAX_TEMPLATES = 6  # each branch may have its own migrations
+MAX_TEMPLATES = 10  # each branch may have its own migrations, and each released backup has its migrated copy
 MIGRATIONS = ("boucle/**/migrations/*.py", "boucle/foundation/server/schema.py", "boucle/**/tables.sql")
 # Files that determine the demo data.
 DEMO_INPUTS = (

@@ -8,7 +8,7 @@ unset DATABASE_URL
 export OPENBLAS_NUM_THREADS=1
 # A failure in CI must be reproducible, so only `make test-all` draws a new order of tests.
 [ -n "${ALL:-}" ] || export PYTEST_ADDOPTS="--randomly-seed=1 ${PYTEST_ADDOPTS:-}"
-pytest="$BIN/python -m pytest --dist worksteal -q --durations=5"
+pytest="$BIN/python -m pytest --dist worksteal -q --durations=20"
 
 if [ "$tier" = quick ]; then
     sh tests/browser.sh
@@ -19,7 +19,12 @@ fi
 sh tests/browser.sh &
 sh tests/kannel.sh &
 sh tests/gdal.sh &
-"$BIN/python" -m tests.postgresql true  # migrates its database if needed
+# Seed both engines' demos side by side. During the tests, the other processes would wait for the one that seeds.
+# If this fails, the tests try again and report why.
+seed_demo="$BIN/python -m pytest --setup-only tests/site/test_demo_story.py"
+$seed_demo >/dev/null &
+# shellcheck disable=SC2086  # split into arguments
+"$BIN/python" -m tests.postgresql $seed_demo >/dev/null &
 wait
 on_sqlite="slow and not exhaustive" on_postgresql="engine and not browser" files=$("$BIN/python" -m tests.engines)
 if [ "$tier" = all ]; then
