@@ -1,8 +1,12 @@
 """What this package stores about people, why and for how long."""
 
+from django.utils.translation import gettext_lazy as _
+
+from boucle.after.library.enquiries.actions import RETENTION
 from boucle.after.library.reports.actions import drafts
 from boucle.foundation.lifecycle.data_inventory import CONTRIBUTIONS
-from boucle.foundation.personal_data.registry import Purge, Table, declare, declare_impersonal
+from boucle.foundation.personal_data.enums import Basis
+from boucle.foundation.personal_data.registry import Activity, Purge, Table, declare, declare_impersonal
 
 declare(
     CONTRIBUTIONS,
@@ -13,8 +17,22 @@ declare(
     Table("library.Picture", "image", "description", "contribution__territory"),
     Purge("library drafts", drafts.purge_drafts),
 )
+declare(
+    Activity(
+        name=_("Requests for an introduction"),
+        purpose=_("Introduce a reader to the author of a lead or fieldwork"),
+        people=_("Senders and recipients"),
+        data=_("Name, email, message"),
+        recipients=_("Coordinators, moderators and the author"),
+        basis=Basis.CONSENT,
+        retention=_("%(days)d days after the message"),
+        periods={"days": RETENTION},
+    ),
+    Table("library.Enquiry", text="message", territory="article__contribution__territory"),
+)
 declare_impersonal(
     "library",
+    Enquiry="language",
     Article="keywords themes link archived_link part",
     Picture="key",
     Check="address answer",

@@ -4,6 +4,7 @@ from django.urls import path
 
 from boucle.after.library.articles.views import detail, listing, submit
 from boucle.after.library.articles.views.submit import PAGES
+from boucle.after.library.enquiries import views as enquiries_views
 from boucle.after.library.enums import NotebookPreset
 from boucle.after.library.notebooks import views as notebooks_views
 from boucle.after.library.publications import views as publications_views
@@ -13,6 +14,7 @@ from boucle.after.library.sessions import views as sessions_views
 
 app_name = "library"
 session_patterns = [
+    path("library/enquiries/<int:number>/", enquiries_views.answer_enquiry, name="enquiry"),
     path("t/<slug:slug>/library/sessions/", sessions_views.session_list, name="sessions"),
     path("t/<slug:slug>/library/sessions/new/", sessions_views.create_session, name="new_session"),
     path("library/sessions/<str:key>/", sessions_views.run_session, name="session"),
@@ -25,7 +27,7 @@ session_patterns = [
     path("library/sessions/<str:key>/publish/", sessions_views.publish_session, name="publish_session"),
     path("library/sessions/<str:key>/delete/", sessions_views.delete_session, name="delete_session"),
     path("b/<str:reference>/speakers/", sessions_views.link_profiles, name="speakers"),
-    path("b/<str:reference>/take-up/", sessions_views.take_up, name="take_up"),
+    path("b/<str:reference>/take-up/", enquiries_views.take_up, name="take_up"),
 ]
 urlpatterns = [
     *session_patterns,
@@ -42,7 +44,7 @@ urlpatterns = [
     path("t/<slug:slug>/library/notebooks/", notebooks_views.notebook_list, name="notebooks"),
     path("t/<slug:slug>/library/notebooks/new/", notebooks_views.create_notebook, name="new_notebook"),
     path("t/<slug:slug>/kit/", notebooks_views.open_preset, {"preset": NotebookPreset.KIT}, name="kit"),
-    path("t/<slug:slug>/parents/", notebooks_views.open_preset, {"preset": NotebookPreset.PARENTS}, name="parents"),
+    path("t/<slug:slug>/parents/", notebooks_views.parents_space, name="parents"),
     path("notebooks/<slug:slug>/write/", notebooks_views.write_entry, name="write_in_notebook"),
     path("notebooks/<slug:slug>/entries/<int:entry>/edit/", notebooks_views.adapt_entry, name="adapt_entry"),
     path("notebooks/<slug:slug>/", notebooks_views.notebook_detail, name="notebook"),

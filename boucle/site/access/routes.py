@@ -22,7 +22,7 @@ DECLARED = {
             "idea idea_new ideas survey_public winner"
         ),
         "demo": "components try",
-        "directory": "actor card clusters list meet picture present",
+        "directory": "actor agreement card clusters list meet picture present",
         "dominos": (
             "challenge contest inventory list measures_csv moment needs_csv outline ranking run "
             "schedule_csv service services services_csv timeline_csv"
@@ -33,7 +33,7 @@ DECLARED = {
         "lessons": "errors format format_pdf formats lesson list loop review reviews testify testimony",
         "library": (
             "all_references cite document list notebook notebook_document notebook_leaflet notebooks "
-            "picture propose propose_for_notebook reuse sheet take_up versions"
+            "parents picture propose propose_for_notebook reuse sheet take_up versions"
         ),
         "maps": "layer outline",
         "messages": "mailbox mailbox_mail subscribe subscription_pending",

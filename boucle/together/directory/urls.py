@@ -13,6 +13,7 @@ urlpatterns = [
     path("t/<slug:slug>/actors/clusters/", listing.actor_clusters, name="clusters"),
     path("t/<slug:slug>/actors/present/", submit.submit_actor, name="present"),
     path("t/<slug:slug>/actors/ties/", detail.ties_chart, name="picture"),
+    path("t/<slug:slug>/actors/agreement.<str:extension>", meetings.download_agreement, name="agreement"),
     path("t/<slug:slug>/actors/map/", mapping_views.actor_map, name="map"),
     path("t/<slug:slug>/actors/map/gaps/", mapping_views.map_gaps, name="map_gaps"),
     path("t/<slug:slug>/actors/map/links/", mapping_views.map_links, name="map_links"),

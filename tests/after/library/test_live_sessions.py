@@ -1,9 +1,11 @@
 """A session is recorded live; its speakers are found again, and its leads are taken up."""
 
 import uuid
+from io import BytesIO
 
 import pytest
 from django.test import Client
+from pypdf import PdfReader
 
 from boucle.after.library import jobs
 from boucle.after.library.engine import report_articles, report_parser, report_people
@@ -12,6 +14,7 @@ from boucle.foundation.actors.actions import consent, meetings
 from boucle.foundation.actors.models import Meeting
 from boucle.foundation.lifecycle.models import Link, Revision
 from boucle.foundation.lifecycle.rules import Principal
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.personal_data.engine import MASK
 from tests import scenes
@@ -148,3 +151,35 @@ def test_a_masked_title_ends_on_a_whole_word_and_never_on_half_a_name() -> None:
             .pieces[2]
         )
         assert len(piece.title) <= 120 and piece.text.startswith(piece.title.removesuffix("…") + " ")
+
+
+def test_each_part_of_a_name_is_masked_but_not_in_the_name_of_somebody_who_agreed():
+    text = "Selon Mahaut, non. Mme Delorme et VIDAL le regrettent, comme Helene Petit. Petit à petit, Paul Vidal cède."
+    masked = report_people.mask_names(text, ["Mahaut Delorme-Vidal", "Hélène Petit"], "X", kept=["Paul Vidal"])
+    assert masked == "Selon X, non. X et X le regrettent, comme X. Petit à petit, Paul Vidal cède."
+
+
+def test_the_review_lists_what_the_masking_leaves(client, url):
+    post(client, url, variety="lead", note="Voir avec luc, Awa Diallo et Prévost ou Mme Garnier.")
+    remaining = " ".join(client.get(f"{url}publish/").context["remaining"])
+    assert [each in remaining for each in ("luc", "Prévost", "Garnier", "Diallo")] == [True, True, True, False]
+
+
+def test_a_reader_without_a_profile_takes_up_fieldwork_through_the_coordinator(client, url):
+    fieldwork = publish(client, url)["fieldwork"]
+    data = stamped(key=uuid.uuid4(), name="Lectrice", email="reader@example.org", message="Pour un mémoire.")
+    for _click in range(2):
+        assert Client().post(f"{page_of(fieldwork)}take-up/", data).status_code == 200
+    path = fieldwork.enquiries.get().path
+    assert path in client.get("/moderation/").text
+    stranger = Client()
+    stranger.force_login(accounts.stranger())
+    assert stranger.get(path).status_code == 403
+    assert client.post(path, {"answer": "email"}).status_code == 422
+    post(client, path, answer="email", email="author@example.org")
+    assert client.post(path, {"answer": "declined"}).status_code == 422
+    author, reader = (OutgoingEmail.objects.get(contact__email=f"{it}@example.org") for it in ("author", "reader"))
+    assert "reader@example.org" in author.once["text"]
+    assert "author@" not in reader.once["text"]
+    [page] = PdfReader(BytesIO(Client().get(reader.once["text"].split()[-1]).content)).pages
+    assert "Les relevés" in page.extract_text()

@@ -1,17 +1,23 @@
 """The supplied kit and the parents' space."""
 
+from datetime import timedelta
+
 import pytest
 from django.test import Client
 from django.utils import translation
 
 from boucle.after.library.models import Notebook
 from boucle.after.library.notebooks import presets
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import State
+from boucle.foundation.lifecycle.models import Transition
+from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.situations.models import Theme
 from tests.after.library.test_notebooks import login_client
 from tests.factories import accounts, library
+from tests.html_forms import read_form
 
 pytestmark = pytest.mark.django_db
 
@@ -44,6 +50,35 @@ def test_an_adapted_sheet_is_printed_and_an_outdated_form_keeps_its_text():
     printed = Client().get(f"{url}document/html/").text
     assert printed.index("guichet 3") < printed.index("bénévoles spontanés") < printed.index("Faire durer")
     assert notebook.entries.count() == 12
+    for transition in Transition.objects.filter(verb="publish"):
+        messages_jobs.notify_author(transition.pk)
+    assert not notebook.created_by.emails.exists()
+
+
+def test_the_parents_space_follows_the_list_and_keeps_out_what_was_removed():
+    place = library.place()
+    Theme.objects.get_or_create(slug="enfants", defaults={"name_fr": "Enfants", "name_en": "Children"})
+    client, _notebook, url = start(place, "parents")
+    fiche = library.article(territory=place, title="Garde du mercredi", theme="enfants").contribution
+    assert fiche.title in Client().get(url).text
+    own = f"{url}add/?reference={fiche.reference}"
+    assert own in client.get(f"{url}edit/").text
+    client.post(own, {"remove": 1})
+    assert fiche.title not in Client().get(url).text
+    client.post(own, {"reference": fiche.reference, "ages": ["3-5"]})
+    assert [Client().get(url, {"age": age}).text.count(fiche.title) for age in ("0-2", "3-5")] == [0, 1]
+
+
+def test_a_parents_tip_has_ages_and_needs_one_approval():
+    _client, notebook, url = start(library.place(), "parents")
+    with clock.freeze(clock.now() - timedelta(minutes=1)):
+        blank = dict(read_form(Client().get(f"{url}propose/"), "ages"))
+    assert blank.keys().isdisjoint({"hazard", "licence"})
+    Client().post(f"{url}propose/", blank | {"title": "Ombres", "text": "Une lampe.", "ages": "3-5", "consent": "on"})
+    assert "Ombres" not in Client().get(url).text
+    tip = notebook.entries.get().contribution
+    lifecycle_actions.publish(contribution=tip, by=rules.Principal(user=notebook.created_by))
+    assert ["Ombres" in Client().get(url, {"age": age}).text for age in ("0-2", "3-5")] == [False, True]
 
 
 def test_parents_read_and_print_what_suits_their_child():
@@ -51,11 +86,10 @@ def test_parents_read_and_print_what_suits_their_child():
     Theme.objects.get_or_create(slug="enfants", defaults={"name_fr": "Enfants", "name_en": "Children"})
     library.article(territory=place, title="Ligne des familles", theme="enfants")
     library.article(State.PROPOSED, territory=place, title="Pas relue", theme="enfants")
-    client, notebook, url = start(place, "parents")
+    client, _notebook, url = start(place, "parents")
     for title, ages in (("Biberons", ["0-2"]), ("Devoirs", ["6-11", "12-17"])):
         client.post(f"{url}write/", {"title": title, "text": "À la salle des fêtes.", "ages": ages})
-    assert Client().get(url).status_code == 404
-    client.post(f"{url}edit/", {"title": notebook.title, "is_open": "on"})
+    assert Client().get(f"/t/{place.slug}/parents/").url == url
     titles = ("Ligne des familles", "Biberons", "Devoirs", "Pas relue")
     for age, shown in (("0-2", [0, 1]), ("12-17", [0, 2]), ("3-5", [0]), ("nonsense", [0, 1, 2])):
         for path in (url, f"{url}document/html/"):

@@ -113,3 +113,8 @@ def test_only_people_expire(client: Client, url: str) -> None:
     with clock.freeze(clock.now() + retention.MAPPED_PERSON_RETENTION + timedelta(days=2)):
         retention.purge_mapped_people()
     assert Stakeholder.objects.get().name == "Pharmacie"
+
+
+def test_a_mapped_actor_can_be_phoned(client: Client, url: str) -> None:
+    add(client, url, "Régie", phone="04 65 71 00 01")
+    assert 'href="tel:0465710001"' in client.get(url).text

@@ -12,6 +12,7 @@ from typing import Any
 
 from boucle.after.library.engine import links, report_people, report_pieces
 from boucle.foundation.core import text as core_text
+from boucle.foundation.privacy import detector
 
 ReportData = dict[str, Any]
 REFERENCE, FIELDWORK, SESSION = "reference", "fieldwork", "session"
@@ -61,6 +62,22 @@ class ImportPlan:
         return [self.report, *(planned for session in self.sessions for planned in session.articles)]
 
 
+def list_remaining_names(report: ReportData, articles: list[PlannedArticle]) -> list[str]:
+    """Return what may still name somebody once the articles are masked, apart from the speakers who agreed."""
+    speakers = list(_iter_speakers(report))
+    texts = []
+    others = []
+    for article in articles:
+        text = f"{article.title}.\n{article.text}\n{article.extra.get('part', '')}"
+        for speaker in (each for each in speakers if each["agreed"] and each["name"]):
+            text = text.replace(speaker["name"], "…")
+        texts.append(text)
+        if article.variety != REFERENCE:  # its authors are meant to be named
+            others += detector.list_texts(text)
+    traces = report_people.find_traces("\n".join(texts), [each["name"] for each in speakers if not each["agreed"]])
+    return list(dict.fromkeys(traces + others))
+
+
 def assign_keys(report: ReportData) -> ReportData:
     """Add deduplication keys to the report, its sessions and its pieces, in place. Existing keys are kept.
 
@@ -102,6 +119,7 @@ class ArticlePlanner:
 
     def __init__(self, report: ReportData, placeholders: Placeholders) -> None:
         self.report, self.placeholders = report, placeholders
+        self.kept_names = [each["name"] for each in _iter_speakers(report) if each["agreed"]]
         self.masked_names = [each["name"] for each in _iter_speakers(report) if not each["agreed"]]
 
     def plan_report(self) -> PlannedArticle:
@@ -131,7 +149,7 @@ class ArticlePlanner:
     def plan_speaker(self, speaker: ReportData) -> dict[str, str]:
         return {
             "name": speaker["name"] if speaker["agreed"] else "",
-            "role": speaker["role"] or self.placeholders.speaker,
+            "role": self.mask(speaker["role"]) or self.placeholders.speaker,
             **({"profile": speaker["profile"]} if speaker["agreed"] and speaker.get("profile") else {}),
         }
 
@@ -160,7 +178,7 @@ class ArticlePlanner:
         return PlannedArticle(key, number, variety, report_pieces.truncate_title(title), text, extra)
 
     def mask(self, text: str) -> str:
-        return report_people.mask_names(text, self.masked_names, self.placeholders.somebody)
+        return report_people.mask_names(text, self.masked_names, self.placeholders.somebody, kept=self.kept_names)
 
 
 def _iter_speakers(report: ReportData) -> Iterator[ReportData]:

@@ -3,7 +3,10 @@
 import re
 from collections.abc import Iterable
 
+from rapidfuzz.distance import OSA
+
 from boucle.foundation.core import honorifics
+from boucle.foundation.core.text import fold
 
 INTRODUCTION_PATTERN = re.compile(
     r"^(?:[-*•→]\s+)?[*_]*(?P<label>"
@@ -19,8 +22,11 @@ SEPARATOR_PATTERN = re.compile(
     rf"\s*;\s*|(?<=\))\s*(?:,|et|&)\s*|,?\s+(?:et|&|and)\s+(?={WORD})|,\s*(?={NAME}\s*(?:[,(;.]|et\s|&|$))"
 )
 HONORIFICS = rf"(?:(?=[A-Z]){honorifics.build_pattern(honorifics.ALL)}\.?|[A-ZÀ-ÖØ-Þ]\.)"
-MIN_SURNAME_LENGTH = 3
+LETTERS = re.compile(r"[^\W\d_]+")
+PARTICLES = "de|du|des|la|le|van|von|der|den"
+MIN_MISSPELT_LENGTH = 6
 SLOT = "\x00"  # where a name was; cleaned text never has this character
+WHOLE_NAME_PATTERN = re.compile(rf"(?:(?<!\w){HONORIFICS}\s+(?i:(?:{PARTICLES}) )?)?{SLOT}(?:[ -]{SLOT})*")
 ELISION_PATTERN = re.compile(rf"\b(d|qu|lorsqu|puisqu|quoiqu)e +(?=[*_]*{SLOT})", re.IGNORECASE)
 SENTENCE_START_PATTERN = re.compile(rf"(^[-*_#>«“\" ]*|(?<!\b[cC]f)(?<!\b[eE]x)[.?!] +[*_]*){SLOT}", re.MULTILINE)
 
@@ -36,22 +42,42 @@ def parse_speaker_line(line: str) -> tuple[str, list[str]]:
     return match["label"], [part.strip(" ,.") for part in SEPARATOR_PATTERN.split(match["who"]) if part.strip(" ,.")]
 
 
-def mask_names(text: str, names: Iterable[str], replacement: str) -> str:
+def mask_names(text: str, names: Iterable[str], replacement: str, *, kept: Iterable[str] = ()) -> str:
     """Replace each of `names` in a text with `replacement`.
 
-    Full names match in any case. A surname alone is also replaced, with its honorific if any ("Mme Diallo").
+    Full names match in any case. So does each part of one, if it has its capital, with or without accents.
+    `kept` are the full names of people who agreed to be named, and who may share a part with the others.
     """
-    longest_first = sorted(filter(None, names), key=len, reverse=True)
-    if not longest_first:
+    masked = sorted(filter(None, names), key=len, reverse=True)
+    if not masked:
         return text
-    text = re.sub(rf"(?<!\w)(?:{HONORIFICS} +)?(?i:{'|'.join(map(re.escape, longest_first))})(?!\w)", SLOT, text)
-    for surname in _list_surnames(longest_first):
-        pattern = rf"(?:{re.escape(surname)}|{re.escape(surname.upper())})(?!\w)"
-        text = re.sub(rf"(?<!\w){HONORIFICS}\s+{pattern}", SLOT, text)
-        # A surname that also occurs in lower case is probably a common word ("Petit"), so it needs the honorific.
-        if not re.search(rf"(?<!\w){re.escape(surname.lower())}(?!\w)", text):
-            text = re.sub(rf"(?<![\w-]){pattern}", SLOT, text)
-    return _fill_slots(text, replacement)
+    text = re.sub(rf"(?<!\w)(?:{HONORIFICS} +)?(?i:{'|'.join(map(re.escape, masked))})(?!\w)", SLOT, text)
+    parts = _list_parts(masked)
+    common_words = {fold(word) for word in LETTERS.findall(text) if word.islower()}
+    spared = [each.span() for name in kept if " " in name for each in re.finditer(re.escape(name), text)]
+
+    def mask(found: re.Match[str]) -> str:
+        is_name = found[0][0].isupper() and fold(found[0]) in parts
+        is_spared = any(start <= found.start() < end for start, end in spared)
+        if not is_name or is_spared:
+            return found[0]
+        is_common_word = fold(found[0]) in common_words and _starts_sentence(found)  # "Petit à petit"
+        return found[0] if is_common_word else SLOT
+
+    return _fill_slots(WHOLE_NAME_PATTERN.sub(SLOT, LETTERS.sub(mask, text)), replacement)
+
+
+def find_traces(text: str, names: Iterable[str]) -> list[str]:
+    """Return the words that are a part of one of the names, in any case, or that are one letter from a long part."""
+    parts = _list_parts(names)
+    long_parts = [each for each in parts if len(each) >= MIN_MISSPELT_LENGTH]
+    words = dict.fromkeys(LETTERS.findall(text))
+    return [it for it in words if fold(it) in parts or any(OSA.distance(fold(it), each) == 1 for each in long_parts)]
+
+
+def _starts_sentence(found: re.Match[str]) -> bool:
+    before = found.string[: found.start()].rstrip(" *_")
+    return not before or (before[-1] in ".?!\n" and not re.search(rf"(?<!\w){HONORIFICS}$", before))
 
 
 def _fill_slots(text: str, replacement: str) -> str:
@@ -62,6 +88,6 @@ def _fill_slots(text: str, replacement: str) -> str:
     return text.replace(SLOT, replacement)
 
 
-def _list_surnames(names: Iterable[str]) -> list[str]:
-    last = [name.split()[-1] for name in names if len(name.split()) > 1]
-    return [name.capitalize() if name.isupper() else name for name in last if len(name) >= MIN_SURNAME_LENGTH]
+def _list_parts(names: Iterable[str]) -> set[str]:
+    words = (word for name in names for word in LETTERS.findall(re.sub(rf"^{HONORIFICS} +", "", name)))
+    return {fold(word) for word in words if len(word) > 1} - set(PARTICLES.split("|"))

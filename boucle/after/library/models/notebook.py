@@ -35,6 +35,11 @@ class Notebook(models.Model):
         return self.title
 
     @property
+    def is_live(self) -> bool:
+        """It lists the help for families as it is published. Its entries add ages, comments and other items."""
+        return self.preset == NotebookPreset.PARENTS
+
+    @property
     def has_ages(self) -> bool:
         return self.preset == NotebookPreset.PARENTS
 
@@ -49,6 +54,7 @@ class Entry(models.Model):
     ages = models.JSONField(default=list, blank=True)  # AgeRange values; empty: every age
     position = models.PositiveIntegerField()
     is_kept = models.BooleanField(default=True)  # False: suggested by a reader, awaiting the editors
+    is_hidden = models.BooleanField(default=False)  # removed from a parents' space, which would list it again
 
     class Meta:
         ordering = ["notebook", "position", "id"]

@@ -52,14 +52,12 @@ def start_preset(*, territory: Territory, user: User, preset: NotebookPreset) ->
     notebook = create_notebook(
         territory=territory, user=user, title=str(preset.label), introduction=str(presets.INTRODUCTIONS[preset])
     )
-    notebook.preset, notebook.is_open = preset, preset == NotebookPreset.KIT
-    notebook.save()
+    notebook.preset = preset
+    notebook.is_open = True
+    _save_and_invalidate(notebook)
     if preset == NotebookPreset.KIT:
         for sheet in presets.list_kit_sheets():
             write_entry(notebook=notebook, user=user, content=sheet, chapter=Phase(sheet["phase"]).label.capitalize())
-    else:
-        for fiche in presets.list_family_fiches(territory):
-            add_entry(notebook=notebook, user=user, reference=fiche.reference, chapter=str(fiche.theme))
     return notebook
 
 
@@ -122,23 +120,30 @@ def add_entry(
     if not is_new:
         entry.chapter, entry.why, entry.is_kept = fields["chapter"], fields["why"], True
         entry.ages = list(ages)
+        entry.is_hidden = False
         entry.save()
     _save_and_invalidate(locked)
     return entry
 
 
-def suggest_entry(*, notebook: Notebook, contribution: Contribution) -> None:
-    """Record a reader's suggestion for a notebook. Editors can accept it once the contribution is public."""
+def suggest_entry(*, notebook: Notebook, contribution: Contribution, ages: Sequence[str] = ()) -> None:
+    """Record a reader's suggestion. A parents' space shows it once it is published; other editors must accept it."""
     last = notebook.entries.aggregate(last=Max("position"))["last"] or 0
     Entry.objects.get_or_create(
-        notebook=notebook, contribution=contribution, defaults={"position": last + 1, "is_kept": False}
+        notebook=notebook,
+        contribution=contribution,
+        defaults={"position": last + 1, "is_kept": False, "ages": list(ages)},
     )
 
 
 @transaction.atomic
 def remove_entry(*, entry: Entry, user: User) -> None:
     notebook = _lock_notebook(entry.notebook, user)
-    Entry.objects.filter(pk=entry.pk).delete()
+    if notebook.is_live:
+        hidden = {"is_hidden": True, "position": entry.position}
+        notebook.entries.update_or_create(contribution=entry.contribution, defaults=hidden)
+    else:
+        Entry.objects.filter(pk=entry.pk).delete()
     _save_and_invalidate(notebook)
 
 
@@ -146,7 +151,7 @@ def remove_entry(*, entry: Entry, user: User) -> None:
 def move_entry_up(*, entry: Entry, user: User) -> None:
     notebook = _lock_notebook(entry.notebook, user)
     before = (
-        notebook.entries.filter(position__lt=entry.position, chapter=entry.chapter, is_kept=True)
+        notebook.entries.filter(position__lt=entry.position, chapter=entry.chapter, is_kept=True, is_hidden=False)
         .order_by("-position")
         .first()
     )

@@ -1,20 +1,15 @@
-"""What the two ready-made notebooks start with: the kit's sheets, and the help for families that is already listed."""
+"""What the two ready-made notebooks start with: their introductions, and the kit's sheets."""
 
 import re
 from pathlib import Path
 
-from django.db.models import Q, QuerySet
 from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 
 from boucle.after.library.enums import ArticleType, NotebookPreset
-from boucle.after.library.notebooks import queries
-from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.territories.models import Territory
 
 KIT_DIR = Path(__file__).parents[1] / "data" / "kit"
 SHEET = re.compile(r"^# (?P<phase>\w+) \| (?P<title>[^\n]+)\n(?P<text>.+?)\s*(?=^# |\Z)", re.MULTILINE | re.DOTALL)
-FAMILY_THEME, MAX_FAMILY_FICHES = "enfants", 30
 INTRODUCTIONS = {
     NotebookPreset.KIT: _("Practical sheets to prepare for a crisis, get through it and learn from it."),
     NotebookPreset.PARENTS: _("Childcare, school, activities and support, by the age of your child."),
@@ -26,9 +21,3 @@ def list_kit_sheets() -> list[dict[str, str]]:
     language = "en" if (get_language() or "").startswith("en") else "fr"
     sheets = SHEET.finditer((KIT_DIR / f"{language}.md").read_text(encoding="utf-8"))
     return [{**sheet.groupdict(), "variety": ArticleType.KIT.value, "language": language} for sheet in sheets]
-
-
-def list_family_fiches(territory: Territory) -> QuerySet[Contribution]:
-    themed = Q(theme__slug=FAMILY_THEME) | Q(theme__parent__slug=FAMILY_THEME)
-    fiches = queries.select_collectable(territory).filter(themed, kind__in=["initiative", "sheet"])
-    return fiches.select_related("theme")[:MAX_FAMILY_FICHES]

@@ -2,10 +2,12 @@
 
 from typing import Any
 
+from django.forms import model_to_dict
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
 from boucle.after.library.enums import AgeRange, ArticleType, NotebookPreset
@@ -59,6 +61,7 @@ def notebook_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
         "parts": queries.list_chapters(notebook, _get_age(request)),
         "age": _get_age(request),
         "ages": AgeRange.choices if notebook.has_ages else (),
+        "list_url": _build_family_list_url(notebook.territory),
         "formats": documents.FORMATS,
         "is_editor": is_editor,
         "suggestion_count": queries.list_suggested_entries(notebook).count() if is_editor else 0,
@@ -120,9 +123,24 @@ def open_preset(request: MemberRequest, slug: str, preset: NotebookPreset) -> Ht
         "lede": presets.INTRODUCTIONS[preset],
         "phases": Phase.choices,
         "sheets": presets.list_kit_sheets() if preset == NotebookPreset.KIT else (),
-        "fiches": presets.list_family_fiches(place),
+        "fiches": queries.select_family_fiches(place)[: queries.MAX_LIVE_ENTRIES],
     }
     return render(request, "library/notebooks/preset.html", context)
+
+
+@never_cache
+def parents_space(request: MemberRequest, slug: str) -> HttpResponseBase:
+    """Go to the parents' space or, without one, to the help for families. A coordinator goes to its editing page."""
+    place = get_object_or_404(Territory, slug=slug)
+    if request.method == "POST" or accounts_rules.can_coordinate(request.user, place.pk):
+        return open_preset(request, slug, NotebookPreset.PARENTS)
+    if notebook := queries.find_parents_space(place):
+        return redirect("library:notebook", notebook.slug)
+    return redirect(_build_family_list_url(place))
+
+
+def _build_family_list_url(place: Territory) -> str:
+    return reverse("initiatives:list", args=[place.slug], query={"theme": queries.FAMILY_THEME})
 
 
 def _get_editable_notebook(request: MemberRequest, slug: str) -> Notebook:
@@ -174,14 +192,17 @@ def add_entry(request: MemberRequest, slug: str) -> HttpResponseBase:
     notebook = _get_editable_notebook(request, slug)
     reference = request.GET.get("reference", "")
     fiche = lifecycle_queries.find_by_reference(reference)
-    listed: Any = (
-        notebook.entries.filter(contribution=fiche).values("chapter", "why", "ages").first() if fiche else None
-    )
+    listed = Entry()
+    if fiche and fiche.is_public:
+        listed = notebook.entries.filter(contribution=fiche).first() or queries.build_entry(notebook, fiche)
+        if "remove" in request.POST:  # a live listing has no stored entry to name
+            actions.remove_entry(entry=listed, user=request.user)
+            return redirect("library:edit_notebook", slug)
     return _entry_page(
         request,
         notebook,
         forms.EntryForm,
-        dict(listed or {}, reference=reference),
+        model_to_dict(listed) | {"reference": reference},
         save=lambda data: actions.add_entry(notebook=notebook, user=request.user, **data),
         title=fiche.title if fiche and fiche.is_public else _("Add a published item"),
         submit_label=_("Add to notebook"),

@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from boucle.after.library.engine import report_articles
 from boucle.after.library.enums import ArticleType, Licence
 from boucle.after.library.forms.files import TextFileForm
 from boucle.after.library.models import Draft
@@ -172,6 +173,7 @@ def review_draft(request: MemberRequest, key: str) -> HttpResponseBase:
             **_build_draft_context(draft),
             "counts": queries.count_draft_contents(draft),
             "warnings": queries.list_warnings(draft),
+            "remaining": report_articles.list_remaining_names(draft.found, publish.plan_draft(draft).articles),
         }
 
     return form_actions.form_page(

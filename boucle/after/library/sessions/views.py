@@ -1,16 +1,17 @@
-"""Run a session, link its speakers to their profiles, and take up what came out of it."""
+"""Run a session, and link its speakers to their profiles."""
 
 from collections.abc import Callable
 from typing import Any
 
 from django.core.paginator import Paginator
 from django.forms import Form
-from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
+from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_safe
 
+from boucle.after.library.engine import report_articles
+from boucle.after.library.enquiries.queries import select_enquiries
 from boucle.after.library.enums import ArticleType, DraftStage
 from boucle.after.library.models import Draft
 from boucle.after.library.reports.actions import drafts, publish
@@ -21,7 +22,6 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.actors.models import Actor
 from boucle.foundation.actors.queries import lookups as actors_lookups
-from boucle.foundation.core import page_cache
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -35,9 +35,9 @@ def session_list(request: MemberRequest, slug: str) -> HttpResponse:
     """List a territory's sessions between researchers and practitioners."""
     place = enter_coordinated_territory(request, slug)
     page = Paginator(queries.select_published_sessions(place), PAGE_SIZE).get_page(request.GET.get("page"))
-    return render(
-        request, "library/sessions/list.html", {"place": place, "live": queries.list_live_sessions(place), "page": page}
-    )
+    enquiries = select_enquiries(place)[:PAGE_SIZE]
+    context = {"place": place, "live": queries.list_live_sessions(place), "page": page, "enquiries": enquiries}
+    return render(request, "library/sessions/list.html", context)
 
 
 @member_view("GET", "POST")
@@ -144,7 +144,7 @@ def publish_session(request: MemberRequest, key: str) -> HttpResponse:
         title=_("Review and publish"),
         lede=_("Only speakers’ names are masked, and not in resources: check for other names."),
         submit_label=_("Publish"),
-        get_context=lambda: {"planned": publish.plan_draft(draft).sessions[0]},
+        get_context=lambda: _build_review(draft),
     )
 
 
@@ -187,17 +187,6 @@ def link_profiles(request: MemberRequest, reference: str) -> HttpResponse:
     )
 
 
-@require_safe
-def take_up(request: HttpRequest, reference: str) -> HttpResponseBase:
-    """List the people to be introduced to about a lead or fieldwork."""
-    article = base.get_readable_article(request, reference)
-    if not article.can_be_taken_up:
-        raise Http404
-    context = {"row": article.contribution, "contacts": queries.list_contacts(article)}
-    # Not cached: somebody of another territory may leave the directory, which would not invalidate this page.
-    return page_cache.mark_private(layout.render_page(request, "library/sessions/take_up.html", context))
-
-
 def _get_live_draft(request: HttpRequest, key: str) -> Draft:
     draft = get_draft_or_404(request, key)
     return or_404(draft if draft.is_live else None)
@@ -214,6 +203,11 @@ def _build_context(draft: Draft) -> dict[str, Any]:
         "day": queries.get_day(draft),
         "columns": queries.list_columns(draft),
     }
+
+
+def _build_review(draft: Draft) -> dict[str, Any]:
+    planned = publish.plan_draft(draft).sessions[0]
+    return {"planned": planned, "remaining": report_articles.list_remaining_names(draft.found, planned.articles)}
 
 
 def _find_profile(reference: str) -> Actor | None:

@@ -2,6 +2,7 @@
 
 from uuid import UUID
 
+from django.conf import settings
 from django.db import IntegrityError, transaction
 from django.utils.translation import gettext as _
 
@@ -11,6 +12,7 @@ from boucle.foundation.actors.actions.requests import PathBuilder
 from boucle.foundation.actors.enums import RequestStatus
 from boucle.foundation.actors.models import Actor, Meeting
 from boucle.foundation.actors.queries import lookups
+from boucle.foundation.actors.queries.requests import build_agreement_path
 from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
@@ -79,8 +81,11 @@ def accept_meeting(*, meeting: Meeting) -> Meeting:
     addresses = {actor.pk: lookups.find_actor_email(actor) for actor in (locked.asker, locked.asked)}
     if not (locked.asker.contribution.is_public and locked.asked.contribution.is_public and all(addresses.values())):
         raise NotAllowedError(_("One of you has left the directory: no address can be shared."))
+    agreement = build_agreement_path(
+        locked.asked.contribution.territory, locked.asker, locked.asked, about=locked.about
+    )
     for to, other in ((locked.asker, locked.asked), (locked.asked, locked.asker)):
-        once = {"address": addresses[other.pk]}
+        once = {"address": addresses[other.pk], "agreement": settings.ORIGIN.rstrip("/") + agreement}
         requests.email_actor(to, Template.MEETING_MADE, f"meeting-made:{locked.pk}:{to.pk}", once=once, about=other)
     locked.words = ""
     return requests.set_request_status(locked, RequestStatus.ACCEPTED)

@@ -17,6 +17,7 @@ class Stakeholder(models.Model):
     name = models.CharField(max_length=120)
     role = models.CharField(max_length=12, choices=Role.choices)
     is_person = models.BooleanField(default=False)
+    phone = models.CharField(max_length=100, blank=True, default="")
     # What the actor does in each `Phase`.
     before = models.CharField(max_length=300, blank=True)
     during = models.CharField(max_length=300, blank=True)

@@ -4,10 +4,13 @@ from collections.abc import Iterable
 from typing import TypeVar
 
 from django.db.models import Q, QuerySet
+from django.urls import reverse
 
 from boucle.foundation.actors.enums import RequestStatus
 from boucle.foundation.actors.models import Actor, Meeting, Tie
 from boucle.foundation.core import ids
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.territories.models import Territory
 
 Request = TypeVar("Request", Tie, Meeting)
 
@@ -39,3 +42,11 @@ def list_contacted_ids(actor: Actor, others: Iterable[int]) -> set[int]:
         ).values_list("asker_id", "asked_id")
         known |= {pk for pair in rows for pk in pair}
     return known - {actor.pk}
+
+
+def build_agreement_path(place: Territory, *parties: Actor, about: Contribution | None = None) -> str:
+    """Return the link to a cooperation agreement. It needs no secret, because it holds only what is public."""
+    query = [("party", each.contribution.reference) for each in parties]
+    if about:
+        query.append(("about", about.reference))
+    return reverse("directory:agreement", args=[place.slug, "pdf"], query=query)

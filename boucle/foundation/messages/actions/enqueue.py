@@ -199,6 +199,8 @@ def notify_decision(*, transition: Transition, template: Template) -> OutgoingEm
     contribution = transition.contribution
     if contribution.origin == Origin.IMPORT:
         return None  # the author of an imported fiche submitted nothing, and expects no answer
+    if transition.actor_id is not None and _get_author_recipient(contribution) == (None, transition.actor):
+        return None  # they decided it themselves, perhaps for a whole kit of sheets
     context = {
         "note": transition.note,
         "reason": str(transition.reason),

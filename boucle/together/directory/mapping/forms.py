@@ -7,7 +7,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.actors.enums import RelationType, Role
 from boucle.foundation.actors.models import Stakeholder
-from boucle.foundation.core.fields import EmailField, LineField, TextField, textarea
+from boucle.foundation.core.fields import EmailField, LineField, PhoneField, TextField, textarea
 from boucle.foundation.core.forms import ModelForm
 from boucle.foundation.territories.models import Territory
 from boucle.together.directory.forms.fields import ProfileField
@@ -15,11 +15,12 @@ from boucle.together.directory.forms.fields import ProfileField
 
 class StakeholderForm(ModelForm):
     role = forms.ChoiceField(label=_("Type of actor"), choices=[("", "—"), *Role.choices])
+    phone = PhoneField(label=_("Telephone"), allows_short=True, max_length=100, required=False)
     profile = ProfileField()
 
     class Meta(ModelForm.Meta):
         model = Stakeholder
-        fields = ("name", "role", "is_person", "before", "during", "after")
+        fields = ("name", "role", "is_person", "phone", "before", "during", "after")
         labels = {
             "name": _("Name of the actor"),
             "is_person": _("This is a person, not an organisation"),

@@ -1,21 +1,36 @@
-"""Request an introduction from an actor's private page."""
+"""Request an introduction from an actor's private page, and print the agreement that may follow."""
 
 from typing import Any
 
 from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods
+from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.foundation.actors.actions import meetings
 from boucle.foundation.actors.models import Actor
-from boucle.foundation.actors.queries import suggestions
+from boucle.foundation.actors.queries import lookups, suggestions
+from boucle.foundation.core import text
+from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
+from boucle.foundation.territories.models import Territory
+from boucle.together.directory.agreement import build_agreement
 from boucle.together.directory.forms.requests import MeetingRequestForm
 from boucle.together.directory.views import base
 from boucle.together.directory.views.decorators import with_other_actor
+
+
+@require_safe
+def download_agreement(request: HttpRequest, slug: str, extension: str) -> HttpResponseBase:
+    """Print a cooperation agreement, prefilled with two public profiles (`?party=`) and a subject (`?about=`)."""
+    place = get_object_or_404(Territory, slug=slug)
+    parties = lookups.map_public_actors(map(text.clean_line, request.GET.getlist("party")[:2])).values()
+    about = base.find_subject(request)
+    document = build_agreement(place, [each.contribution.title for each in parties], about.title if about else "")
+    return send_document(document, "convention", extension)
 
 
 def _get_answer_path(secret: str) -> str:

@@ -16,6 +16,7 @@ from boucle.after.library.articles import actions, forms
 from boucle.after.library.enums import ArticleType
 from boucle.after.library.models import Article, Notebook
 from boucle.after.library.notebooks import queries as notebooks_queries
+from boucle.after.library.notebooks.forms import TipForm
 from boucle.after.library.queries import lookups
 from boucle.after.library.views import base
 from boucle.foundation.accounts.views import current_user
@@ -57,6 +58,11 @@ class ArticlePages(ContributionPages):
         actions.revise_article(
             article=own, content=form.content(), by=by, note=data["note"], seen=data["seen"], upload=form.upload
         )
+
+
+class TipPages(ArticlePages):
+    templates = {"propose": "library/contribution/tip.html"}
+    what_follows = gettext_lazy("It appears in the parents’ space once a referent has read it.")
 
 
 PAGES = ArticlePages()
@@ -104,7 +110,8 @@ def propose_for_notebook(request: HttpRequest, slug: str) -> HttpResponseBase:
     if notebook is None or not notebook.is_open:
         raise Http404
     layout.set_page_territory(request, notebook.territory)
-    context = {"title": _("Suggest an article for this notebook"), "back": reverse("library:notebook", args=[slug])}
+    title = _("Share a tip") if notebook.is_live else _("Suggest an article for this notebook")
+    context = {"title": title, "back": reverse("library:notebook", args=[slug])}
     context["back_label"] = notebook.title
     return _serve_proposal_form(request, notebook.territory, {}, context, notebook=notebook)
 
@@ -120,7 +127,10 @@ def _serve_proposal_form(
 ) -> HttpResponseBase:
     """Show or submit the article form. `original` is the article being reproduced, if any."""
     visitor = guard_rules.get_visitor(request)
-    form = forms.ProposeForm(
+    is_tip = notebook is not None and notebook.is_live
+    pages = TipPages() if is_tip else PAGES
+    form_class = TipForm if is_tip else forms.ProposeForm
+    form = form_class(
         _get_form_data(request, original), request.FILES or None, territory=place, visitor=visitor, initial=initial
     )
 
@@ -135,10 +145,11 @@ def _serve_proposal_form(
             form_key=form.cleaned_data["key"],
             reuse_of=original,
             notebook=notebook,
+            ages=form.cleaned_data.get("ages", ()),
             upload=form.upload,
         )
 
-    return PAGES.handle_proposal(request, form, submit, {**context, "original": original, "notebook": notebook})
+    return pages.handle_proposal(request, form, submit, {**context, "original": original, "notebook": notebook})
 
 
 def _get_form_data(request: HttpRequest, original: Article | None) -> Any:
