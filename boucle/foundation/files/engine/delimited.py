@@ -8,13 +8,13 @@ cells.
 import csv
 import re
 from collections import Counter, deque
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
 from itertools import islice
 from math import log
 from typing import BinaryIO
 
 from boucle.foundation.core.errors import gettext_noop as _
-from boucle.foundation.files.engine import encodings
+from boucle.foundation.files.engine import encodings, headers
 from boucle.foundation.files.engine.table import Line, Note, UnreadableFileError
 
 DELIMITERS = (";", ",", "\t", "|")
@@ -29,7 +29,7 @@ LONG_CELL_NOTE = _(
 )
 
 
-def detect_delimiter(file: BinaryIO, encoding: str) -> str:
+def detect_delimiter(file: BinaryIO, encoding: str, known: Container[str]) -> str:
     """Return the declared delimiter, else the one that gives the most consistent and widest records."""
     sample = list(islice(_iter_balanced_records(encodings.decode_lines(file, encoding)), SAMPLE_SIZE))
     declared = SEP_DIRECTIVE.match(sample[0]) if sample else None
@@ -42,7 +42,8 @@ def detect_delimiter(file: BinaryIO, encoding: str) -> str:
         usual = max(counts, key=lambda count: (count > 1, counts.count(count), count), default=1)
         return (counts.count(usual) / len(counts)) ** 2 * log(usual) if usual > 1 else 0.0
 
-    return max(DELIMITERS, key=score)
+    candidates = [each for each in DELIMITERS if each != "," or not _is_column_of_sentences(texts, known)]
+    return max(candidates, key=score)
 
 
 def read_lines(file: BinaryIO, encoding: str, delimiter: str, notes: list[Note]) -> Iterator[Line]:
@@ -64,6 +65,15 @@ def read_lines(file: BinaryIO, encoding: str, delimiter: str, notes: list[Note])
             cells = _split_record(text, delimiter)
             widths[len(cells)] += 1
             yield Line(number, [_unescape_formula(cell.strip()) for cell in cells])
+
+
+def _is_column_of_sentences(records: list[str], known: Container[str]) -> bool:
+    """Return whether commas are punctuation under a lone header. A French spreadsheet does not quote them."""
+    if not records or "," in records[0] or headers.normalize_header(records[0]) not in known:
+        return False
+    pieces = [piece for record in records[1:] for piece in record.split(",")]
+    has_other_header = any(headers.normalize_header(piece) in known for piece in pieces)
+    return not has_other_header and all(record.count(",") == record.count(", ") for record in records)
 
 
 def _has_bare_ditto_marks(lines: list[str], delimiter: str, width: int) -> bool:

@@ -195,7 +195,7 @@ def _read_csv(file: BinaryIO, known: Container[str]) -> Table:
     if encoding.strays:
         values = {"count": encoding.strays, "line": encoding.line, "word": encoding.word}
         notes.append(Note("letters", STRAY_BYTE_NOTE if encoding.strays == 1 else STRAY_BYTES_NOTE, values))
-    delimiter = delimited.detect_delimiter(file, encoding.name)
+    delimiter = delimited.detect_delimiter(file, encoding.name, known)
     lines = delimited.read_lines(file, encoding.name, delimiter, notes)
     columns, rows = layout.extract_table(lines, known, notes)
     return Table(columns, rows, notes, encoding.name, delimiter)
