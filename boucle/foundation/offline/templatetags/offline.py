@@ -35,3 +35,9 @@ def outbox(context: Context, is_anonymous: bool = False) -> str:
 def save_offline(*urls: str) -> str:
     """Have the service worker save this page, and fetch and save those at `urls`."""
     return format_html('<meta name="offline" content="{}">', " ".join(filter(None, urls)))
+
+
+@register.simple_tag
+def save_others_offline(*urls: str) -> str:
+    """Have the service worker save the pages at `urls`, but not this one, which may name people."""
+    return format_html('<meta name="offline-others" content="{}">', " ".join(urls))

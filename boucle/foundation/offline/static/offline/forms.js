@@ -20,7 +20,8 @@ const outboxForms = (() => {
   }
 
   function buildLabel(form, button) {
-    const values = [...form.querySelectorAll(TEXT_FIELDS)].map(field => field.value.trim());
+    const isLong = field => field.matches("[data-draft] textarea");
+    const values = [...form.querySelectorAll(TEXT_FIELDS)].filter(field => !isLong(field)).map(field => field.value.trim());
     const action = button?.name || !values.some(Boolean) ? button?.textContent.trim().replace(/\s+/g, " ") : "";
     return [form.dataset.label, action, ...values].filter(Boolean).join(" · ");
   }
@@ -89,24 +90,29 @@ const outboxForms = (() => {
     }
   });
 
+  function fill(form, fields) {
+    const isOffered = (name, value) => form.querySelector(`[type=checkbox][name="${name}"][value="${CSS.escape(value)}"]`);
+    for (const field of form.querySelectorAll("[name]:is(input, select, textarea):not([type=file], [name=csrfmiddlewaretoken], [name=seen])")) {
+      const values = fields.filter(([name]) => name === field.name).map(([, value]) => String(value));
+      if (["radio", "checkbox"].includes(field.type)) field.checked = values.includes(field.value);
+      else if (values.length) field.value = values.find(value => !isOffered(field.name, value)) || "";
+    }
+  }
+
   // Fills a form with a rejected item's values. If the form is not on this page, opens the item's page.
   function restoreForm(item) {
     const hasField = (form, [name]) => form.elements.namedItem(name);
     const score = form => item.fields.filter(field => hasField(form, field)).length;
     const [form] = listForms(item.url).sort((one, other) => score(other) - score(one));
     if (!form) return goTo(`${item.page}#correct-${item.key}`);
-    const isOffered = (name, value) => form.querySelector(`[type=checkbox][name="${name}"][value="${CSS.escape(value)}"]`);
-    for (const field of form.querySelectorAll("[name]:is(input, select, textarea):not([type=file], [name=csrfmiddlewaretoken], [name=seen])")) {
-      const values = item.fields.filter(([name]) => name === field.name).map(([, value]) => String(value));
-      if (["radio", "checkbox"].includes(field.type)) field.checked = values.includes(field.value);
-      else if (values.length) field.value = values.find(value => !isOffered(field.name, value)) || "";
-    }
+    fill(form, item.fields);
     for (const field of form.querySelectorAll("[type=file]")) {
       const transfer = new DataTransfer();
       for (const [name, file] of item.files) if (name === field.name) transfer.items.add(file);
       field.files = transfer.files;
     }
     replaced.set(form, item.key);
+    form.dispatchEvent(new CustomEvent("outbox:restored", { detail: item }));
     form.closest("details")?.setAttribute("open", "");
     form.dispatchEvent(new Event("change"));
     return form.querySelector(TEXT_FIELDS)?.focus();
@@ -153,10 +159,12 @@ const outboxForms = (() => {
   document.addEventListener("live:refreshed", markPendingForms, true);
   window.addEventListener("pageshow", () => listForms().forEach(form => busy.delete(form)));
   if (document.querySelector(".saved-copy")) document.querySelectorAll("form").forEach(renewKeys);
-  outbox.loaded.then(() => {
+  // After DOMContentLoaded, because later scripts listen to the form.
+  const isParsed = document.readyState === "complete" || new Promise(done => document.addEventListener("DOMContentLoaded", done));
+  Promise.all([outbox.loaded, isParsed]).then(() => {
     const item = outbox.state.items.find(one => location.hash === `#correct-${one.key}`);
     if (item && listForms(item.url).length) restoreForm(item);
   });
 
-  return { restoreForm, showPage, renewKeys };
+  return { restoreForm, showPage, renewKeys, fill, clear };
 })();

@@ -149,7 +149,10 @@ const outbox = (() => {
     const isRepeated = one => one.url === item.url && JSON.stringify(one.fields) === JSON.stringify(item.fields);
     if (!isForeground) for (const twin of state.items.filter(isRepeated)) remove(twin.key);
     const answer = new Promise(done => waiters.set(key, done));
-    save(item).then(flush);
+    // drafts.js sets `waitFor`, so that its draft is gone before the response replaces the page.
+    const detail = { isStored: save(item).then(() => !unstored.has(key)) };
+    form.dispatchEvent(new CustomEvent("outbox:queued", { detail }));
+    (detail.waitFor || detail.isStored).then(flush);
     return answer;
   }
 

@@ -1,8 +1,9 @@
-// The outbox's items in IndexedDB. A member's fields are encrypted with a key that only their own pages are given.
+// The outbox's items and drafts in IndexedDB. A member's fields are encrypted with a key that only their own pages are given.
 "use strict";
 const outboxStore = (() => {
   const { user, userId, key } = document.querySelector("#outbox").dataset;
   const UNSENT = "boucle:unsent"; // localStorage flag, which app.js and accounts/leaving.js can read synchronously
+  const DRAFT = "draft:"; // starts the `user` of a draft, so that no page sends it, even one saved by an earlier release
 
   // Version 7, which sorts by time. `crypto.randomUUID` does not exist over plain HTTP.
   function makeUuid() {
@@ -81,14 +82,19 @@ const outboxStore = (() => {
 
   const imported = importLegacyItems().catch(() => {});
 
+  const read = ({ iv, data, ...row }) => (data ? decrypt(iv, data).then(content => ({ ...row, ...content }), () => null) : row);
+  const readAll = async rows => (await Promise.all(rows.map(read))).filter(Boolean);
+
   // Returns the items that this page may send, and how many belong to somebody else.
   async function list() {
     await imported;
-    const rows = await use(items => items.getAll());
-    const read = ({ iv, data, ...row }) => (data ? decrypt(iv, data).then(content => ({ ...row, ...content }), () => null) : row);
-    const own = (await Promise.all(rows.filter(row => !row.user || row.user === user).map(read))).filter(Boolean);
+    const rows = (await use(items => items.getAll())).filter(row => !row.user?.startsWith(DRAFT));
+    const own = await readAll(rows.filter(row => !row.user || row.user === user));
     return { own, others: rows.length - own.length + legacyCount };
   }
 
-  return { put, list, makeUuid, delete: key => use(items => items.delete(key)) };
+  const putDraft = draft => put({ ...draft, user: DRAFT + user });
+  const listDrafts = async () => readAll((await use(items => items.getAll())).filter(row => row.user === DRAFT + user));
+
+  return { put, list, putDraft, listDrafts, makeUuid, delete: key => use(items => items.delete(key)) };
 })();
