@@ -1,14 +1,19 @@
 """A corrected list updates the panel when that is safe, and never invites anybody twice."""
 
+from datetime import timedelta
+
 import pytest
 
+from boucle.foundation.core import clock
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.ballots.actions import answers
+from boucle.together.consultations.decisions import actions as decisions_actions
 from boucle.together.consultations.enums import Access
 from boucle.together.consultations.queries import lookups
 from tests.factories import consultations
 from tests.together.consultations.test_facilitate import client_for, consultation_url
 from tests.together.consultations.test_panel import code_in
+from tests.together.visits import deliver
 
 pytestmark = pytest.mark.django_db
 
@@ -54,3 +59,21 @@ def test_an_open_anonymous_consultation_changes_nobody_and_a_namesake_can_be_inv
     assert "Habitants" in page and "not changed to “Soins”" in page
     assert "has the same name" in send(row, f"{FIRST}Ida Cros;cros@example.org;Soins\n")
     assert row.panel.count() == 4
+
+
+def test_people_who_share_an_address_get_a_named_link_each_and_one_decision():
+    row = consultations.consultation(access=Access.PANEL)
+    send(row, "Lise N'Dour;foyer@example.org;Soins\nTom Brun;foyer@example.org;Soins\n")
+    consultations.open_round(row)
+    lise, tom = map(deliver, OutgoingEmail.objects.filter(template="panel_invitation").order_by("pk"))
+    assert "Lise N'Dour," in lise and "Tom Brun" not in lise and "Tom Brun," in tom
+    row = consultations.close(row)
+    outcomes = dict.fromkeys(row.items.all(), decisions_actions.ItemOutcome(True, "Utile."))
+    decisions_actions.publish_decision(
+        consultation=row,
+        user=row.facilitator,
+        text="Adopté.",
+        outcomes=outcomes,
+        review_on=clock.today() + timedelta(days=30),
+    )
+    assert "Lise N'Dour, Tom Brun," in deliver(OutgoingEmail.objects.get(template="panel_decision"))

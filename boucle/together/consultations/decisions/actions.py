@@ -89,18 +89,22 @@ def _build_outcome(decision: Decision, item: Item, choice: ItemOutcome | None) -
 def _notify_participants(consultation: Consultation) -> None:
     invited = Contact.objects.filter(panellist__consultation=consultation, panellist__left_on=None)
     authors = Contact.objects.authors().filter(contribution__statement__consultation=consultation)
-    notified = set()
+    by_address: dict[str, list[Contact]] = {}
     for contact in [*invited.order_by("id"), *authors.order_by("id")]:
-        address = contact.email.lower()
-        if address and address not in notified:
-            notified.add(address)
-            _send_decision_email(consultation, contact)
+        if contact.email:
+            by_address.setdefault(contact.email.lower(), []).append(contact)
+    for contacts in by_address.values():
+        _send_decision_email(consultation, contacts)
 
 
-def _send_decision_email(consultation: Consultation, contact: Contact) -> None:
+def _send_decision_email(consultation: Consultation, contacts: list[Contact]) -> None:
+    """Send one email that names all the people who share its address."""
+    contact = contacts[0]
+    names = dict.fromkeys(each.name for each in contacts if each.name)
     messages_actions.enqueue_email(
         template=Template.PANEL_DECISION,
         dedupe=f"{Template.PANEL_DECISION}:{consultation.pk}:{contact.pk}",
         contact=contact,
+        once={"name": ", ".join(names)},
         context=messages_actions.build_contribution_context(consultation.contribution),
     )

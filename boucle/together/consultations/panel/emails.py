@@ -54,12 +54,13 @@ def _send_panel_email(
         "lost_path": reverse("consultations:lost"),
         **(context or {}),
     }
+    link = {"private_path": reverse(route, args=[code])} if code else {}
     messages_actions.enqueue_email(
         template=template,
         dedupe=f"{template}:{panellist.pk}:{dedupe_key}",
         contact=contact,
         context=email_context,
-        once={"private_path": reverse(route, args=[code])} if code else {},
+        once={"name": contact.name, **link},  # a household may share the address
         language=consultation.contribution.language,
     )
 

@@ -66,7 +66,7 @@ def send_synthesis(*, consultation: Consultation, user: User) -> int:
             dedupe=f"synthesis:{contact.pk}:{hashlib.sha256(body.encode()).hexdigest()[:16]}",
             contact=contact,
             context=messages_actions.build_contribution_context(consultation.contribution),
-            once={"body": body},
+            once={"name": contact.name, "body": body},
             language=language,
         )
     return panel.count()
