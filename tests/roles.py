@@ -4,6 +4,7 @@ from lxml import html
 
 ROLES = {
     "link": ".//a[@href]",
+    "navigation": ".//nav",
     "button": ".//button | .//input[@type='submit']",
     "heading": ".//h1 | .//h2 | .//h3 | .//h4",
     "listitem": ".//li",

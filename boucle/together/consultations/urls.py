@@ -73,6 +73,7 @@ budget_patterns = [
     path(f"{FACILITATE}ideas/", ideas_staff.assessment_list, name="assessments"),
     path(f"{FACILITATE}ideas/deadline/", ideas_staff.edit_deadline, name="ideas_deadline"),
     path(f"{FACILITATE}ideas/<int:number>/", ideas_staff.assess_idea, name="assess"),
+    path(f"{FACILITATE}ideas/<int:number>/merge/", ideas_staff.merge_idea, name="idea_merge"),
     path(f"{FACILITATE}works/", ideas_staff.winner_list, name="works"),
     path(f"{FACILITATE}works/<int:number>/", ideas_staff.report_progress, name="progress"),
 ]
@@ -80,6 +81,7 @@ survey_patterns = [
     path("t/<slug:slug>/surveys/", surveys_views.survey_list, name="surveys"),
     path("t/<slug:slug>/surveys/new/", surveys_views.create_survey, name="survey_new"),
     path("surveys/<int:number>/grid/", surveys_views.edit_grid, name="survey_grid"),
+    path("surveys/<int:number>/grid/import/", surveys_views.import_grid, name="survey_import"),
     path("surveys/<int:number>/interviews/", surveys_views.interview_list, name="interviews"),
     path("surveys/<int:number>/interviews/new/", surveys_views.edit_interview, name="interview_new"),
     path("surveys/<int:number>/interviews/<int:key>/", surveys_views.code_interview, name="interview"),

@@ -9,6 +9,7 @@ from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Consultation
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
+from tests.roles import read_main
 
 pytestmark = pytest.mark.django_db
 
@@ -52,3 +53,11 @@ def test_each_page_opens_for_its_facilitator_and_for_no_stranger(method: Method,
         .status_code
         == 404
     )
+
+
+def test_a_delphi_shows_the_steps_of_a_round_and_the_pages_of_the_current_one() -> None:
+    row = consultations_factories.consultation(Method.DELPHI)
+    main = read_main(client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "reasons")))
+    steps = main.get("navigation", "Parts of the consultation").names("link")
+    assert steps == ["Progress", "1. Prepare", "2. Consult", "3. Analyse", "4. Decide"]
+    assert main.get("navigation", "3. Analyse").names("link") == ["Coding", "Reasons", "Synthesis"]

@@ -42,8 +42,9 @@ def sign_in(page: Page, live_server: LiveServer, somebody: User) -> None:
     page.context.add_cookies([{"name": settings.SESSION_COOKIE_NAME, "value": value, "url": live_server.url}])
 
 
-def part(page: Page, name: str) -> None:
-    page.get_by_role("navigation", name="Parties de la consultation").get_by_role("link", name=name).click()
+def part(page: Page, step: str, name: str) -> None:
+    page.get_by_role("navigation", name="Parties de la consultation").get_by_role("link", name=step).click()
+    page.get_by_role("navigation", name=step).get_by_role("link", name=name).click()
 
 
 def create(page: Page, place: Territory) -> Consultation:
@@ -72,7 +73,7 @@ def write(page: Page) -> None:
 
 
 def invite(page: Page) -> None:
-    part(page, "Personnes")
+    part(page, "1. Préparer", "Personnes")
     page.get_by_label("Nom", exact=False).first.fill("Anne inventée")
     page.get_by_label("Adresse électronique").fill("anne@exemple.fr")
     page.get_by_role("button", name="Inviter", exact=True).click()
@@ -93,7 +94,7 @@ def open_and_close(page: Page, row: Consultation) -> None:
     page.get_by_role("button", name="Ouvrir le tour 1 maintenant").click()
     expect(page.get_by_role("status")).to_contain_text("Le tour 1 est ouvert")
     answer_on_paper(page, row)
-    part(page, "Tours")
+    part(page, "2. Consulter", "Tours")
     page.get_by_role("button", name="Fermer le tour 1").click()
     page.get_by_role("link", name="Clore toute la consultation").click()
     page.get_by_role("button", name="Clore et montrer les résultats").click()
@@ -105,7 +106,7 @@ def answer_on_paper(page: Page, row: Consultation) -> None:
     """With the keyboard alone, under the code of the letter that was printed."""
     cleo = row.panel.get(contact__name="Cléo")
     code = paper_letters.issue_letter_codes(panellists=[cleo], user=consultations_factories.facilitator(row))[0].code
-    part(page, "Feuilles papier")
+    part(page, "2. Consulter", "Feuilles papier")
     page.get_by_label("Code de la lettre").focus()
     for value in (code, "8", "7"):
         page.keyboard.type(value)

@@ -9,7 +9,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
 from boucle.foundation.messages.models import OutgoingEmail
-from boucle.together.consultations.ideas import actions
+from boucle.together.consultations.ideas import actions, queries
 from boucle.together.consultations.models import Consultation, Idea
 from boucle.together.consultations.rounds.actions import rounds
 from tests.factories import accounts, consultations, mutual_aid
@@ -38,8 +38,8 @@ def url(name, row, *more):
     return reverse(f"consultations:{name}", args=[row.contribution.reference, *more])
 
 
-def publish(budget, title="Fontaines", cost=None):
-    result = actions.submit_idea(consultation=budget, title=title, text="Pour boire.", email="ana@example.org")
+def publish(budget, title="Fontaines", cost=None, email="ana@example.org"):
+    result = actions.submit_idea(consultation=budget, title=title, text="Pour boire.", email=email)
     lifecycle_actions.publish(contribution=result.contribution, by=Principal(user=budget.facilitator))
     idea = Idea.objects.get(pk=result.contribution.pk)
     if cost:
@@ -64,7 +64,7 @@ def test_an_idea_is_costed_voted_and_followed_until_it_is_built(budget):
         consultations.answered(vote, 1)
     consultations.close(budget)
     results = read(url("results", budget))
-    assert "1 projet retenu sur 1" in results and "36 000 € dépensés sur 100 000 €" in results
+    assert "1 projet retenu sur 1" in results and "36 000 € attribués sur 100 000 €" in results
     assert staff.get(url("progress", budget, 1)).status_code == 404
     assert submit(staff, url("decision", budget), text="Nous suivons le vote.").status_code == 302
     for _ in range(2):
@@ -131,3 +131,39 @@ def test_a_decision_against_the_vote_needs_its_own_reason_and_a_confirmed_total(
     assert set(refused.context["form"].errors) == {"reason_2", "overspends"} and "Je confirme 120" in refused.text
     assert staff.post(page, data | {"reason_2": "Une subvention.", "overspends": "on"}).status_code == 302
     assert "s’écarte de ce décompte" in read(url("results", budget))
+
+
+def collect_news():
+    emails = OutgoingEmail.objects.filter(template="idea_news", sent_at=None)
+    return sorted((each.contact.email, deliver(each)) for each in emails)
+
+
+def test_a_duplicate_leaves_the_ballot_and_each_author_follows_the_kept_idea_in_one_email(budget):
+    kept, _path = publish(budget, cost=10)
+    publish(budget, "Bancs", cost=10)
+    duplicate, path = publish(budget, "Eau potable", cost=20, email="bob@example.org")
+    collect_news()
+    for _ in range(2):
+        submit(signed_in(budget.facilitator), url("idea_merge", budget, duplicate.pk), into=kept.pk)
+    assert [to for to, body in collect_news() if "rejoint" in body] == ["ana@example.org", "bob@example.org"]
+    assert url("idea", kept) in read(path) and "Eau potable" in read(url("idea", kept))
+    assert [each.text for each in budget.items.all()] == ["Fontaines", "Bancs"]
+    consultations.open_round(budget, list(budget.items.all()))
+    (_ana, to_ana), (_bob, to_bob) = collect_news()
+    assert to_ana.count("Soumise au vote") == 2 and "Soumise au vote" in to_bob
+    with pytest.raises(NotAllowedError, match="ne peuvent plus"):
+        actions.merge_idea(idea=kept, into=duplicate, user=budget.facilitator)
+
+
+def test_merges_form_no_chain_and_end_with_an_assessment_or_a_withdrawal(budget, client):
+    user = budget.facilitator
+    (first, _), (second, _), (third, path) = (publish(budget, title) for title in ("Eau", "Puits", "Source"))
+    actions.merge_idea(idea=first, into=second, user=user)
+    for target in (first, second):
+        with pytest.raises(NotAllowedError, match="une autre idée"):
+            actions.merge_idea(idea=second, into=target, user=user)
+    actions.merge_idea(idea=second, into=third, user=user)
+    actions.assess_idea(idea=second, user=user, is_feasible=False, assessment="Non.")
+    assert list(third.duplicates.all()) == [first] and list(queries.select_waiting(budget)) == [third]
+    client.post(f"{path}withdraw/")
+    assert list(queries.select_waiting(budget)) == [first] and url("idea", third) not in read(url("idea", first))

@@ -1,9 +1,13 @@
 """Field surveys: consent, coding and the comparison of sites."""
 
 from datetime import timedelta
+from importlib import import_module
+from types import SimpleNamespace
 
 import pytest
-from django.db import IntegrityError
+from django.apps import apps
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.db import IntegrityError, connection
 from django.urls import reverse
 
 from boucle.foundation.accounts.models import User
@@ -11,6 +15,7 @@ from boucle.foundation.core import clock
 from boucle.together.consultations.models import Interview, InterviewAnswer, Passage, Survey
 from boucle.together.consultations.surveys import actions, queries
 from boucle.together.workshops.lineage import queries as lineage_queries
+from tests import import_pages
 from tests.factories import accounts, contributions, mutual_aid, workshops
 from tests.together.visits import read, signed_in, submit
 
@@ -147,6 +152,7 @@ def test_only_the_territorys_coordinators_reach_a_survey(staff, client):
     key = record().pk
     pages = [
         url("interviews"),
+        url("survey_import"),
         url("interview", key),
         url("interview_delete", key),
         url("survey_synthesis"),
@@ -159,7 +165,65 @@ def test_only_the_territorys_coordinators_reach_a_survey(staff, client):
     assert not InterviewAnswer.objects.exists()
 
 
-def test_an_interview_that_is_not_coded_yet_is_not_counted_as_silent(staff):
-    record()
-    Passage.objects.filter(answer__interview=record("Plateau")).delete()
-    assert queries.compare_sites(Survey.objects.get(), is_public=False).groups == [("Centre", 1)]
+def record_uncoded():
+    interview = record()
+    Passage.objects.filter(answer__interview=interview).delete()
+    return interview
+
+
+def test_every_consenting_interview_is_counted_and_an_unread_one_is_pointed_out(staff):
+    silent = record_uncoded()
+    coded = publish(staff)
+    page = read(url("survey_public"))
+    assert "Centre (5)" in page and "non codés : 1" in page and count()[0][1] == 4
+    staff.post(url("survey_synthesis"), {"do": "unpublish"})
+    for each in (silent, coded):
+        staff.post(url("interview", each.pk), {"do": "nothing"})
+    assert Interview.objects.get(has_nothing_to_code=True) == silent
+    assert "encore à coder" not in staff.get(url("survey_synthesis")).text
+    submit(staff, url("interview_edit", silent.pk), **{f"answer_{silent.answers.get().question_id}": "La radio."})
+    assert "encore à coder" in staff.get(url("survey_synthesis")).text
+
+
+def test_a_synthesis_published_before_the_upgrade_keeps_its_totals_until_it_is_published_again(staff):
+    record_uncoded()
+    publish(staff)
+    migration = import_module("boucle.together.consultations.migrations.0016_positions_and_merged_ideas")
+    migration.keep_published_totals(apps, SimpleNamespace(connection=connection))
+    assert "Centre (4)" in read(url("survey_public"))
+    staff.post(url("survey_synthesis"), {"do": "unpublish"})
+    submit(staff, url("survey_synthesis"), is_public="on")
+    assert "Centre (5)" in read(url("survey_public"))
+
+
+@pytest.mark.parametrize(("position", "before"), [("", "Le bateau, plus d'"), (24, "Le bateau, plus d'eau. Pas d'")])
+def test_a_passage_keeps_its_place_when_the_notes_are_corrected(staff, position, before):
+    interview, notes = record_uncoded(), "Le bateau, plus d'eau. Pas d'eau."
+    interview.answers.update(text=notes)
+    answer = interview.answers.get()
+    coding = {f"code_{answer.pk}": "Eau", f"passage_{answer.pk}": "eau", f"position_{answer.pk}": position}
+    for _ in range(2):
+        submit(staff, url("interview", interview.pk), **coding)
+    assert Passage.objects.get().start == len(before)
+    submit(staff, url("interview_edit", interview.pk), **{f"answer_{answer.question_id}": f"Eau coupée. {notes}"})
+    assert queries.split_answer(interview.answers.get())[:2] == [(f"Eau coupée. {before}", False), ("eau", True)]
+
+
+def test_an_answer_to_a_question_that_was_removed_meanwhile_is_not_dropped(staff):
+    page = submit(staff, url("interview_new"), site=Survey.objects.get().sites.first().pk, answer_0=NOTES)
+    assert page.status_code == 422 and NOTES in page.text and not Interview.objects.exists()
+
+
+@pytest.mark.parametrize("content", ["N°;Question\n1;{}\n2;{}\n", "Question\n{}\n{}\n"])
+def test_a_grid_is_imported_once_and_can_be_undone(staff, content):
+    questions, texts = Survey.objects.get().questions, ["Ce soir-là, qui est venu ?", "Et ensuite, où aller ?"]
+    questions.all().delete()
+
+    def upload():
+        file = SimpleUploadedFile("grille.csv", content.format(*texts).encode())
+        return staff.post(url("survey_import"), {"file": file, "preview": "1"})
+
+    report = import_pages.confirm(staff, upload())
+    assert [each.text for each in questions.all()] == texts and import_pages.count(upload()) == {"known": 2}
+    import_pages.undo(staff, report)
+    assert not questions.exists()

@@ -58,7 +58,7 @@ def format_summary(budget_results: results.BudgetResults) -> str:
         parts.append(_format_ties(budget_results))
     parts.append(format_ballot_count(budget_results))
     if budget_results.has_money:
-        spent = _("%(spent)s spent of %(budget)s.")
+        spent = _("%(spent)s allocated of %(budget)s.")
         parts.append(
             spent
             % {

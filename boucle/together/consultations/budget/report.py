@@ -91,7 +91,7 @@ def _build_rule_comparison_section(budget_results: BudgetResults) -> Section:
         for option in presentation.list_wins_by_rule(budget_results)
     ]
     if budget_results.has_money:
-        rows.append((_("Spent"), *(spent for _name, _counts, spent, _satisfied in rules)))
+        rows.append((_("Amount allocated"), *(spent for _name, _counts, spent, _satisfied in rules)))
     rows.append((_("People who get something that they wanted"), *(satisfied for *_others, satisfied in rules)))
     message = _("One rule was written before the first vote, and it alone decides. The others show what it favours.")
     table = Table(_("Lines selected by at least one rule."), head, tuple(rows))

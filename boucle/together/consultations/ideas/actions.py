@@ -2,12 +2,10 @@
 
 from datetime import date
 from typing import Any
-from uuid import UUID, uuid4
+from uuid import UUID
 
 from django.db import transaction
-from django.db.models import QuerySet
 from django.urls import reverse
-from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
@@ -17,13 +15,12 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import ANONYMOUS, NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages.enums import Template
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations import rules
 from boucle.together.consultations.budget import actions as budget_actions
 from boucle.together.consultations.enums import ItemType, Method
-from boucle.together.consultations.ideas import queries
+from boucle.together.consultations.ideas import emails, queries
 from boucle.together.consultations.models import Consultation, Idea, Item, ProjectUpdate, RoundItem
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
 
@@ -90,9 +87,26 @@ def assess_idea(*, idea: Idea, user: User, is_feasible: bool, assessment: str, c
         drop_project(idea.contribution)
         idea.project, cost = None, None
     idea.is_infeasible, idea.assessment = not is_feasible, assessment
+    idea.merged_into = None
     idea.save()
     if before != (idea.is_infeasible, assessment, cost):
-        _notify(queries.select_published().filter(pk=idea.pk), assessment)
+        emails.send_status(Idea.objects.filter(pk=idea.pk), assessment)
+
+
+@transaction.atomic
+def merge_idea(*, idea: Idea, into: Idea, user: User) -> None:
+    """Make `idea` and its own duplicates follow `into`, and tell the authors. Assessing `idea` undoes the merge."""
+    _lock_before_vote(idea.consultation, user)
+    duplicate = queries.select_published().filter(pk=idea.pk).first()
+    if duplicate is None or not queries.select_merge_targets(idea).filter(pk=into.pk).exists():
+        raise NotAllowedError(_("Choose another published idea of this budget."))
+    if duplicate.merged_into_id == into.pk:
+        return
+    drop_project(duplicate.contribution)
+    moved = [duplicate.pk, *duplicate.duplicates.values_list("pk", flat=True)]
+    Idea.objects.filter(pk__in=moved).update(merged_into=into, is_infeasible=False, assessment="")
+    Idea.objects.filter(pk=into.pk).update(merged_into=None)  # it may have followed an idea that was withdrawn
+    emails.send_merge(queries.select_published().filter(pk__in=[*moved, into.pk]), duplicate, into)
 
 
 def drop_project(contribution: Contribution) -> None:
@@ -112,7 +126,7 @@ def drop_project_if_unpublished(transition_id: int) -> None:
 def notify_authors(consultation: Consultation) -> None:
     """Tell the authors of feasible ideas where they stand, when the vote opens and when it is decided."""
     if consultation.ideas_until:
-        _notify(queries.select_published().filter(consultation=consultation, project__isnull=False))
+        emails.send_status(Idea.objects.filter(consultation=consultation, project__isnull=False))
 
 
 @transaction.atomic
@@ -123,7 +137,7 @@ def report_progress(*, project: Item, user: User, stage: str, text: str, spent: 
         raise NotAllowedError(_("Project not selected"))
     if project.updates.values_list("stage", "text", "spent").first() != (stage, text, spent):
         ProjectUpdate.objects.create(project=project, stage=stage, text=text, spent=spent, created_at=clock.now())
-        _notify(queries.select_published().filter(project=project), text)
+        emails.send_status(Idea.objects.filter(project=project), text)
 
 
 def _lock_before_vote(consultation: Consultation, user: User) -> Consultation:
@@ -152,15 +166,3 @@ def _save_project(consultation: Consultation, idea: Idea, cost: int | None) -> I
     for planned in consultation.rounds.all():
         RoundItem.objects.create(round=planned, item=project, position=project.number)
     return project
-
-
-def _notify(ideas: QuerySet[Idea], news: str = "") -> None:
-    for idea in ideas:
-        with translation.override(idea.contribution.language):
-            status = queries.get_status(idea).label
-        messages_actions.notify_author(
-            contribution=idea.contribution,
-            template=Template.IDEA_NEWS,
-            dedupe=f"idea:{idea.pk}:{uuid4().hex}",
-            context={"status": status, "news": news},
-        )

@@ -10,6 +10,8 @@ from boucle.foundation.core.fields import DateField, EmailField, LineField, Text
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle.forms import RevisionForm
 from boucle.together.consultations.enums import Access, ProjectStage
+from boucle.together.consultations.ideas import queries
+from boucle.together.consultations.models import Idea
 
 MAX_EUROS = 10**9
 
@@ -86,6 +88,23 @@ class AssessmentForm(forms.Form):
     assessment = TextField(
         label=_("Technical assessment"), help_text=_("Published with the idea."), max_length=2000, widget=textarea(4)
     )
+
+
+class MergeForm(forms.Form):
+    def __init__(self, *, idea: Idea, **options: Any) -> None:
+        super().__init__(**options)
+        targets = {str(each.pk): each for each in queries.select_merge_targets(idea)}
+        # Duplicates often have the same title.
+        choices = [
+            (key, f"{each} · {queries.get_status(each).label} · {each.contribution.reference}")
+            for key, each in targets.items()
+        ]
+        self.fields["into"] = forms.TypedChoiceField(
+            label=_("Idea to keep"),
+            help_text=_("Only this one can go to the vote. Authors who left an email address are told."),
+            choices=[("", "–"), *choices],
+            coerce=targets.get,
+        )
 
 
 class ProgressForm(forms.Form):

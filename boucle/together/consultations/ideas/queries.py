@@ -39,7 +39,10 @@ def list_budgets(territory: Territory) -> QuerySet[Consultation]:
 
 def select_ideas() -> QuerySet[Idea]:
     ideas = Idea.objects.select_related(
-        "contribution__territory", "consultation__contribution__territory", "project__outcome"
+        "contribution__territory",
+        "consultation__contribution__territory",
+        "project__outcome",
+        "merged_into__contribution",
     )
     return ideas.prefetch_related("project__updates", "project__asked__round")
 
@@ -50,12 +53,19 @@ def select_published() -> QuerySet[Idea]:
 
 def select_waiting(consultation: Consultation) -> QuerySet[Idea]:
     """Select the ideas that staff have yet to moderate or to assess."""
+    lost_its_kept_idea = Q(consultation__opened_at=None) & ~Q(merged_into__contribution__state=State.PUBLISHED)
     return select_ideas().filter(
+        Q(merged_into=None) | lost_its_kept_idea,
         consultation=consultation,
         project=None,
         is_infeasible=False,
         contribution__state__in=[State.PROPOSED, State.PUBLISHED],
     )
+
+
+def select_merge_targets(idea: Idea) -> QuerySet[Idea]:
+    others = select_published().filter(consultation=idea.consultation_id).exclude(pk=idea.pk)
+    return others.exclude(merged_into__contribution__state=State.PUBLISHED).order_by("contribution__title", "pk")
 
 
 def select_winners(consultation: Consultation) -> QuerySet[Item]:
@@ -73,6 +83,8 @@ def get_status(idea: Idea) -> Status:
     project = idea.project
     if idea.contribution.state == State.PROPOSED:
         return Status(_("Awaiting moderation"), "warning")
+    if idea.kept_idea:
+        return Status(_("Merged with a similar idea"))
     if idea.is_infeasible:
         return Status(_("Not feasible"))
     if idea.consultation.opened_at is None:

@@ -16,6 +16,7 @@ class Idea(models.Model):
     project = models.OneToOneField(Item, models.SET_NULL, null=True, blank=True, related_name="idea")
     is_infeasible = models.BooleanField(default=False)
     assessment = models.TextField(max_length=2000, blank=True)  # public
+    merged_into = models.ForeignKey("self", models.SET_NULL, null=True, blank=True, related_name="duplicates")
 
     class Meta:
         ordering = ["pk"]
@@ -26,6 +27,12 @@ class Idea(models.Model):
     @property
     def is_assessed(self) -> bool:
         return self.is_infeasible or self.project_id is not None
+
+    @property
+    def kept_idea(self) -> "Idea | None":
+        """The idea that stands for this duplicate. One that is withdrawn before the vote no longer does."""
+        kept = self.merged_into
+        return kept if kept and (kept.contribution.is_public or self.consultation.opened_at) else None
 
 
 class ProjectUpdate(models.Model):

@@ -14,6 +14,8 @@ class Survey(models.Model):
     purpose = models.TextField(max_length=2000)
     synthesis = models.TextField(max_length=20_000, blank=True)  # Markdown
     published_at = models.DateTimeField(null=True, blank=True)
+    # False for a synthesis that an earlier release published: it keeps its totals until it is unpublished.
+    counts_uncoded = models.BooleanField(default=True)
     form_key = models.UUIDField(default=uuid4, unique=True)  # idempotency key
 
     class Meta:
@@ -53,6 +55,7 @@ class Interview(models.Model):
     consent_at = models.DateTimeField(null=True, blank=True)  # without it, nothing is counted, exported or quoted
     consent_proof = models.CharField(max_length=200, blank=True)
     may_quote = models.BooleanField(default=False)
+    has_nothing_to_code = models.BooleanField(default=False)  # it was read, and raises no theme
     version = models.PositiveIntegerField(default=0)  # detects concurrent edits
     form_key = models.UUIDField(default=uuid4, unique=True)  # idempotency key
     created_at = models.DateTimeField()
@@ -84,11 +87,12 @@ class InterviewAnswer(models.Model):
 
 
 class Passage(models.Model):
-    """A coded passage. It holds its words rather than offsets, because the notes around it may be corrected."""
+    """A coded passage. It holds its words as well as their position, because the notes may be corrected."""
 
     answer = models.ForeignKey(InterviewAnswer, models.CASCADE, related_name="passages")
     code = models.CharField(max_length=120)
     text = models.TextField(blank=True)  # empty for the whole answer
+    start = models.PositiveIntegerField(null=True, blank=True)  # offset of `text` in the answer, if known
     quote = models.TextField(max_length=600, blank=True)  # the anonymous wording, if it is quoted in the synthesis
 
     class Meta:

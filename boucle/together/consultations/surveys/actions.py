@@ -55,10 +55,23 @@ def update_grid(
         for line in lines[: MAX_LINES + 1]:
             if not rows.filter(text__iexact=line).exists():
                 rows.create(text=line)
-        if len(lines) > MAX_LINES or not 0 < rows.count() <= MAX_LINES:
-            message = _("A survey has 1 to %(most)d sites, and 1 to %(most)d questions.")
-            raise NotAllowedError(message % {"most": MAX_LINES})
+        _check_size(max(len(lines), rows.count()))
+    if not locked.sites.exists():
+        raise NotAllowedError(_("Name at least one site."))
     return locked
+
+
+@transaction.atomic
+def add_questions(*, survey: Survey, user: User, texts: Sequence[str]) -> list[int]:
+    locked = _lock_draft(survey, user)
+    _check_size(locked.questions.count() + len(texts))
+    return [locked.questions.create(text=text).pk for text in texts]
+
+
+@transaction.atomic
+def delete_questions(*, survey: Survey, user: User, ids: Sequence[int]) -> None:
+    for question in _lock_draft(survey, user).questions.filter(pk__in=ids):
+        _reword(question, "")
 
 
 @transaction.atomic
@@ -84,7 +97,10 @@ def save_interview(
         )
     for name, value in fields.items():
         setattr(interview, name, value)
-    interview.consent_at = (interview.consent_at or clock.now()) if has_consent else None
+    interview.consent_at = (interview.consent_at or clock.acted_at()) if has_consent else None
+    if interview.has_nothing_to_code:
+        read = set(interview.answers.values_list("text", flat=True))
+        interview.has_nothing_to_code = read.issuperset(filter(None, answers.values()))
     interview.version += 1
     interview.save()
     for question, text in answers.items():
@@ -106,21 +122,37 @@ def delete_interview(*, interview: Interview, user: User) -> None:
 
 
 @transaction.atomic
-def code_passages(*, survey: Survey, user: User, codings: Sequence[tuple[InterviewAnswer, str, str]]) -> None:
-    """Save each (answer, code, passage). An empty passage codes the whole answer."""
+def code_passages(
+    *,
+    survey: Survey,
+    user: User,
+    codings: Sequence[tuple[InterviewAnswer, str, str]],
+    positions: Mapping[InterviewAnswer, int | None] | None = None,
+) -> None:
+    """Save each (answer, code, passage). An empty passage codes the whole answer.
+
+    `positions` says where in its answer a passage was selected.
+    """
     _lock_draft(survey, user)
     for answer, code, passage in codings:
-        span = passages.find_span(answer.text, passage)
+        span = passages.find_span(answer.text, passage, (positions or {}).get(answer))
         if passage and span is None:
             raise NotAllowedError(
                 _("“%(passage)s” is not in this answer: copy it exactly.") % {"passage": passage[:60]}
             )
-        fields = {
-            "code": _match_code(queries.list_codes(survey), code),
-            "text": passages.extract(answer.text, [span]) if span else "",
-        }
-        if not answer.passages.filter(**fields).exists():
-            answer.passages.create(**fields)
+        label = _match_code(queries.list_codes(survey), code)
+        if span not in map(queries.locate_passage, answer.passages.filter(code=label)):
+            words = passages.extract(answer.text, [span]) if span else ""
+            answer.passages.create(code=label, text=words, start=span[0] if span else None)
+        Interview.objects.filter(pk=answer.interview_id).update(has_nothing_to_code=False)
+
+
+@transaction.atomic
+def mark_nothing_to_code(*, interview: Interview, user: User) -> None:
+    _lock_draft(interview.site.survey, user)
+    if Passage.objects.filter(answer__interview=interview).exists():
+        raise NotAllowedError(_("This interview has codes: remove them first."))
+    Interview.objects.filter(pk=interview.pk).update(has_nothing_to_code=True)
 
 
 @transaction.atomic
@@ -146,7 +178,7 @@ def delete_passage(*, passage: Passage, user: User) -> None:
 def save_synthesis(*, survey: Survey, user: User, synthesis: str, is_public: bool) -> None:
     locked = _lock_draft(survey, user)
     if is_public and (not synthesis or not queries.compare_sites(locked, is_public=True).themes):
-        message = _("Publishing takes a synthesis, and at least %(count)d coded interviews with consent.")
+        message = _("Publishing takes a synthesis, a code, and at least %(count)d interviews with consent.")
         raise NotAllowedError(message % {"count": MIN_CELL_SIZE})
     locked.synthesis, locked.published_at = synthesis, clock.now() if is_public else None
     locked.save()
@@ -156,7 +188,7 @@ def save_synthesis(*, survey: Survey, user: User, synthesis: str, is_public: boo
 @transaction.atomic
 def unpublish(*, survey: Survey, user: User) -> None:
     accounts_rules.check_coordinate(user, survey.territory_id)
-    Survey.objects.filter(pk=survey.pk).update(published_at=None)
+    Survey.objects.filter(pk=survey.pk).update(published_at=None, counts_uncoded=True)
     territories_actions.bump_revision(territory_id=survey.territory_id)
 
 
@@ -177,6 +209,11 @@ def _lock_draft(survey: Survey, user: User) -> Survey:
     if locked.published_at:
         raise NotAllowedError(_("The synthesis is published. Unpublish it to change the survey."))
     return locked
+
+
+def _check_size(count: int) -> None:
+    if count > MAX_LINES:
+        raise NotAllowedError(_("A survey has at most %(most)d sites and %(most)d questions.") % {"most": MAX_LINES})
 
 
 def _reword(row: SurveySite | SurveyQuestion, text: str) -> None:
@@ -203,14 +240,23 @@ def _save_answer(interview: Interview, question: SurveyQuestion, text: str) -> N
     if answer.text == text:
         return
     for passage in answer.passages.all():
-        if not text or (passage.text and not passages.find_span(text, passage.text)):
-            message = _("“%(passage)s” is coded: keep these words, or remove their code first.")
-            raise NotAllowedError(message % {"passage": passage.excerpt[:60]})
+        _move_passage(passage, text)
     answer.text = text
     if text:
         answer.save()
     else:
         answer.delete()
+
+
+def _move_passage(passage: Passage, notes: str) -> None:
+    if notes and not passage.text:
+        return  # the whole answer is coded
+    former = queries.locate_passage(passage)
+    span = passages.follow_span(passage.answer.text, notes, former) if former else None
+    if span is None:
+        message = _("“%(passage)s” is coded: keep these words, or remove their code first.")
+        raise NotAllowedError(message % {"passage": passage.excerpt[:60]})
+    Passage.objects.filter(pk=passage.pk).update(start=span[0], text=passages.extract(notes, [span]))
 
 
 def _match_code(codes: Sequence[str], label: str) -> str:

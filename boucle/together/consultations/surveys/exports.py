@@ -43,6 +43,7 @@ def build_synthesis(survey: Survey) -> Document:
         [theme.title, str(theme.people), *(str(count) for _site, count in theme.by_group)] for theme in table.themes
     ]
     caption = _("Number of people who raised each theme. Groups too small to stay anonymous are not shown.")
+    caption = f"{caption} {queries.describe_uncoded(survey)}".strip()
     parts = [
         Part(_("Synthesis"), blocks=[Prose(Markdown(survey.synthesis))]),
         Part(_("Comparison of sites"), blocks=[Table(caption, head, rows)]),

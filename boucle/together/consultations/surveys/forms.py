@@ -37,7 +37,8 @@ class SurveyForm(forms.Form):
     sites = LinesField(label=_("Sites to compare"), help_text=_("One name per line."), widget=textarea(3))
     questions = LinesField(
         label=_("Survey grid"),
-        help_text=_("Enter one question per line."),
+        help_text=_("One question per line. Leave empty to import a file."),
+        required=False,
         initial=lambda: "\n".join(map(str, STARTER_QUESTIONS)),
         widget=textarea(8),
     )
@@ -48,6 +49,7 @@ class GridForm(SurveyForm):
     def __init__(self, *, survey: Survey, **options: Any) -> None:
         super().__init__(initial={"title": survey.title, "purpose": survey.purpose, "questions": ""}, **options)
         del self.fields["form_key"]
+        self.fields["questions"].help_text = _("Enter one question per line.")
         self.rows: dict[str, SurveySite | SurveyQuestion] = {}
         self._add_rows("sites", survey.sites.all(), _("Survey site"), _("Sites to add"))
         self._add_rows("questions", survey.questions.all(), _("Question"), _("Questions to add"))
@@ -100,7 +102,11 @@ class InterviewForm(forms.Form):
             self.fields[name] = TextField(
                 label=question.text, max_length=MAX_NOTES_LENGTH, required=False, widget=textarea(4)
             )
-        self.order_fields(["site", "held_on", "name", "role", *self.questions])
+        # The grid may have lost a question while this interview waited on a phone.
+        self.orphans = [name for name in self.data if name.startswith("answer_") and name not in self.questions]
+        for name in self.orphans:
+            self.fields[name] = TextField(label=_("Removed question"), required=False, widget=textarea(4))
+        self.order_fields(["site", "held_on", "name", "role", *self.questions, *self.orphans])
         if interview:
             answers = {f"answer_{answer.question_id}": answer.text for answer in interview.answers.all()}
             self.initial = {**forms.model_to_dict(interview), **answers, "has_consent": bool(interview.consent_at)}
@@ -111,6 +117,9 @@ class InterviewForm(forms.Form):
             self.add_error("has_consent", _("A quote also needs this consent."))
         elif data["has_consent"] and not data.get("consent_proof"):
             self.add_error("consent_proof", _("Say how consent was given."))
+        for name in self.orphans:
+            if data.pop(name, ""):
+                self.add_error(name, _("This question was removed from the grid. Move its answer, or delete it."))
         answers = {question: data.pop(name, "") for name, question in self.questions.items()}
         return data | {"answers": answers}
 
@@ -123,6 +132,9 @@ class CodingForm(forms.Form):
         self.answers = list(interview.answers.select_related("question").prefetch_related("passages"))
         for answer in self.answers:
             self.fields[f"passage_{answer.pk}"] = LineField(label=_("Passage"), max_length=2000, required=False)
+            self.fields[f"position_{answer.pk}"] = forms.IntegerField(
+                min_value=0, required=False, widget=forms.HiddenInput
+            )
             self.fields[f"code_{answer.pk}"] = LineField(
                 label=_("Code, new or existing"),
                 max_length=120,
@@ -130,16 +142,27 @@ class CodingForm(forms.Form):
                 widget=forms.TextInput({"list": "codes"}),
             )
 
-    def rows(self) -> list[tuple[InterviewAnswer, list[tuple[str, bool]], forms.BoundField, forms.BoundField]]:
+    def rows(
+        self,
+    ) -> list[tuple[InterviewAnswer, list[tuple[str, bool]], forms.BoundField, forms.BoundField, forms.BoundField]]:
         return [
-            (each, queries.split_answer(each), self[f"passage_{each.pk}"], self[f"code_{each.pk}"])
+            (
+                each,
+                queries.split_answer(each),
+                self[f"passage_{each.pk}"],
+                self[f"position_{each.pk}"],
+                self[f"code_{each.pk}"],
+            )
             for each in self.answers
         ]
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
         rows = [(each, data.get(f"code_{each.pk}"), data.get(f"passage_{each.pk}")) for each in self.answers]
-        return {"codings": [(answer, code, passage) for answer, code, passage in rows if code or passage]}
+        return {
+            "codings": [(answer, code, passage) for answer, code, passage in rows if code or passage],
+            "positions": {each: data.get(f"position_{each.pk}") for each in self.answers},
+        }
 
 
 class PassageForm(forms.Form):

@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from dataclasses import dataclass
 
 from django.db.models import Count, Q, QuerySet
+from django.utils.translation import gettext as _
 
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.engine import passages
@@ -41,6 +42,18 @@ def select_interviews(survey: Survey) -> QuerySet[Interview]:
     return Interview.objects.filter(site__survey=survey).select_related("site")
 
 
+def select_uncoded(survey: Survey) -> QuerySet[Interview]:
+    """Select the interviews with consent that nobody has coded, or marked as having nothing to code."""
+    interviews = select_interviews(survey).filter(consent_at__isnull=False, has_nothing_to_code=False)
+    return interviews.exclude(pk__in=select_passages(survey).values("answer__interview"))
+
+
+def describe_uncoded(survey: Survey) -> str:
+    """Return the caveat that goes with the counts, since an unread interview may raise any theme, or ""."""
+    count = select_uncoded(survey).count() if survey.counts_uncoded else 0
+    return _("Interviews counted but not coded: %(count)d.") % {"count": count} if count else ""
+
+
 def select_passages(survey: Survey) -> QuerySet[Passage]:
     return Passage.objects.filter(answer__question__survey=survey).select_related("answer__interview__site")
 
@@ -49,17 +62,27 @@ def list_codes(survey: Survey) -> list[str]:
     return list(select_passages(survey).order_by("code").values_list("code", flat=True).distinct())
 
 
+def locate_passage(passage: Passage) -> list[int] | None:
+    """Return the stored span. Search for the words if there is none, or if erasing a name has shifted them."""
+    notes, start = passage.answer.text, passage.start
+    if passage.text and start is not None and notes.startswith(passage.text, start):
+        return [start, start + len(passage.text)]
+    return passages.find_span(notes, passage.text)
+
+
 def split_answer(answer: InterviewAnswer) -> list[tuple[str, bool]]:
-    spans = (passages.find_span(answer.text, each.text) for each in answer.passages.all())
+    spans = map(locate_passage, answer.passages.all())
     return passages.split_text(answer.text, filter(None, spans))
 
 
 def compare_sites(survey: Survey, *, is_public: bool) -> Comparison:
-    """Count the interviews that raise each theme, among those that have consent and are coded.
+    """Count the interviews that raise each theme, among all those that have consent.
 
     In public, small sites get no column.
     """
-    is_counted = Q(interviews__consent_at__isnull=False, interviews__answers__passages__isnull=False)
+    is_counted = Q(interviews__consent_at__isnull=False)
+    if not survey.counts_uncoded:
+        is_counted &= Q(interviews__answers__passages__isnull=False)
     consenting = Count("interviews", filter=is_counted, distinct=True)
     sites = list(survey.sites.annotate(size=consenting).filter(size__gt=0).order_by("id"))
     total = sum(site.size for site in sites)

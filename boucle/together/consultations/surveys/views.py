@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
+from boucle.commons.imports.views import Undo, import_page
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import csv_writer, downloads
 from boucle.foundation.core.form_pages import form_page
@@ -19,8 +20,9 @@ from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle.views.form_actions import run_with_message
 from boucle.foundation.situations.views import layout as situations_layout
-from boucle.together.consultations.models import Survey
+from boucle.together.consultations.models import Survey, SurveyQuestion
 from boucle.together.consultations.surveys import actions, exports, forms, queries
+from boucle.together.consultations.surveys.importer import GridImporter
 from boucle.together.consultations.views.facilitate import layout
 
 PAGE_SIZE = 50
@@ -33,7 +35,11 @@ def survey_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show a field survey's published synthesis."""
     survey = get_object_or_404(Survey, pk=number, published_at__isnull=False)
     situations_layout.set_page_territory(request, survey.territory)
-    context = {"survey": survey, "table": queries.compare_sites(survey, is_public=True)}
+    context = {
+        "survey": survey,
+        "table": queries.compare_sites(survey, is_public=True),
+        "caveat": queries.describe_uncoded(survey),
+    }
     return render(request, "consultations/surveys/public.html", context)
 
 
@@ -54,7 +60,9 @@ def create_survey(request: MemberRequest, slug: str) -> HttpResponseBase:
         forms.SurveyForm,
         title=_("Create a survey"),
         save=lambda data: actions.create_survey(territory=territory, user=user, **data),
-        next_url=lambda survey: reverse("consultations:interviews", args=[survey.pk]),
+        next_url=lambda survey: reverse(
+            "consultations:interviews" if survey.questions.exists() else "consultations:survey_import", args=[survey.pk]
+        ),
     )
 
 
@@ -72,6 +80,24 @@ def edit_grid(request: MemberRequest, number: int) -> HttpResponseBase:
         success=_("Your changes are saved."),
         next_url=back,
         cancel_url=back,
+    )
+
+
+@member_view("GET", "POST")
+def import_grid(request: MemberRequest, number: int) -> HttpResponseBase:
+    """Import a survey's questions from a spreadsheet."""
+    survey = _get_survey(request, number)
+    importer = GridImporter(survey, request.user)
+    return import_page(
+        request,
+        importer,
+        undo=Undo(SurveyQuestion, importer.undo),
+        back_url=reverse("consultations:interviews", args=[number]),
+        context={
+            "title": _("Import a grid"),
+            "lede": _("One question per row, under the header “Question”."),
+            "back_label": survey.title,
+        },
     )
 
 
@@ -93,6 +119,7 @@ def edit_interview(request: MemberRequest, number: int, key: int | None = None) 
         request,
         forms.InterviewForm,
         form_options={"survey": survey, "interview": interview},
+        template="site/form.html" if interview else "consultations/surveys/record.html",
         title=str(interview or _("Record an interview")),
         lede=survey.title,
         save=lambda data: actions.save_interview(survey=survey, user=request.user, **data),
@@ -110,6 +137,13 @@ def code_interview(request: MemberRequest, number: int, key: int) -> HttpRespons
     if CommandForm.parse(request)["do"] == "withdraw":
         actions.withdraw_consent(interview=interview, user=request.user)
         return redirect(request.path)
+    if CommandForm.parse(request)["do"] == "nothing":
+        run_with_message(
+            request,
+            _("Your changes are saved."),
+            lambda: actions.mark_nothing_to_code(interview=interview, user=request.user),
+        )
+        return redirect("consultations:interviews", number)
     return form_page(
         request,
         forms.CodingForm,
@@ -119,6 +153,7 @@ def code_interview(request: MemberRequest, number: int, key: int) -> HttpRespons
         next_url=lambda _saved: f"{request.path}#a{get_post_int(request, 'stay')}",
         survey=survey,
         interview=interview,
+        is_uncoded=queries.select_uncoded(survey).filter(pk=key).exists(),
         codes=queries.list_codes(survey),
     )
 
@@ -185,11 +220,7 @@ def edit_synthesis(request: MemberRequest, number: int) -> HttpResponseBase:
         get_context=lambda: {
             "table": queries.compare_sites(survey, is_public=False),
             "left_out": queries.select_interviews(survey).filter(consent_at=None).count(),
-            "uncoded": queries.select_interviews(survey)
-            .exclude(consent_at=None)
-            .alias(coded=Count("answers__passages"))
-            .filter(coded=0)
-            .count(),
+            "uncoded": queries.select_uncoded(survey),
         },
     )
 

@@ -17,14 +17,22 @@ from boucle.together.consultations.setup.actions.consultation import lock_consul
 
 
 @transaction.atomic
-def tag_answer(*, consultation: Consultation, user: User, answer: Answer, label: str, passage: str = "") -> Coding:
+def tag_answer(
+    *,
+    consultation: Consultation,
+    user: User,
+    answer: Answer,
+    label: str,
+    passage: str = "",
+    position: int | None = None,
+) -> Coding:
     """Apply a code to an answer, or to a passage of it. The code is created if it is new.
 
     Raise NotAllowedError without a label, or if the answer does not contain the passage.
     """
     locked = lock_consultation(consultation)
     rules.check_code_answers(locked, user)
-    span = passages.find_span(answer.text, passage)
+    span = passages.find_span(answer.text, passage, position)
     if passage.strip() and span is None:
         raise NotAllowedError(_("“%(passage)s” is not in this answer: copy it exactly.") % {"passage": passage[:60]})
     code = _find_code(queries.list_codes(locked), label) or codebook.add_code(

@@ -71,6 +71,7 @@ def _build_row(text: CodedText, data: QueryDict) -> dict[str, object]:
         "has_none": "none" in data.getlist(f"codes-{key}") if data else text.is_read and not text.codes,
         "label": data.get(f"label-{key}", ""),
         "passage": data.get(f"passage-{key}", ""),
+        "position": data.get(f"position-{key}", ""),
     }
 
 
@@ -91,7 +92,15 @@ def _save_page(consultation: Consultation, user: User, texts: Sequence[CodedText
     for text in texts:
         label, passage = (data.get(f"{name}-{text.answer.pk.hex}", "").strip() for name in ("label", "passage"))
         if label or passage:
-            tagging.tag_answer(consultation=consultation, user=user, answer=text.answer, label=label, passage=passage)
+            position = data.get(f"position-{text.answer.pk.hex}", "")
+            tagging.tag_answer(
+                consultation=consultation,
+                user=user,
+                answer=text.answer,
+                label=label,
+                passage=passage,
+                position=parse_int(position, 0) if position else None,
+            )
             read.add(text.answer.pk)
     if "remove" in data:
         coding_id, _dash, start = data.get("remove", "").partition("-")

@@ -48,7 +48,7 @@ def assessment_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     or_404(budget.ideas_until)
     waiting = queries.select_waiting(budget)
     ideas = waiting | queries.select_published().filter(consultation=budget)
-    ordered = sorted(ideas, key=lambda idea: idea.is_assessed)
+    ordered = sorted(ideas, key=lambda idea: idea.is_assessed or idea.kept_idea is not None)
     context = {
         "ideas": Paginator(ordered, PAGE_SIZE).get_page(request.GET.get("page")),
         "is_ready": not waiting.exists() and budget.items.exists(),
@@ -97,6 +97,25 @@ def assess_idea(request: MemberRequest, reference: str, number: int) -> HttpResp
         success=_("Your changes are saved."),
         next_url=back,
         cancel_url=back,
+    )
+
+
+@member_view("GET", "POST")
+def merge_idea(request: MemberRequest, reference: str, number: int) -> HttpResponseBase:
+    """Merge a duplicate idea into another."""
+    budget, user = layout.get_facilitated_or_404(request, reference, Method.BUDGET)
+    idea = get_object_or_404(queries.select_published(), consultation=budget, pk=number)
+    return form_page(
+        request,
+        forms.MergeForm,
+        form_options={"idea": idea},
+        title=_("Merge with another idea"),
+        lede=str(idea),
+        submit_label=_("Merge the ideas"),
+        save=lambda data: actions.merge_idea(idea=idea, user=user, **data),
+        success=_("The ideas are merged."),
+        next_url=reverse("consultations:assessments", args=[reference]),
+        cancel_url=reverse("consultations:assess", args=[reference, number]),
     )
 
 

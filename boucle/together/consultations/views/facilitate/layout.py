@@ -35,6 +35,7 @@ class Tab:
     label: Any  # lazy translation
     url: str
     is_current: bool
+    parts: tuple["Tab", ...] = ()  # the pages of a step
 
 
 TABS: tuple[tuple[str, Any, frozenset[Method]], ...] = (
@@ -54,7 +55,13 @@ TABS: tuple[tuple[str, Any, frozenset[Method]], ...] = (
     ("works", gettext_lazy("Delivery of projects"), frozenset({Method.BUDGET})),
 )
 
-
+DELPHI_STEPS: tuple[tuple[Any, tuple[str, ...]], ...] = (
+    (gettext_lazy("Progress"), ("facilitate",)),
+    (gettext_lazy("1. Prepare"), ("items", "rule", "panel")),
+    (gettext_lazy("2. Consult"), ("rounds", "paper")),
+    (gettext_lazy("3. Analyse"), ("coding", "reasons", "synthesis")),
+    (gettext_lazy("4. Decide"), ("decision",)),
+)
 CODER_ROUTES = frozenset({"coding", "reasons"})  # open to coders who are not facilitators
 
 
@@ -121,13 +128,22 @@ def _list_tabs(request: HttpRequest, consultation: Consultation) -> list[Tab]:
         "assessments": consultation.ideas_until is not None,
         "works": consultation.stage == Stage.DECIDED and budget_queries.needs_cost(consultation),
     }
-    labels = {
-        reverse(f"consultations:{route}", args=[consultation.contribution.reference]): label
-        for route, label, methods in TABS
+    urls = {
+        route: reverse(f"consultations:{route}", args=[consultation.contribution.reference])
+        for route, _label, methods in TABS
         if consultation.method in methods and (is_facilitator or route in CODER_ROUTES) and applies.get(route, True)
     }
-    current_url = max((url for url in labels if request.path.startswith(url)), key=len, default="")
-    return [Tab(label, url, url == current_url) for url, label in labels.items()]
+    current_url = max((url for url in urls.values() if request.path.startswith(url)), key=len, default="")
+    tabs = {
+        route: Tab(label, urls[route], urls[route] == current_url) for route, label, _methods in TABS if route in urls
+    }
+    if consultation.method == Method.DELPHI and is_facilitator:
+        return [_build_step(label, tuple(tabs[route] for route in routes)) for label, routes in DELPHI_STEPS]
+    return list(tabs.values())
+
+
+def _build_step(label: Any, parts: tuple[Tab, ...]) -> Tab:
+    return Tab(label, parts[0].url, any(part.is_current for part in parts), parts)
 
 
 def redirect_to_route(route: str, consultation: Consultation) -> HttpResponse:
