@@ -7,7 +7,7 @@ from boucle.foundation.accounts.data_inventory import FACILITATORS
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import contact
 from boucle.foundation.personal_data.engine import MASK
-from boucle.foundation.personal_data.enums import Basis
+from boucle.foundation.personal_data.enums import Basis, ImportedList
 from boucle.foundation.personal_data.registry import (
     Activity,
     Role,
@@ -27,6 +27,7 @@ declare(
     Table("workshops.Card", text="text role sheet reason project", territory="step__workshop__contribution__territory"),
     Table("workshops.Wording", text="text project", territory="card__step__workshop__contribution__territory"),
     Table("workshops.Mark", text="reason", territory="step__workshop__contribution__territory"),
+    Table("workshops.LateObjection", text="reason", territory="step__workshop__contribution__territory"),
     Table("workshops.Table", text="host summary", territory="breakout__workshop__contribution__territory"),
     Table("workshops.Photo", "image", "description", "step__workshop__contribution__territory"),
     Role(
@@ -46,7 +47,7 @@ declare(
         name=_("Standing panel"),
         purpose=_("Invite participants and tell them the outcome"),
         people=_("Residents and professionals who agreed to join"),
-        data=_("Name, email, phone, neighbourhood or occupation"),
+        data=_("Name, email, phone, neighbourhood or occupation, profile, subjects raised"),
         recipients=_("Coordinators and facilitators"),
         basis=Basis.CONSENT,
         retention=_("Until you leave, or %(days)d days after the last invitation; %(unconfirmed)d days if unconfirmed"),
@@ -54,8 +55,17 @@ declare(
     ),
     Table("workshops.Lab", text="purpose", territory="territory"),
     Table("workshops.LabActivity", text="outcome", territory="lab__territory"),
-    Table("workshops.LabMember", "role"),
-    Role("lab member", _("Standing panel"), "workshops.LabMember", "lab__territory", contact="contact"),
+    Table("workshops.LabMember", "role profile"),
+    Table("workshops.LabSubject", text="text answer public_title", territory="member__lab__territory"),
+    Role(
+        "lab member",
+        _("Standing panel"),
+        "workshops.LabMember",
+        "lab__territory",
+        contact="contact",
+        related={"workshops.LabSubject": "member"},
+        imported_list=ImportedList.PANEL,
+    ),
 )
 declare_impersonal(
     "workshops",
@@ -64,4 +74,5 @@ declare_impersonal(
     Participant="secret_hash scenario_role",
     Table="name",
     Photo="key",
+    Lab="wanted",
 )

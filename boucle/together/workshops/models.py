@@ -18,6 +18,7 @@ from boucle.together.workshops.enums import (
     VOTING_TYPES,
     WRITING_TYPES,
     AccessNeed,
+    ConsentAnswer,
     DateAnswer,
     LabGroup,
     Stage,
@@ -401,6 +402,25 @@ class Mark(models.Model):
     def __str__(self) -> str:
         return f"{self.card_id} {self.value}"
 
+    @property
+    def lacks_reason(self) -> bool:
+        return self.value == ConsentAnswer.OBJECTION and not self.reason
+
+
+class LateObjection(models.Model):
+    """An objection that arrived after the close. It is in no count or report, unless the vote is reopened."""
+
+    step = models.ForeignKey(Step, models.CASCADE, related_name="late_objections")
+    card = models.ForeignKey(Card, models.CASCADE, related_name="+")
+    participant = models.ForeignKey(Participant, models.CASCADE, related_name="late_objections")
+    reason = models.CharField(max_length=500, blank=True)
+
+    class Meta:
+        ordering = ["id"]
+
+    def __str__(self) -> str:
+        return f"{self.card_id} {self.participant_id}"
+
 
 class Photo(models.Model):
     step = models.ForeignKey(Step, models.CASCADE, related_name="photos")
@@ -425,6 +445,7 @@ class Lab(models.Model):
     territory = models.OneToOneField(Territory, models.PROTECT, primary_key=True, related_name="lab")
     purpose = models.TextField(max_length=2000)  # Markdown
     is_recruiting = models.BooleanField(default=True)
+    wanted = models.JSONField(default=list)  # the profiles to represent: [name, number of people]
 
     class Meta:
         ordering = ["pk"]
@@ -439,6 +460,7 @@ class LabMember(models.Model):
     uid = models.UUIDField(default=uuid4, unique=True)  # signed in the private link
     group = models.CharField(max_length=13, choices=LabGroup.choices)
     role = models.CharField(max_length=80, blank=True)  # neighbourhood or occupation
+    profile = models.CharField(max_length=80, blank=True)  # one of `Lab.wanted`
     is_confirmed = models.BooleanField(default=False)
     panellists = models.ManyToManyField(Panellist, related_name="+", blank=True)  # never linked to answers
 
@@ -447,6 +469,22 @@ class LabMember(models.Model):
 
     def __str__(self) -> str:
         return f"{self.lab_id} {self.pk}"
+
+
+class LabSubject(models.Model):
+    """A subject that a member raised. Its text is never public."""
+
+    member = models.ForeignKey(LabMember, models.CASCADE, related_name="subjects")
+    text = models.TextField(max_length=2000)
+    raised_at = models.DateTimeField()
+    answer = models.TextField(max_length=2000, blank=True)
+    public_title = models.CharField(max_length=120, blank=True)  # if set, the answer is published under it
+
+    class Meta:
+        ordering = ["-id"]
+
+    def __str__(self) -> str:
+        return f"{self.member_id} {self.pk}"
 
 
 class LabActivity(models.Model):
