@@ -8,6 +8,7 @@ from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.tasks.models import Task
@@ -74,6 +75,9 @@ class Workshop(models.Model):
     @property
     def channel(self) -> str:
         return f"workshop {self.pk}"
+
+    def list_facilitators(self) -> list[User]:
+        return [user for user in [self.facilitator, *self.cofacilitators.all()] if user and user.is_active]
 
 
 class Step(models.Model):
@@ -405,6 +409,10 @@ class Mark(models.Model):
     @property
     def lacks_reason(self) -> bool:
         return self.value == ConsentAnswer.OBJECTION and not self.reason
+
+    @property
+    def reason_label(self) -> str:
+        return self.reason or str(_("No reason was given."))
 
 
 class LateObjection(models.Model):

@@ -59,6 +59,10 @@ def check_accepts_vote(step: Step, participant: Participant, step_type: StepType
         raise NotAllowedError(
             _("This vote is closed: this answer was not counted. Any that you sent before still counts.")
         )
+    check_seated(step, participant)
+
+
+def check_seated(step: Step, participant: Participant) -> None:
     if step.table_id and not Seat.objects.filter(table=step.table_id, participant=participant).exists():
         raise NotAllowedError(_("This vote is for the members of another table."))
 

@@ -108,8 +108,6 @@ def test_no_objection_is_consent_until_somebody_objects() -> None:
     )
     heron, gingko = (workshops.participant(workshop, name) for name in ("Héron", "Gingko"))
     verdicts = [workshops.result(workshop, 2).count.tallies[0].verdict]
-    with pytest.raises(NotAllowedError, match="Indiquez le motif"):
-        marks.answer_proposal(step=step, participant=gingko, card_id=proposal.pk, answer=ConsentAnswer.OBJECTION)
     for person, answer in zip((heron, gingko, gingko), ConsentAnswer, strict=True):
         marks.answer_proposal(step=step, participant=person, card_id=proposal.pk, answer=answer, reason="Trop cher")
         verdicts.append(workshops.result(workshop, 2).count.tallies[0].verdict)

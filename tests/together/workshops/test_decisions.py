@@ -9,12 +9,14 @@ from django.apps import apps
 from django.test import Client
 
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.engine import decision
 from boucle.together.workshops.cards.actions import cards, marks, projects
 from boucle.together.workshops.enums import ConsentAnswer
 from boucle.together.workshops.models import Card, CardCounter, Participant
 from boucle.together.workshops.people import actions as people_actions
 from boucle.together.workshops.steps.actions import editing, running
+from boucle.together.workshops.steps.actions import workshop as steps_workshop
 from boucle.together.workshops.steps.tallies import Tally
 from tests.factories import workshops
 from tests.together.workshops.clients import join, press, read, read_pdf, send
@@ -243,3 +245,35 @@ def test_no_history_of_two_identities_loses_an_objection_in_a_merge() -> None:
 def test_an_added_consent_step_takes_the_project_sheets() -> None:
     made, user = workshops.workshop("innovation")
     assert editing.add_step(workshop=made, user=user, kind="consent").source.type == "project"
+
+
+@pytest.mark.parametrize("button", ["close", "go", "end"])
+def test_an_unfinished_objection_replaces_the_yes_and_closing_warns_of_it(button: str) -> None:
+    room = Room(people=0)
+    phone, card = join(room.made, "Héron"), room.cards[0].pk
+    for answer in (1, -1):
+        assert send(phone, room.made, "answer", step=3, card=card, answer=answer) == ""
+    page = press(room.client, room.made, button, step=1)
+    assert "Le vote reste ouvert" in page and "sans motif : Héron" in page and "toutes les cartes : 1" in page
+    press(room.client, room.made, button, step=1, objectors=Participant.objects.get().pk)
+    assert room.made.steps.get(number=3).closed_at
+    assert (room.tallies[0].yes, room.tallies[0].verdict) == (0, "objection")
+    send(phone, room.made, "answer", step=3, card=card, answer=-1, reason="Trop cher")
+    assert "Trop cher" in read(room.client, f"/workshops/{room.made.contribution.reference}/lead/?step=3")
+
+
+def test_a_late_objection_reaches_the_facilitator_and_counts_only_if_the_vote_is_reopened() -> None:
+    room = Room(people=0)
+    phone, card = join(room.made, "Héron"), room.cards[0].pk
+    send(phone, room.made, "answer", step=3, card=card, answer=1)
+    steps_workshop.end_workshop(workshop=room.made, user=room.user)
+    steps_workshop.set_report_public(workshop=room.made, user=room.user, is_public=True)
+    for reason in ("", "Trop cher", ""):
+        send(phone, room.made, "answer", step=3, card=card, answer=-1, reason=reason)
+    assert OutgoingEmail.objects.get(dedupe__startswith="late-objection").user == room.user
+    assert "après la clôture" in read(phone, room.home)
+    assert "Trop cher" not in read(Client(), f"/workshops/{room.made.contribution.reference}/")
+    assert press(room.client, room.made, "end", stage="open").count("Trop cher") == 1
+    assert room.tallies[0].verdict == "consensus"
+    assert "Objection tardive" not in press(room.client, room.made, "reopen")
+    assert (room.tallies[0].yes, room.tallies[0].objections[0].reason) == (0, "Trop cher")

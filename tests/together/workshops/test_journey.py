@@ -183,7 +183,9 @@ def test_an_objection_counts_without_pressing_its_own_button(browser: Browser, l
     with open_page(browser, live_server, viewport=PHONE) as phone:
         join(phone, room.made.code, "Héron")
         first, second = (phone.locator(f"#card-{card.pk}") for card in room.cards[:2])
+        second.get_by_role("radio").first.check()
         second.get_by_role("radio").last.check()
+        expect(second.get_by_role("status")).to_contain_text("Indiquez son motif")
         expect(second.get_by_role("textbox")).to_be_focused()
         second.get_by_role("textbox").fill("Trop cher")
         first.get_by_role("radio").first.check()

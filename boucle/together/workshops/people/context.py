@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from boucle.foundation.core import clock
 from boucle.together.workshops.enums import DateAnswer, Stage, StepType
 from boucle.together.workshops.meeting import dates
-from boucle.together.workshops.models import Participant, Step, Table
+from boucle.together.workshops.models import Card, Participant, Step, Table
 from boucle.together.workshops.people import actions
 from boucle.together.workshops.results import outcomes
 from boucle.together.workshops.results.result import Result, Row, StepResult
@@ -35,6 +35,8 @@ def build_context(board: Board, participant: Participant, number: int | None) ->
         "resume_code": actions.get_resume_code(participant),
         "seat": seat,
         "vote_notices": [*_list_merge_notices(board, participant), *_list_ballot_notices(board, step, participant)],
+        "late_objections": [late for late in board.late_objections if late.participant_id == participant.pk],
+        "cards_awaiting_reason": _list_cards_awaiting_reason(board, step, participant),
         "is_elsewhere": step is not None and step != own_step,
         "is_rapporteur": any(table.rapporteur_id == participant.pk and table.step for table in board.tables),
         "scopes": " ".join(["all", f"person-{participant.pk}", *_list_scopes(board, step)]),
@@ -88,6 +90,17 @@ def _list_ballot_notices(board: Board, step: Step | None, participant: Participa
     message = _("Card %(number)d has left the ballot: your answer on it no longer counts.")
     numbers = {card.number for mark in own if (card := board.cards.get(mark.card_id))}
     return notices + [message % {"number": number} for number in sorted(numbers)]
+
+
+def _list_cards_awaiting_reason(board: Board, step: Step | None, participant: Participant) -> list[Card]:
+    """Return the cards of a closed vote to which the participant objected without saying why."""
+    if step is None or step.type != StepType.CONSENT or step.closed_at is None:
+        return []
+    pending = {(mark.participant_id, mark.card_id) for mark in board.list_marks(step) if mark.lacks_reason}
+    pending |= {
+        (late.participant_id, late.card_id) for late in board.late_objections if late.step == step and not late.reason
+    }
+    return [card for card in board.list_inputs(step) if (participant.pk, card.pk) in pending]
 
 
 def _list_scopes(board: Board, step: Step | None) -> list[str]:

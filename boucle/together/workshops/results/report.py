@@ -276,7 +276,7 @@ def _build_consent_table(result: StepResult) -> Table:
         [
             [
                 *_list_tally_lines(one),
-                *(_("Objection: %(reason)s") % {"reason": mark.reason} for mark in one.objections),
+                *(_("Objection: %(reason)s") % {"reason": mark.reason_label} for mark in one.objections),
             ],
             *([str(number)] for number in (one.yes, one.no_objection, len(one.objections))),
             [one.outcome or "–"],

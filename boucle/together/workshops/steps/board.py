@@ -11,7 +11,18 @@ from django.db.models import Q
 
 from boucle.foundation.live import queries as live_queries
 from boucle.together.workshops.enums import TYPES_WITH_OWN_CARDS, StepType
-from boucle.together.workshops.models import Card, Mark, Participant, Photo, Seat, Step, Table, Wording, Workshop
+from boucle.together.workshops.models import (
+    Card,
+    LateObjection,
+    Mark,
+    Participant,
+    Photo,
+    Seat,
+    Step,
+    Table,
+    Wording,
+    Workshop,
+)
 from boucle.together.workshops.steps import tallies
 
 
@@ -77,6 +88,11 @@ class Board:
     def photos(self) -> list[Photo]:
         photos = Photo.objects.filter(step__workshop=self.workshop).exclude(card__is_aside=True)
         return list(photos.defer("image"))
+
+    @cached_property
+    def late_objections(self) -> list[LateObjection]:
+        closed = [step for step in self.steps if step.type == StepType.CONSENT and step.closed_at]
+        return list(LateObjection.objects.filter(step__in=closed).select_related("step", "card", "participant"))
 
     @property
     def current(self) -> Step | None:
@@ -168,6 +184,12 @@ class Board:
             rows = [self._build_tally(step, card) for card in self.list_inputs(step)]
             self._counts[step.pk] = tallies.count_votes(step, rows, len(self.list_electors(step)))
         return self._counts[step.pk]
+
+    def list_unfinished_objections(self, table_id: int | None) -> list[Mark]:
+        """Return the objections that await their reason in the open votes of a table, or of the whole room."""
+        votes = [step for step in self.steps if step.type == StepType.CONSENT and step.began_at and not step.closed_at]
+        rows = [tally for step in votes if table_id in (None, step.table_id) for tally in self.count(step).tallies]
+        return [mark for tally in rows for mark in tally.objections if mark.lacks_reason]
 
     def list_electors(self, step: Step) -> set[int]:
         """Return the ids of those asked: whoever is present, or was at the close, and whoever has answered."""

@@ -89,8 +89,21 @@ def run(
     return redirect(get_url(command.shown))
 
 
+def check_warned_of_objections(command: Command, table_id: int | None) -> None:
+    """Stop a button that closes votes, unless its page named everybody whose objection is unfinished."""
+    objectors = {mark.participant_id for mark in load_board(command.workshop).list_unfinished_objections(table_id)}
+    if objectors.difference(command.list_ids("objectors")):
+        raise NotAllowedError(_("The vote is still open: an objection is unfinished. Wait, or press again."))
+
+
+def _close_vote(command: Command) -> None:
+    check_warned_of_objections(command, command.step.table_id)
+    running.set_vote_closed(step=command.step, user=command.user, is_closed=True)
+
+
 def _go_to_step(command: Command) -> str | None:
     step = get_object_or_404(command.workshop.steps, number=command.get_int("step"))
+    check_warned_of_objections(command, step.table_id)
     board = load_board(command.workshop, step)
     current = next((one for one in board.list_steps(step.table_id) if board.is_current(one)), None)
     if (
@@ -203,7 +216,7 @@ HANDLERS: dict[str, Handler] = {
     "reword": _reword_card,
     "highlight": lambda command: cards.set_highlighted(card=command.card, user=command.user, is_highlighted=True),
     "unhighlight": lambda command: cards.set_highlighted(card=command.card, user=command.user, is_highlighted=False),
-    "close": lambda command: running.set_vote_closed(step=command.step, user=command.user, is_closed=True),
+    "close": _close_vote,
     "reopen": lambda command: running.set_vote_closed(step=command.step, user=command.user, is_closed=False),
     "tie": lambda command: running.settle_tie(step=command.step, user=command.user, winners=command.list_ids("cards")),
     "turn": lambda command: running.pass_turn(step=command.step, user=command.user, seen=command.get_int("seen")),

@@ -60,6 +60,8 @@ def build_dashboard_context(board: Board, step: Step) -> dict[str, Any]:
     silent = [person.nickname for person in board.list_present(step.table_id) if person.pk not in authors]
     return context | {
         "current": current,
+        "objectors": list(dict.fromkeys(mark.participant for mark in board.list_unfinished_objections(step.table_id))),
+        "late_objections": [late for late in board.late_objections if step.table_id in (None, late.step.table_id)],
         "next_step": next(
             (one for one in context["steps"] if current is None or one.position > current.position), None
         ),

@@ -30,6 +30,7 @@ def _end_or_reopen(command: commands.Command) -> str:
     if is_ended:
         steps_workshop.reopen_workshop(workshop=command.workshop, user=_get_user(command))
         return _("The workshop is open again.")
+    commands.check_warned_of_objections(command, table_id=None)
     steps_workshop.end_workshop(workshop=command.workshop, user=_get_user(command))
     return _("The workshop has ended. Its report stays private until you publish it.")
 

@@ -120,6 +120,12 @@ class Count:
         return len({mark.participant_id for tally in self.tallies for mark in tally.marks} - {None})
 
     @property
+    def partial_voters(self) -> int:
+        """The number of people who have answered on some cards, but not on all."""
+        answered = Counter(pk for tally in self.tallies for pk in {mark.participant_id for mark in tally.marks})
+        return sum(number < len(self.tallies) for number in answered.values())
+
+    @property
     def paper(self) -> int:
         return sum(tally.paper for tally in self.tallies)
 

@@ -22,6 +22,7 @@ def merge_votes(duplicate: Participant, into: Participant) -> list[Mark]:
         extra = _merge_answers(marks) if step.type == StepType.CONSENT else _list_extra_votes(step, marks, into)
         step.marks.filter(pk__in=[mark.pk for mark in extra]).delete()
         step.marks.filter(participant=duplicate).update(participant=into)
+        step.late_objections.filter(participant=duplicate).update(participant=into)
         if "electorate" in step.progress:
             step.progress["electorate"] = sorted(
                 {into.pk if pk == duplicate.pk else pk for pk in step.progress["electorate"]}
@@ -47,7 +48,7 @@ def _merge_answers(marks: list[Mark]) -> list[Mark]:
     for mark in extra:
         twin = kept.get((mark.card_id, mark.version))
         if twin and mark.value == ConsentAnswer.OBJECTION and mark.reason not in twin.reason:
-            twin.reason = f"{twin.reason} / {mark.reason}"[:MAX_REASON_LENGTH]
+            twin.reason = " / ".join(filter(None, [twin.reason, mark.reason]))[:MAX_REASON_LENGTH]
             twin.save(update_fields=["reason"])
     return extra
 

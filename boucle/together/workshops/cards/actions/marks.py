@@ -15,7 +15,7 @@ from boucle.together.workshops import rules
 from boucle.together.workshops.enums import ConsentAnswer, StepType
 from boucle.together.workshops.models import AXIS_MAX, Card, Mark, Participant, Step
 from boucle.together.workshops.steps import tallies
-from boucle.together.workshops.steps.actions import base, topics
+from boucle.together.workshops.steps.actions import base, objections, topics
 from boucle.together.workshops.steps.board import Board, load_board
 
 MAX_PAPER_VOTES = 10_000
@@ -83,18 +83,26 @@ def record_paper_votes(*, step: Step, user: rules.Leader, totals: Mapping[int, i
 def answer_proposal(
     *, step: Step, participant: Participant, card_id: int, answer: ConsentAnswer, reason: str = "", seen: Seen = None
 ) -> None:
-    step, board = _lock_vote(step, participant, StepType.CONSENT)
+    """Save an answer. An objection counts even before its reason is typed, and is kept aside if it comes late."""
+    step = base.lock_step(step)
+    if answer == ConsentAnswer.OBJECTION and step.closed_at is not None:
+        rules.check_step_type(step, StepType.CONSENT)
+        rules.check_seated(step, participant)
+        card = _get_ballot_card(load_board(step.workshop, step), step, card_id)
+        objections.receive_late(step=step, participant=participant, card=card, reason=_clean_reason(reason))
+        return
+    board = _load_open_vote(step, participant, StepType.CONSENT)
     _check_seen(board, card_id, seen)
     if answer != ConsentAnswer.OBJECTION and _get_ballot_card(board, step, card_id).pk != card_id:
         raise NotAllowedError(_("This card is no longer on the ballot. Reload the page."))
-    save_answer(board, step, participant, card_id, answer, reason)
+    _replace_mark(board, step, participant, card_id, value=answer, reason=_clean_reason(reason))
 
 
 def save_answer(
     board: Board, step: Step, participant: Participant, card_id: int, answer: ConsentAnswer, reason: str
 ) -> None:
-    """Save an answer to a proposal (yes, no objection or objection), without checking who may vote in the step."""
-    cleaned = text.clean_line(reason)[:500]
+    """Save a paper answer, which must be complete, without checking who may vote in the step."""
+    cleaned = _clean_reason(reason)
     if answer == ConsentAnswer.OBJECTION and not cleaned:
         raise NotAllowedError(_("Give the reason for your objection."))
     _replace_mark(board, step, participant, card_id, value=answer, reason=cleaned)
@@ -115,12 +123,20 @@ def save_placement(board: Board, step: Step, participant: Participant, card_id: 
     _replace_mark(board, step, participant, card_id, x=x, y=y)
 
 
+def _clean_reason(reason: str) -> str:
+    return text.clean_line(reason)[:500]
+
+
 def _lock_vote(step: Step, participant: Participant, step_type: StepType) -> tuple[Step, Board]:
     locked = base.lock_step(step)  # so that no answer arrives after the close
+    return locked, _load_open_vote(locked, participant, step_type)
+
+
+def _load_open_vote(locked: Step, participant: Participant, step_type: StepType) -> Board:
     rules.check_accepts_vote(locked, participant, step_type)
     if locked.progress.get("dropped", {}).pop(str(participant.pk), None):  # they have read the notice of a merge
         locked.save(update_fields=["progress"])
-    return locked, load_board(locked.workshop, locked)
+    return load_board(locked.workshop, locked)
 
 
 def _check_seen(board: Board, card_id: int, seen: Seen) -> None:

@@ -41,13 +41,18 @@
     if (card.parentNode !== list) list.append(card);
   }
 
+  function lacksReason({ elements: { answer, reason } }) {
+    return answer?.value === "-1" && !reason.value.trim();
+  }
+
   // Resolves with the reason for a refusal, if any.
   async function send(form, label, submitter) {
     const status = form.querySelector(".said");
+    const saved = lacksReason(form) ? status.dataset.unfinished : page.dataset.sent;
     status.textContent = page.dataset.waiting;
     const write = form.latestWrite = outbox.send(form, label, submitter);
     const { error } = await write;
-    if (write === form.latestWrite) status.textContent = error || page.dataset.sent;
+    if (write === form.latestWrite) status.textContent = error || saved;
     return error;
   }
 
@@ -71,7 +76,7 @@
   document.addEventListener("change", ({ target }) => {
     const { answer, reason } = target.form?.elements ?? {};
     if (target.type === "radio") target.form.querySelector(".said")?.replaceChildren();
-    if (answer && reason) reason.required = answer.value === "-1";
+    if (target.type === "radio" && lacksReason(target.form)) reason.focus();
     if (target.type === "range" || (answer?.value && reason)) target.form.requestSubmit();
   });
 

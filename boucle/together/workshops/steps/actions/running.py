@@ -14,7 +14,7 @@ from boucle.foundation.live import actions as live_actions
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import VOTING_TYPES, StepType
 from boucle.together.workshops.models import Participant, Step, Table
-from boucle.together.workshops.steps.actions import base, topics
+from boucle.together.workshops.steps.actions import base, objections, topics
 from boucle.together.workshops.steps.board import load_board
 
 MAX_TIMER_SECONDS = 24 * 3600
@@ -84,6 +84,7 @@ def set_vote_closed(*, step: Step, user: rules.Leader, is_closed: bool) -> None:
         _close_vote(locked)
         topics.reassign_topics(locked.workshop)
     else:
+        objections.count_late(locked)
         locked.closed_at = None
         locked.save(update_fields=["closed_at"])
     base.reload_step_pages(locked)
