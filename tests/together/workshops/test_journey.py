@@ -6,8 +6,9 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 from pytest_django.live_server_helper import LiveServer
 
+from boucle.together.workshops.cards.actions import cards
 from boucle.together.workshops.models import Card, Table
-from boucle.together.workshops.steps.actions import running
+from boucle.together.workshops.steps.actions import editing, running
 from tests.conftest import open_page
 from tests.factories import accounts, workshops
 from tests.together.workshops.test_decisions import Room
@@ -192,3 +193,25 @@ def test_an_objection_counts_without_pressing_its_own_button(browser: Browser, l
         for form in (first, second):
             expect(form.get_by_role("status")).to_have_text(phone.locator("#workshop").get_attribute("data-sent"))
     assert sorted(room.step.marks.values_list("value", "reason")) == [(-1, "Trop cher"), (1, "")]
+
+
+def test_the_overview_shows_33_cards_on_one_screen(browser: Browser, live_server: LiveServer) -> None:
+    made, user = workshops.workshop("free")
+    text = "Les habitants connaissent leur quartier, mais personne ne les appelle avant la coupure"
+    workshops.written(workshops.step_under_way(made, user, 1), *[text] * 33)
+    sheets, grid = (editing.add_step(workshop=made, user=user, kind=kind) for kind in ("sheets", "models"))
+    models = cards.create_cards_from_paper(
+        step=sheets, user=user, text="Normes\nOuverture\nCoopération\nLiving lab", place=cards.Place()
+    )
+    grid = workshops.step_under_way(made, user, grid.number)
+    for number in range(33):
+        cards.create_card(step=grid, text=text, place=cards.Place(number // 4 % len(grid.lanes), models[number % 4]))
+    with open_page(browser, live_server) as wall:
+        for step in (1, grid.number):
+            wall.goto(f"/w/{made.code}/screen/?step={step}")
+            wall.get_by_role("link", name="Tout voir sur un écran").click()
+            for width, height in ((1280, 720), (1920, 1080)):
+                wall.set_viewport_size({"width": width, "height": height})
+                expect(wall.get_by_text(text)).to_have_count(33)
+                expect(wall.get_by_text(text).last).to_be_in_viewport()
+                expect(wall.get_by_role("button", name="Page suivante")).to_be_hidden()
