@@ -17,6 +17,7 @@ from boucle.together.consultations.surveys import actions as surveys_actions
 from boucle.together.consultations.surveys import queries as surveys_queries
 from boucle.together.workshops.enums import LabGroup
 from boucle.together.workshops.lab import actions as lab_actions
+from boucle.together.workshops.models import Lab
 from boucle.together.workshops.steps.actions import workshop as steps_workshop
 
 BUDGET = 100_000
@@ -26,7 +27,9 @@ BASKETS = [(0, 1)] * 8 + [(0, 2)] * 3  # indexes of projects
 def seed(context: SeedContext) -> None:
     territory, user, content = context.territory, context.coordinator, load_data("living_lab")
     with clock.freeze(days_ago(300)):
-        lab = lab_actions.save_lab(territory=territory, user=user, purpose=content["purpose"], is_recruiting=True)
+        lab = lab_actions.save_lab(
+            territory=territory, user=user, purpose=content["purpose"], is_recruiting=True, wanted=content["wanted"]
+        )
         for number, (name, group, role) in enumerate(content["members"], 1):
             details = lifecycle_actions.ContactDetails(name=name, email=f"panel{number}@example.org")
             lab_actions.save_member(lab=lab, user=user, details=details, group=group, role=role)
@@ -41,6 +44,16 @@ def seed(context: SeedContext) -> None:
         territory=territory, user=user, chain="foresight", held_at=get_deadline_in_days(21), **content["workshop"]
     )
     lab_actions.invite(lab=lab, user=user, contribution=workshop.contribution, groups=LabGroup.values)
+    _seed_dialogue(context, lab, content)
+
+
+def _seed_dialogue(context: SeedContext, lab: Lab, content: dict[str, Any]) -> None:
+    for member, (text, title, answer) in zip(lab.members.all(), content["subjects"], strict=False):
+        subject = lab_actions.raise_subject(member=member, text=text)
+        if answer:
+            lab_actions.answer_subject(subject=subject, user=context.coordinator, answer=answer, public_title=title)
+    spouse = lifecycle_actions.ContactDetails(name=content["waiting"], email="panel1@example.org")
+    lab_actions.sign_up(lab=lab, details=spouse, group=LabGroup.RESIDENTS)
 
 
 def _seed_call(context: SeedContext, content: dict[str, Any], eligible: str) -> Consultation:

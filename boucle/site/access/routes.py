@@ -96,7 +96,7 @@ DECLARED = {
             " shelter_offers join_team"
         ),
         "workshops": (
-            "answer calendar choose dates dots draft lab_own leave place rapporteur screen "
+            "answer calendar choose dates dots draft lab_own lab_raise leave place rapporteur screen "
             "table_command take_part write"
         ),
     },

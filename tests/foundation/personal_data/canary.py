@@ -184,7 +184,10 @@ def take_part_in_town_life(crew):
     mapping_actions.save_stakeholder(territory=here, user=user, name=NAME, role="resident", is_person=True)
     people_actions.join_workshop(workshop=workshops.workshop(place=here)[0], nickname=NAME, email=EMAIL)
     lab = lab_actions.save_lab(territory=here, user=user, purpose="Tester", is_recruiting=True)
-    lab_actions.save_member(lab=lab, user=user, details=DETAILS, group="residents", role="Éleveuse de perroquets")
+    panellist = lab_actions.save_member(
+        lab=lab, user=user, details=DETAILS, group="residents", role="Éleveuse de perroquets"
+    )
+    lab_actions.raise_subject(member=panellist, text=f"Qui prévient {NAME} ?")
     survey = surveys_actions.create_survey(
         territory=here, user=user, title="Crue", purpose="Comprendre", sites=["Centre"], questions=["Et vous ?"]
     )

@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
 from boucle.before.plans.notes import actions as notes_actions
@@ -12,10 +13,11 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.enums import Access
 from boucle.together.workshops.enums import LabGroup
-from boucle.together.workshops.lab import actions, queries
-from boucle.together.workshops.models import Lab
+from boucle.together.workshops.lab import actions, queries, representation
+from boucle.together.workshops.models import Lab, LabMember, LabSubject
 from tests.factories import accounts, consultations, contributions, mutual_aid, plans, workshops
 from tests.together.visits import deliver, read, signed_in, submit
+from tests.together.workshops.clients import join, press
 
 
 @pytest.fixture
@@ -126,3 +128,93 @@ def test_members_are_private_and_a_corrected_address_revokes_the_link(lab, user,
         signed_in(accounts.coordinator(contributions.commune("Oullins"))).get(url("lab_members", lab)).status_code
         == 403
     )
+
+
+def test_staff_confirm_spouses_who_share_an_address_and_each_email_names_its_member(lab, user):
+    for name in ("Ana Roy", "Luc Roy", "ROY Ana"):
+        actions.sign_up(lab=lab, details=ContactDetails(name, "roy@example.org"), group="residents")
+    staff = signed_in(user)
+    assert "Luc Roy" in staff.get(url("lab_members", lab)).text
+    staff.post(url("lab_members", lab), {"waiting": [each.pk for each in lab.members.all()]})
+    assert queries.select_members(lab).count() == 2
+    for member in lab.members.all():
+        body = deliver(OutgoingEmail.objects.get(contact=member.contact, dedupe__contains=":welcome:"))
+        assert f"Bonjour {member.contact.name}," in body and queries.build_private_path(member) in body
+
+
+def test_a_changed_meeting_reaches_everybody_once_and_replaces_unsent_news(lab, user):
+    made, facilitator = workshops.workshop(place=lab.territory)
+    add(lab, user, "Ana")
+    add(lab, user, "Bob")
+    invite(lab, user, made)
+    add(lab, user, "Eve")
+    join(made, "Ana", email="ana@example.org")
+    join(made, "Héron")
+    staff, queued = signed_in(user), OutgoingEmail.objects.filter(dedupe__contains="workshop_date")
+    assert "vous-même : Héron" in press(staff, made, "meeting", where="Mairie")
+    settings_url = reverse("workshops:settings", args=[made.contribution.reference])
+    submit(staff, settings_url, where="Gymnase", held_at="2040-03-12T09:00")
+    recipients = sorted((each.contact or each.user).email for each in queued)
+    assert recipients == sorted(["ana@example.org", "bob@example.org", facilitator.email])
+    assert all("Gymnase" in body and "12 mars" in body for body in map(deliver, queued))
+    submit(staff, settings_url, title="Autre titre")
+    assert queued.all().count() == 3
+    submit(staff, settings_url, held_at="")
+    body = deliver(queued.filter(template="workshop_date").latest("pk"))
+    assert "date à confirmer" in body and ".ics" not in body
+
+
+def test_an_import_keeps_spouses_apart_skips_refusals_and_can_be_undone(lab, user):
+    rows = (
+        "Prénom;Nom;Courriel;Groupe;Accord\nAna;Roy;roy@example.org;;oui\nLuc;Roy;roy@example.org;Professionnel;oui\n"
+        "ANA;ROY;roy@example.org;;oui\nEve;Pic;eve@;;oui\nBob;Pic;bob@example.org;;non\n"
+    )
+    staff, address = signed_in(user), url("lab_import", lab)
+    staff.post(address, {"file": SimpleUploadedFile("panel.csv", rows.encode())})
+    assert not lab.members.exists()
+    done = staff.post(address, {"file": SimpleUploadedFile("panel.csv", rows.encode()), "consent": "on"})
+    saved = queries.select_members(lab).values_list("contact__name", "group")
+    assert list(saved) == [("Ana Roy", "residents"), ("Luc Roy", "professionals")]
+    assert OutgoingEmail.objects.filter(template="lab_news").count() == 2
+    staff.post(address, {"undo": done.context["undo_token"]})
+    assert not lab.members.exists()
+
+
+def test_a_member_sees_the_answer_to_their_subject_and_their_words_stay_private(lab, user, client):
+    own, other = (queries.build_private_path(add(lab, user, name)) for name in ("Ana", "Bob"))
+    for _ in range(2):
+        submit(client, f"{own}subject/", text="Ma voisine est sourde")
+    assert OutgoingEmail.objects.get(dedupe__startswith="lab-subject").user == user
+    staff, address = signed_in(user), url("lab_answer", lab, LabSubject.objects.get().pk)
+    assert "Ma voisine" in staff.get(url("lab_subjects", lab)).text
+    assert signed_in(accounts.coordinator(contributions.commune("Oullins"))).get(address).status_code == 403
+    submit(staff, address, answer="Un agent passera")
+    assert "Un agent passera" in read(own) and "Un agent passera" not in read(other)
+    submit(staff, address, public_title="Alerter sans sirène")
+    assert "Un agent passera" in read(url("lab", lab)) and "Ma voisine" not in read(other)
+    assert "Un agent passera" in deliver(OutgoingEmail.objects.get(dedupe__contains=":answer:"))
+
+
+def test_the_town_sees_who_is_missing_and_a_draw_seats_the_rare_profile(lab, user):
+    staff = signed_in(user)
+    assert submit(staff, url("lab_settings", lab), wanted="3 locataires\n1 Locataire").status_code == 422
+    submit(staff, url("lab_settings", lab), wanted="3 locataires\n2 jeunes")
+    submit(staff, url("lab_add", lab), name="Odile", group="residents", profile="locataires", consent="on")
+    for name in ("Ana", "Bob", "Eve"):
+        add(lab, user, name)
+    assert "Locataires (2)" in read(url("lab", lab))
+    made, _user = workshops.workshop(place=lab.territory)
+    for status in (302, 422):
+        assert (
+            submit(staff, url("lab_invite", lab), contribution=made.pk, groups="residents", places=2).status_code
+            == status
+        )
+    page = staff.get(url("lab_members", lab), {"activity": lab.activities.get().pk})
+    assert len(page.context["members"]) == 2 and "Odile" in page.text
+
+
+def test_a_second_draw_makes_up_for_those_already_invited():
+    lab = Lab(wanted=[["jeunes", 2], ["locataires", 8]])
+    people = [LabMember(pk=pk, role=role) for pk, role in enumerate(["Locataire"] * 9 + ["Jeune"] * 2 + [""] * 9)]
+    drawn = representation.draw_members(lab, people[5:], people[:5], seats=3, seed=1)
+    assert [each.role for each in drawn] == ["Locataire", "Jeune", "Jeune"]

@@ -1,1 +1,1 @@
-"""The living lab: a standing panel, its invitations, and what changed as a result."""
+"""The living lab: a standing panel, its invitations, its own subjects, and what changed as a result."""

@@ -1,66 +1,67 @@
-"""Recruit a standing panel, invite it, and tell it what changed."""
+"""Recruit a standing panel, invite it, answer it, and tell it what changed."""
 
-from collections.abc import Collection
+import secrets
+from collections.abc import Collection, Sequence
 from datetime import timedelta
-from typing import NamedTuple
 from uuid import uuid4
 
-from django.conf import settings
 from django.db import transaction
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, formatting, ids, text
+from boucle.foundation.core import clock, formatting, ids
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails, contact
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.messages import actions as messages_actions
-from boucle.foundation.messages.enums import Template
-from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.messages.actions.notifier import Email, notify
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import Access
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.setup.actions import consultation as setup_consultation
-from boucle.together.workshops.lab import queries
-from boucle.together.workshops.models import Lab, LabActivity, LabMember
+from boucle.together.workshops.lab import news, queries, representation
+from boucle.together.workshops.models import Lab, LabActivity, LabMember, LabSubject
 
 UNCONFIRMED_RETENTION = timedelta(days=7)
-
-
-class Reach(NamedTuple):
-    people: int
-    without_email: list[str]  # the names of those whom staff must phone or write to
+MAX_WAITING_PER_ADDRESS = 5  # each sign-up sends an email, perhaps to a stranger
+MAX_UNANSWERED_SUBJECTS = 5  # for each member
 
 
 @transaction.atomic
-def save_lab(*, territory: Territory, user: User, purpose: str, is_recruiting: bool) -> Lab:
+def save_lab(
+    *, territory: Territory, user: User, purpose: str, is_recruiting: bool, wanted: Sequence[tuple[str, int]] = ()
+) -> Lab:
     accounts_rules.check_coordinate(user, territory.pk)
     territories_actions.bump_revision(territory_id=territory.pk)
     return Lab.objects.update_or_create(
-        territory=territory, defaults={"purpose": purpose, "is_recruiting": is_recruiting}
+        territory=territory, defaults={"purpose": purpose, "is_recruiting": is_recruiting, "wanted": list(wanted)}
     )[0]
 
 
 @transaction.atomic
-def sign_up(*, lab: Lab, details: ContactDetails, group: str, role: str = "") -> None:
-    """Email a link to confirm. A known address gets its link again, once an hour, and changes nothing."""
+def sign_up(*, lab: Lab, details: ContactDetails, group: str, role: str = "", profile: str = "") -> None:
+    """Email a link to confirm. A known person gets their link again, once an hour, and changes nothing."""
     if not _lock(lab).is_recruiting:
         raise NotAllowedError(_("The panel is not recruiting at the moment."))
-    member = lab.members.filter(contact__email__iexact=details.email).first()
+    member = _find_same(lab, details)
     if member is None:
+        if queries.select_waiting(lab).filter(contact__email__iexact=details.email).count() >= MAX_WAITING_PER_ADDRESS:
+            raise NotAllowedError(_("Confirm the earlier sign-ups for this address first."))
         row = contact.set_details(contact.build_contact(None, Purpose.SUBSCRIBER), details)
         row.keep_until = clock.today() + UNCONFIRMED_RETENTION
         row.save()
-        member = lab.members.create(contact=row, group=group, role=role)
+        member = lab.members.create(contact=row, group=group, role=role, profile=profile)
     body = _("To join the panel, confirm on your page. If you did not ask for this, ignore this email.")
-    _send([member], f"join:{clock.now():%Y%m%d%H}", str(lab), lab.purpose if member.is_confirmed else body)
+    news.notify_members(
+        [member], f"join:{clock.now():%Y%m%d%H}", str(lab), lab.purpose if member.is_confirmed else body
+    )
 
 
 @transaction.atomic
@@ -71,29 +72,65 @@ def confirm(*, member: LabMember) -> None:
 
 
 @transaction.atomic
+def confirm_waiting(*, lab: Lab, user: User, member_ids: Collection[int]) -> news.Reach:
+    """Confirm people who did not get their link, but told staff that they wish to join."""
+    accounts_rules.check_coordinate(user, _lock(lab).territory_id)
+    members = list(queries.select_waiting(lab).filter(pk__in=member_ids))
+    for member in members:
+        confirm(member=member)
+        _welcome(member)
+    return news.Reach(len(members), [])
+
+
+@transaction.atomic
 def save_member(
-    *, lab: Lab, user: User, details: ContactDetails, group: str, role: str = "", member: LabMember | None = None
+    *,
+    lab: Lab,
+    user: User,
+    details: ContactDetails,
+    group: str,
+    role: str = "",
+    profile: str = "",
+    member: LabMember | None = None,
 ) -> LabMember:
     """Add or correct somebody who agreed to join. A household may share an address."""
     accounts_rules.check_coordinate(user, _lock(lab).territory_id)
-    for other in lab.members.filter(contact__email__iexact=details.email).select_related("contact"):
-        is_same = text.fold(other.contact.name) == text.fold(details.name) and (
-            details.email or other.contact.phone == details.phone
-        )
-        if is_same and other != member:
-            if other.is_confirmed:
-                raise NotAllowedError(_("This person is already on the panel."))
-            other.contact.delete()
+    other = _find_same(lab, details)
+    if other and other != member:
+        if other.is_confirmed:
+            raise NotAllowedError(_("This person is already on the panel."))
+        other.contact.delete()
     member = member or LabMember(lab=lab, contact=contact.build_contact(None, Purpose.SUBSCRIBER))
-    if member.contact.email != details.email:
+    has_new_address = (member.contact.email or member.contact.phone) != (details.email or details.phone)
+    if has_new_address:
         member.uid = uuid4()  # revokes the link that went to the wrong address
     member.contact = contact.save_details(member.contact, details)
     member.group, member.role, member.is_confirmed = group, role, True
+    member.profile = profile
     member.save()
-    with site_language():
-        body = _("You are now a member of the panel.")
-        _send([member], f"welcome:{member.uid.hex[:8]}", str(lab), f"{body}\n\n{lab.purpose}")
+    if has_new_address:
+        _welcome(member)
     return member
+
+
+@transaction.atomic
+def add_members(*, lab: Lab, user: User, members: Sequence[LabMember]) -> list[int]:
+    """Save the new members of an imported list, with their contacts, and return their ids."""
+    accounts_rules.check_coordinate(user, _lock(lab).territory_id)
+    known = {queries.identify(each.contact) for each in lab.members.select_related("contact")}
+    added = [each for each in members if queries.identify(each.contact) not in known]  # the file may be sent twice
+    for member in added:
+        member.contact.save()
+        member.save()
+        _welcome(member)
+    return [member.pk for member in added]
+
+
+@transaction.atomic
+def remove_members(*, lab: Lab, user: User, member_ids: Collection[int]) -> None:
+    accounts_rules.check_coordinate(user, lab.territory_id)
+    for member in lab.members.filter(pk__in=member_ids).select_related("contact"):
+        leave(member=member)
 
 
 @transaction.atomic
@@ -105,8 +142,10 @@ def leave(*, member: LabMember) -> None:
 
 
 @transaction.atomic
-def invite(*, lab: Lab, user: User, contribution: Contribution, groups: Collection[str]) -> Reach:
-    """Invite the members of these groups who have not been invited yet."""
+def invite(
+    *, lab: Lab, user: User, contribution: Contribution, groups: Collection[str], places: int | None = None
+) -> news.Reach:
+    """Invite the members of these groups who have not been invited yet. With `places`, fill that total by lot."""
     accounts_rules.check_coordinate(user, _lock(lab).territory_id)
     if not queries.select_invitable(lab).filter(pk=contribution.pk).exists():
         raise NotAllowedError(_("Choose a consultation or a workshop that is not over."))
@@ -114,6 +153,8 @@ def invite(*, lab: Lab, user: User, contribution: Contribution, groups: Collecti
     members = list(queries.select_members(lab).filter(group__in=groups).exclude(activities=activity))
     if not members:
         raise NotAllowedError(_("These groups have nobody left to invite."))
+    if places is not None:
+        members = _draw(activity, members, places)
     activity.invited.add(*members)
     lifecycle_actions.renew_retention(contacts=[member.contact for member in members])
     consultation = activity.consultation
@@ -124,11 +165,13 @@ def invite(*, lab: Lab, user: User, contribution: Contribution, groups: Collecti
     elif consultation and not (consultation.opened_at or consultation.accepts_ideas):
         raise NotAllowedError(_("Open this consultation first: its page is not public yet."))
     with site_language():
-        return _send(members, f"invite:{activity.pk}", _format_title(activity), _format_invitation(activity))
+        return news.notify_members(
+            members, f"invite:{activity.pk}", news.format_title(activity.contribution), *_build_invitation(activity)
+        )
 
 
 @transaction.atomic
-def report_outcome(*, activity: LabActivity, user: User, outcome: str) -> Reach:
+def report_outcome(*, activity: LabActivity, user: User, outcome: str) -> news.Reach:
     """Publish what changed, and email it to those invited. Nobody gets the same message twice."""
     accounts_rules.check_coordinate(user, activity.lab.territory_id)
     activity.outcome = outcome
@@ -137,7 +180,65 @@ def report_outcome(*, activity: LabActivity, user: User, outcome: str) -> Reach:
         changes = [f"- {change.title} · {change.status}" for change in queries.list_changes(activity)]
         body = "\n".join([outcome, "", *changes]).strip()
         key = f"outcome:{activity.pk}:{ids.hash_secret(body)[:16]}"
-        return _send(activity.invited.select_related("contact"), key, _format_title(activity), body)
+        return news.notify_members(
+            activity.invited.select_related("contact"), key, news.format_title(activity.contribution), body
+        )
+
+
+@transaction.atomic
+def raise_subject(*, member: LabMember, text: str) -> LabSubject:
+    """Pass a member's subject to the coordinators. The same text, sent again before the answer, counts once."""
+    territory = _lock(member.lab).territory
+    if not member.is_confirmed:
+        raise NotAllowedError(_("Confirm your membership first."))
+    unanswered = member.subjects.filter(answer="")
+    if repeated := unanswered.filter(text=text).first():
+        return repeated
+    if unanswered.count() >= MAX_UNANSWERED_SUBJECTS:
+        raise NotAllowedError(_("Several of your subjects await an answer. Send this one afterwards."))
+    subject = member.subjects.create(text=text, raised_at=clock.now())
+    lifecycle_actions.renew_retention(contacts=[member.contact])
+    with site_language():
+        message = _("A panel member has raised a subject")
+        notify(
+            to=accounts_queries.list_nearest_coordinators(territory.pk),
+            key=f"lab-subject:{subject.pk}",
+            territory=territory,
+            text=message,
+            path=reverse("workshops:lab_subjects", args=[territory.slug]),
+            email=Email(subject=message),
+        )
+    return subject
+
+
+@transaction.atomic
+def answer_subject(*, subject: LabSubject, user: User, answer: str, public_title: str = "") -> news.Reach:
+    accounts_rules.check_coordinate(user, subject.member.lab.territory_id)
+    subject.answer, subject.public_title = answer, public_title
+    subject.save(update_fields=["answer", "public_title"])
+    territories_actions.bump_revision(territory_id=subject.member.lab.territory_id)
+    key = f"answer:{subject.pk}:{ids.hash_secret(answer)[:16]}"
+    with site_language():
+        return news.notify_members([subject.member], key, _("Answer to your subject"), answer)
+
+
+def _find_same(lab: Lab, details: ContactDetails) -> LabMember | None:
+    identity = queries.build_identity(details.name, details.email, details.phone)
+    household = lab.members.filter(contact__email__iexact=details.email).select_related("contact")
+    return next((each for each in household if queries.identify(each.contact) == identity), None)
+
+
+@site_language()
+def _welcome(member: LabMember) -> None:
+    body = _("You are now a member of the panel.")
+    news.notify_members([member], f"welcome:{member.uid.hex[:8]}", str(member.lab), f"{body}\n\n{member.lab.purpose}")
+
+
+def _draw(activity: LabActivity, candidates: list[LabMember], places: int) -> list[LabMember]:
+    invited = list(activity.invited.all())
+    if places <= len(invited):
+        raise NotAllowedError(_("All these places are taken. Already invited: %(count)d.") % {"count": len(invited)})
+    return representation.draw_members(activity.lab, candidates, invited, places - len(invited), secrets.randbits(63))
 
 
 def _lock(lab: Lab) -> Lab:
@@ -156,11 +257,8 @@ def _add_panellists(consultation: Consultation, user: User, members: Collection[
         member.panellists.add(invitation.panellist)
 
 
-def _format_title(activity: LabActivity) -> str:
-    return str(activity) if activity.contribution.nature in PUBLIC_NATURES else f"{_('EXERCISE.')} {activity}"
-
-
-def _format_invitation(activity: LabActivity) -> str:
+def _build_invitation(activity: LabActivity) -> tuple[str, str]:
+    """Return the text and the path to take part."""
     lines = [_("You are invited to take part in “%(title)s”.") % {"title": activity}]
     if workshop := activity.workshop:
         lines += [formatting.format_long_datetime(workshop.held_at), workshop.where]
@@ -168,21 +266,8 @@ def _format_invitation(activity: LabActivity) -> str:
     else:
         route = "ideas" if activity.contribution.consultation.accepts_ideas else "consultation"
         path = reverse(f"consultations:{route}", args=[activity.contribution.reference])
-    return "\n".join(filter(None, [*lines, settings.ORIGIN.rstrip("/") + path]))
+    return "\n".join(filter(None, lines)), path
 
 
-def _send(members: Collection[LabMember], key: str, title: str, body: str) -> Reach:
-    for member in members:
-        if member.contact.email:
-            messages_actions.enqueue_email(
-                template=Template.LAB_NEWS,
-                dedupe=f"lab:{member.pk}:{key}",
-                contact=member.contact,
-                context={"title": title, "territory_id": member.lab.territory_id},
-                once={"body": body, "private_path": queries.build_private_path(member)},
-            )
-    return _count(members)
-
-
-def _count(members: Collection[LabMember]) -> Reach:
-    return Reach(len(members), [member.contact.name for member in members if not member.contact.email])
+def _count(members: Collection[LabMember]) -> news.Reach:
+    return news.Reach(len(members), [member.contact.name for member in members if not member.contact.email])

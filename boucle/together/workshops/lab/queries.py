@@ -9,14 +9,16 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.enums import NoteResolution
 from boucle.before.plans.notes import queries as notes_queries
-from boucle.foundation.core import tokens
+from boucle.foundation.core import text, tokens
 from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.together.consultations.ideas import queries as ideas_queries
-from boucle.together.workshops.models import Card, Lab, LabActivity, LabMember
+from boucle.together.workshops.models import Card, Lab, LabActivity, LabMember, LabSubject
 
 SIGNER = tokens.TokenSigner("boucle.workshops.lab")
+
+Identity = tuple[str, str]
 
 
 class Change(NamedTuple):
@@ -33,6 +35,27 @@ def build_private_path(member: LabMember) -> str:
 def find_member(secret: str) -> LabMember | None:
     uid = SIGNER.unsign(secret)
     return LabMember.objects.select_related("lab__territory", "contact").filter(uid=uid).first() if uid else None
+
+
+def build_identity(name: str, email: str, phone: str = "") -> Identity:
+    """A household may share an address or a number, so the name, in any word order, is part of the identity."""
+    return " ".join(sorted(text.tokenize(name))) or name, email.lower() or "".join(filter(str.isdigit, phone))
+
+
+def identify(contact: Contact) -> Identity:
+    return build_identity(contact.name, contact.email, contact.phone)
+
+
+def select_waiting(lab: Lab) -> QuerySet[LabMember]:
+    return lab.members.filter(is_confirmed=False).select_related("contact")
+
+
+def select_invited(source: Contribution) -> QuerySet[LabMember]:
+    return LabMember.objects.filter(activities__contribution=source).select_related("contact", "lab__territory")
+
+
+def select_subjects(lab: Lab) -> QuerySet[LabSubject]:
+    return LabSubject.objects.filter(member__lab=lab)
 
 
 def select_members(lab: Lab) -> QuerySet[LabMember]:

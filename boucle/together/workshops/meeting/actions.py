@@ -1,7 +1,8 @@
-"""Set a workshop's venue and the attendance wanted for each role, and run its date poll."""
+"""Set a workshop's date, venue and the attendance wanted for each role, and run its date poll."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
+from uuid import uuid4
 
 from django.db import transaction
 from django.urls import reverse
@@ -12,22 +13,39 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.formatting import format_datetime
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.messages.actions import notifier
 from boucle.foundation.messages.enums import Template
+from boucle.foundation.territories import actions as territories_actions
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import DateAnswer
+from boucle.together.workshops.lab import news
+from boucle.together.workshops.lab import queries as lab_queries
 from boucle.together.workshops.models import Availability, Participant, ProposedDate, Workshop
 from boucle.together.workshops.people import emails
-from boucle.together.workshops.steps.actions.base import lock_workshop
+from boucle.together.workshops.steps.actions.base import lock_workshop, reload_pages
 
 MAX_DATES = 20
 
 
 @transaction.atomic
-def set_venue(*, workshop: Workshop, user: User, where: str) -> Workshop:
+def change_meeting(*, workshop: Workshop, user: User, held_at: datetime | None, where: str) -> news.Reach:
+    """Set the date and the venue. If either changes, tell the participants, the invited panel and the facilitators."""
     locked = lock_workshop(workshop, user)
-    locked.where = text.clean_line(where)[:200]
-    locked.save(update_fields=["where"])
-    return locked
+    where = text.clean_line(where)[:200]
+    if (_drop_seconds(held_at), where) == (_drop_seconds(locked.held_at), locked.where):
+        return news.Reach(0, [])
+    locked.held_at, locked.where = held_at, where
+    locked.save(update_fields=["held_at", "where"])
+    reload_pages(locked)
+    territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
+    with translation.override(locked.contribution.language):
+        return _announce(locked, user)
+
+
+@transaction.atomic
+def set_venue(*, workshop: Workshop, user: User, where: str) -> news.Reach:
+    locked = lock_workshop(workshop, user)
+    return change_meeting(workshop=locked, user=user, held_at=locked.held_at, where=where)
 
 
 @transaction.atomic
@@ -63,24 +81,43 @@ def save_availabilities(*, workshop: Workshop, participant: Participant, answers
 
 
 @transaction.atomic
-def choose_date(*, date: ProposedDate, user: User) -> Workshop:
-    """Set the workshop's date, and email it to the participants who gave an address."""
-    workshop = lock_workshop(date.workshop, user)
-    if workshop.held_at == date.starts_at:
-        return workshop
-    workshop.held_at = date.starts_at
-    workshop.save(update_fields=["held_at"])
-    with translation.override(workshop.contribution.language):
-        when = format_datetime(date.starts_at)
-    emails.notify_participants(
-        workshop,
-        Template.WORKSHOP_DATE,
-        dedupe_key=f"{date.starts_at:%Y%m%d%H%M}:{clock.now():%Y%m%d%H%M%S}",
-        context={
-            "when": when,
-            "where": workshop.where,
-            "calendar_path": reverse("workshops:calendar", args=[workshop.code]),
-        },
-        once={"private_path": reverse("workshops:take_part", args=[workshop.code])},
+def choose_date(*, date: ProposedDate, user: User, where: str | None = None) -> news.Reach:
+    locked = lock_workshop(date.workshop, user)
+    venue = locked.where if where is None else where
+    return change_meeting(workshop=locked, user=user, held_at=date.starts_at, where=venue)
+
+
+def _drop_seconds(value: datetime | None) -> datetime | None:
+    """Forms show minutes, so saving one unchanged must not look like a new date."""
+    return value.replace(second=0, microsecond=0) if value else None
+
+
+def _announce(workshop: Workshop, user: User) -> news.Reach:
+    source, change = workshop.contribution, uuid4().hex[:12]
+    prefix = f"{Template.WORKSHOP_DATE}:{workshop.pk}:"
+    for outdated in (prefix, f"lab:{prefix}"):
+        notifier.cancel_notifications(prefix=outdated)
+    title, path = news.format_title(source), reverse("workshops:take_part", args=[workshop.code])
+    when = format_datetime(workshop.held_at) if workshop.held_at else _("date to be confirmed")
+    body = _("New date or venue: %(details)s.") % {"details": ", ".join(filter(None, [when, workshop.where]))}
+    context = {"title": title, "when": when, "news": body}
+    if workshop.held_at:
+        context["calendar_path"] = reverse("workshops:calendar", args=[workshop.code])
+    emailed = emails.notify_participants(
+        workshop, Template.WORKSHOP_DATE, dedupe_key=change, context=context, once={"private_path": path}
     )
-    return workshop
+    told = {lab_queries.build_identity(each.nickname, each.contact.email) for each in emailed if each.contact}
+    members = [each for each in lab_queries.select_invited(source) if lab_queries.identify(each.contact) not in told]
+    panel = news.notify_members(members, prefix + change, title, body, path)
+    staff = notifier.notify(
+        to=workshop.list_facilitators(),
+        by=user,
+        key=prefix + change,
+        territory=source.territory,
+        situation=source.situation,
+        text=body,
+        path=reverse("workshops:lead", args=[source.reference]),
+        email=notifier.Email(subject=source.title),
+    )
+    unreached = [each.nickname for each in workshop.participants.filter(contact=None, left_at=None)]
+    return news.Reach(len(emailed) + len(unreached) + panel.people + len(staff.emails), unreached + panel.unreached)

@@ -27,13 +27,13 @@ def count_roles(workshop: Workshop) -> list[RoleCount]:
     counts: Counter[str] = Counter()
     label: dict[str, str] = {}
     for role in workshop.participants.exclude(role="").values_list("role", flat=True):
-        counts[_normalize_role(role)] += 1
-        label.setdefault(_normalize_role(role), role)
-    wanted = [RoleCount(role, number, counts.pop(_normalize_role(role), 0)) for role, number in workshop.wanted]
+        counts[normalize_role(role)] += 1
+        label.setdefault(normalize_role(role), role)
+    wanted = [RoleCount(role, number, counts.pop(normalize_role(role), 0)) for role, number in workshop.wanted]
     return wanted + [RoleCount(label[role], 0, number) for role, number in counts.most_common()]
 
 
-def _normalize_role(role: str) -> str:
+def normalize_role(role: str) -> str:
     """Normalize a role so that "Residents" and "resident" match."""
     return " ".join(text.list_stems(role)) or text.fold(role)
 

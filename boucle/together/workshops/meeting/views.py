@@ -4,6 +4,7 @@ from collections.abc import Callable
 from typing import Any
 
 from django import forms
+from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
@@ -20,6 +21,7 @@ from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import build_shared_url
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.together.workshops.enums import DateAnswer
+from boucle.together.workshops.lab import news
 from boucle.together.workshops.meeting import actions, attendance, dates
 from boucle.together.workshops.models import ProposedDate, Workshop
 from boucle.together.workshops.people import cookies, emails
@@ -43,7 +45,7 @@ def prepare_meeting(request: MemberRequest, reference: str) -> HttpResponseBase:
     form = DateForm(request.POST if "starts_at" in request.POST else None)
     action = next((item for name, item in ACTIONS_BY_BUTTON.items() if name in request.POST), None)
     if action is not None:
-        form_actions.run_with_message(request, _("Your changes are saved."), lambda: action(request, workshop, user))
+        form_actions.run_with_message(request, "", lambda: _report(request, action(request, workshop, user)))
         return redirect(request.path)
     if form_actions.run_form_action(
         form,
@@ -63,13 +65,18 @@ def prepare_meeting(request: MemberRequest, reference: str) -> HttpResponseBase:
     return render(request, "workshops/meeting/prepare.html", context, status=form_actions.get_form_status(form))
 
 
+def _report(request: HttpRequest, result: object) -> None:
+    reach = result if isinstance(result, news.Reach) else news.Reach(0, [])
+    messages.success(request, news.report_reach(request, reach))
+
+
 def _get_date_or_404(request: HttpRequest, workshop: Workshop, name: str) -> ProposedDate:
     return get_object_or_404(workshop.dates, pk=get_post_int(request, name))
 
 
 ACTIONS_BY_BUTTON: dict[str, Callable[[HttpRequest, Workshop, User], object]] = {
     "keep": lambda request, workshop, user: actions.choose_date(
-        date=_get_date_or_404(request, workshop, "keep"), user=user
+        date=_get_date_or_404(request, workshop, "keep"), user=user, where=request.POST.get("where")
     ),
     "withdraw": lambda request, workshop, user: actions.withdraw_date(
         date=_get_date_or_404(request, workshop, "withdraw"), user=user

@@ -3,7 +3,10 @@
 from collections.abc import Mapping
 from typing import Any
 
+from django.utils import translation
+
 from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.actions.notifier import Email, notify
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.workshops.models import Participant, Workshop
@@ -16,21 +19,25 @@ def notify_participants(
     dedupe_key: str,
     context: Mapping[str, Any] | None = None,
     once: Mapping[str, Any] | None = None,
-) -> None:
+) -> list[Participant]:
     """Queue an email for each participant who gave an address, at most once per `template` and `dedupe_key`.
 
     `context` holds the template's public values. `once` holds its private values, which are erased after sending.
+    Return those participants.
     """
     contribution = workshop.contribution
-    for participant in workshop.participants.exclude(contact=None).select_related("contact"):
-        messages_actions.enqueue_email(
-            template=template,
-            dedupe=f"{template}:{participant.pk}:{dedupe_key}",
-            contact=participant.contact,
-            context={**messages_actions.build_contribution_context(contribution), **(context or {})},
-            once=once,
-            language=contribution.language,
-        )
+    public = {**messages_actions.build_contribution_context(contribution), **(context or {})}
+    participants = list(workshop.participants.exclude(contact=None).select_related("contact"))
+    with translation.override(contribution.language):
+        for participant in participants:
+            assert participant.contact is not None
+            notify(
+                to=[participant.contact],
+                key=f"{template}:{workshop.pk}:{dedupe_key}",
+                territory=contribution.territory,
+                email=Email(template=template, context=public, once={**(once or {}), "name": participant.nickname}),
+            )
+    return participants
 
 
 def list_unsent_emails(workshop: Workshop) -> list[tuple[Participant, OutgoingEmail]]:

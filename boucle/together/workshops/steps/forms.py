@@ -59,6 +59,7 @@ class DetailsForm(forms.Form):
     )
     held_at = DateTimeField(
         label=_("Date of the workshop"),
+        help_text=_("Participants and invited panel members are notified of a new date or venue."),
         required=False,
         error_messages={"invalid": _("Enter a date and time, such as 28/11/2026 09:00.")},
     )

@@ -19,6 +19,7 @@ from boucle.together.workshops import rules
 from boucle.together.workshops.enums import Stage
 from boucle.together.workshops.formats.presets import FORMATS, TABLE_FORMATS
 from boucle.together.workshops.formats.step_kinds import STEP_KINDS
+from boucle.together.workshops.lab import news
 from boucle.together.workshops.models import Step, Workshop
 from boucle.together.workshops.people import emails
 from boucle.together.workshops.steps import access, commands, facilitator_commands, forms
@@ -81,7 +82,7 @@ def edit_workshop(request: MemberRequest, reference: str) -> HttpResponseBase:
         request,
         form,
         save=lambda data: steps_workshop.update_workshop(workshop=workshop, user=user, **data),
-        success=_("Your changes are saved."),
+        success=lambda reach: news.report_reach(request, reach),
         next_url=reverse("workshops:lead", args=[reference]),
         template="workshops/steps/settings.html",
         workshop=workshop,

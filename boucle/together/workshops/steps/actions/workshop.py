@@ -21,11 +21,14 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
+from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import Stage, StepType
+from boucle.together.workshops.lab import news
+from boucle.together.workshops.meeting import actions as meeting_actions
 from boucle.together.workshops.models import Workshop
 from boucle.together.workshops.people import emails
 from boucle.together.workshops.steps.actions import base, crossing, editing, running
@@ -76,7 +79,7 @@ def create_workshop(
 @transaction.atomic
 def update_workshop(
     *, workshop: Workshop, user: User, title: str, text: str, held_at: datetime | None, where: str
-) -> None:
+) -> news.Reach:
     locked = base.lock_workshop(workshop, user)
     if (title, text) != (locked.contribution.title, locked.contribution.text):
         by = lifecycle_rules.Principal(user=user)
@@ -85,9 +88,8 @@ def update_workshop(
         )
         if revised.has_waiting_revision:
             lifecycle_actions.publish(contribution=revised, by=by)
-    locked.held_at, locked.where = held_at, core_text.clean_line(where)[:200]
-    locked.save(update_fields=["held_at", "where"])
     _reload_and_invalidate_pages(locked)
+    return meeting_actions.change_meeting(workshop=locked, user=user, held_at=held_at, where=where)
 
 
 def generate_unique_code() -> str:
@@ -156,8 +158,8 @@ def set_report_public(*, workshop: Workshop, user: User, is_public: bool) -> Wor
     locked.reported_at = clock.now() if is_public else None
     locked.save(update_fields=["reported_at"])
     _reload_and_invalidate_pages(locked)
-    if is_public:
-        # Sent only once, even if the report is published again.
+    announced = OutgoingEmail.objects.filter(template=Template.WORKSHOP_OVER, contact__contribution=locked.pk)
+    if is_public and not announced.exists():
         emails.notify_participants(locked, Template.WORKSHOP_OVER, dedupe_key="")
     return locked
 
