@@ -3,6 +3,7 @@
 from django.urls import path
 
 from boucle.after.lessons.loop import views as loop_views
+from boucle.after.lessons.register import neighbours
 from boucle.after.lessons.register import views as register_views
 from boucle.after.lessons.reviews.views import formats, reviews
 from boucle.after.lessons.steps.views import dashboard, steps
@@ -15,6 +16,7 @@ LESSON = "l/<str:reference>/"
 staff_patterns = [
     path(f"{LESSONS}work/", dashboard.dashboard, name="dashboard"),
     path(f"{LESSONS}work/new/", dashboard.create_lesson, name="begin"),
+    path(f"{LESSONS}work/neighbours/", neighbours.lesson_list, name="neighbours"),
     path(f"{LESSONS}work/enter/", dashboard.enter_testimony, name="enter"),
     path(f"{LESSONS}work/review/", reviews.create_review, name="review_new"),
     path("testimonies/<str:reference>/embargo/", dashboard.edit_embargo, name="embargo"),

@@ -3,6 +3,7 @@
 from datetime import timedelta
 from typing import Any
 
+from boucle.after.lessons.steps.actions import lessons
 from boucle.demo.consultations.context import SeedContext, get_deadline_in_days, load_data
 from boucle.demo.plans.context import days_ago
 from boucle.foundation.core import clock
@@ -45,6 +46,10 @@ def seed(context: SeedContext) -> None:
     )
     lab_actions.invite(lab=lab, user=user, contribution=workshop.contribution, groups=LabGroup.values)
     _seed_dialogue(context, lab, content)
+    for each in content["lessons"]:
+        lesson = lessons.create_lesson(territory=territory, user=user, title=each["title"], raw=each["happened"])
+        lessons.link_source(lesson=lesson, user=user, source=past.contribution)
+        lessons.publish_lesson(lesson=lessons.revise_lesson(lesson=lesson, user=user, content=each), user=user)
 
 
 def _seed_dialogue(context: SeedContext, lab: Lab, content: dict[str, Any]) -> None:

@@ -6,16 +6,23 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
+from boucle.after.lessons.models import Lesson
+from boucle.after.lessons.steps.actions import lessons
 from boucle.before.plans.notes import actions as notes_actions
-from boucle.foundation.core import clock
+from boucle.during.crisis.models import NeighbourSite
+from boucle.during.crisis.neighbour_sites.actions import sites
+from boucle.foundation.core import clock, http_client
 from boucle.foundation.lifecycle.actions import ContactDetails, purge_contacts
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.territories import actions as territories_actions
 from boucle.together.consultations.enums import Access
 from boucle.together.workshops.enums import LabGroup
 from boucle.together.workshops.lab import actions, queries, representation
 from boucle.together.workshops.models import Lab, LabMember, LabSubject
+from tests.during.crisis.test_neighbour_sites import Network
 from tests.factories import accounts, consultations, contributions, mutual_aid, plans, workshops
+from tests.factories.search import work
 from tests.together.visits import deliver, read, signed_in, submit
 from tests.together.workshops.clients import join, press
 
@@ -218,3 +225,26 @@ def test_a_second_draw_makes_up_for_those_already_invited():
     people = [LabMember(pk=pk, role=role) for pk, role in enumerate(["Locataire"] * 9 + ["Jeune"] * 2 + [""] * 9)]
     drawn = representation.draw_members(lab, people[5:], people[:5], seats=3, seed=1)
     assert [each.role for each in drawn] == ["Locataire", "Jeune", "Jeune"]
+
+
+def test_a_labs_lesson_is_on_its_page_once_published_and_another_site_reads_it(lab, user, monkeypatch):
+    monkeypatch.setattr(http_client, "fetch", Network().fetch)
+    add(lab, user, "Ana")
+    made, _user = workshops.workshop(place=lab.territory)
+    invite(lab, user, made)
+    workshops.step_under_way(made, user, 1)
+    begin = reverse("lessons:begin", args=[lab.territory.slug]) + f"?activity={made.contribution.reference}"
+    submit(signed_in(user), begin, title="Aucun jeune", raw="Notes")
+    lesson = lessons.revise_lesson(lesson=Lesson.objects.get(), user=user, content={"happened": "Salle vide"})
+    assert "Aucun jeune" not in read(url("lab", lab))
+    lessons.publish_lesson(lesson=lesson, user=user)
+    assert "Aucun jeune" in read(url("lab", lab))
+    there = territories_actions.open_territory(territory=contributions.commune("Oullins"))
+    reader, address = accounts.coordinator(there), reverse("lessons:neighbours", args=[there.slug])
+    site = NeighbourSite(territory=there, name="Voisin", url=f"https://x.example/t/{lab.territory.slug}/")
+    sites.save_site(site=site, user=reader)
+    work()
+    sites.poll_next_site()
+    pages = [signed_in(reader).get(address, {"outcome": outcome}).text for outcome in ("", "failed", "worked")]
+    assert ["Salle vide" in page for page in pages] == [True, True, False]
+    assert signed_in(user).get(address).status_code == 403

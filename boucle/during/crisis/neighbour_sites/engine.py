@@ -8,6 +8,7 @@ from boucle.foundation.core import text
 
 HOME_URL = re.compile(r"https?://[^/]+/t/[\w-]+(?=/|$)")
 TEXT_FIELDS = ("name", "title", "address", "phone", "territory_name")
+LESSON_FIELDS = ("happened", "why", "next", "published_at")
 NUMBER_FIELDS = ("free_places", "quantity", "beds", "seats")
 MAX_TEXT = 300
 
@@ -28,6 +29,8 @@ def parse_rows(content: bytes, home_url: str) -> list[dict[str, Any]]:
         {
             **{name: _clean(row.get(name)) for name in TEXT_FIELDS},
             **{name: row[name] if isinstance(row.get(name), int) else None for name in NUMBER_FIELDS},
+            **{name: _clean(row[name]) for name in LESSON_FIELDS if name in row},
+            "is_positive": row["is_positive"] if isinstance(row.get("is_positive"), bool) else None,
             "is_full": row.get("is_full") is True,
             "url": url if (url := _clean(row.get("url"))).startswith(f"{origin}/") else "",
         }

@@ -30,7 +30,6 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
-from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -95,7 +94,7 @@ def _build_context(request: HttpRequest, territory: Territory, room: Room | None
             "site": site,
             "alerts": [each for each in alerts if each.alert.source_id == site.source_id],
             "has_current_alerts": site.source is not None and site.source.is_on and coverage.is_current(site.source),
-            "is_current": site.read_at and not site.error and clock.now() - site.read_at < 3 * sites.POLL_INTERVAL,
+            "is_current": sites.is_current(site),
             "error": queries.format_error(site.error) if site.error else "",
         }
         for site in listed

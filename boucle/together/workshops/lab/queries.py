@@ -1,5 +1,6 @@
 """Find a panel's members, what it can be invited to, and what each activity changed."""
 
+from collections import defaultdict
 from collections.abc import Iterator
 from typing import NamedTuple
 
@@ -10,8 +11,8 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.enums import NoteResolution
 from boucle.before.plans.notes import queries as notes_queries
 from boucle.foundation.core import text, tokens
-from boucle.foundation.lifecycle.enums import State
-from boucle.foundation.lifecycle.models import Contact, Contribution
+from boucle.foundation.lifecycle.enums import LinkType, State
+from boucle.foundation.lifecycle.models import Contact, Contribution, Link
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.together.consultations.ideas import queries as ideas_queries
 from boucle.together.workshops.models import Card, Lab, LabActivity, LabMember, LabSubject
@@ -76,6 +77,19 @@ def select_activities(lab: Lab) -> QuerySet[LabActivity]:
 
 def match_public() -> Q:
     return Q(contribution__state__in=[State.PUBLISHED, State.ARCHIVED], contribution__published_at__isnull=False)
+
+
+def group_lessons(source_ids: list[int]) -> defaultdict[int, list[Change]]:
+    """Return the published lessons that were learnt from each of these workshops or consultations."""
+    links = Link.objects.filter(
+        type=LinkType.LEARNT_FROM, target__in=source_ids, source__kind="lesson", source__state=State.PUBLISHED
+    )
+    rows = links.values_list("target", "source__title", "source__reference", "source__lesson__is_positive")
+    lessons: defaultdict[int, list[Change]] = defaultdict(list)
+    for source_id, title, reference, is_positive in rows:
+        status = (_("What worked"), "success") if is_positive else (_("What failed"), "warning")
+        lessons[source_id].append(Change(title, *status, reverse("lessons:lesson", args=[reference])))
+    return lessons
 
 
 def list_changes(activity: LabActivity) -> Iterator[Change]:

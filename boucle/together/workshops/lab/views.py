@@ -283,6 +283,7 @@ def _get_coordinated_lab(request: HttpRequest, slug: str) -> Lab:
 def _build_context(request: HttpRequest, lab: Lab, activities: QuerySet[LabActivity]) -> dict[str, Any]:
     page = Paginator(activities, ACTIVITIES_PER_PAGE).get_page(request.GET.get("page"))
     sizes = queries.select_members(lab).order_by("-group").values_list("group").annotate(Count("pk"))
+    lessons = queries.group_lessons([activity.contribution_id for activity in page])
     profiles = representation.count_profiles(lab, queries.select_members(lab))
     answers = Paginator(queries.select_subjects(lab).exclude(public_title=""), SUBJECTS_PER_PAGE)
     return {
@@ -290,7 +291,9 @@ def _build_context(request: HttpRequest, lab: Lab, activities: QuerySet[LabActiv
         "missing": [each for each in profiles if each.missing],
         "answers": answers.get_page(request.GET.get("answers")),
         "activities": page,
-        "rows": [(activity, list(queries.list_changes(activity))) for activity in page],
+        "rows": [
+            (activity, list(queries.list_changes(activity)), lessons[activity.contribution_id]) for activity in page
+        ],
         "sizes": [(LabGroup(group).label, size) for group, size in sizes],
     }
 

@@ -4,6 +4,7 @@ from typing import Any
 from uuid import uuid4
 
 from django.core.paginator import Paginator
+from django.db import transaction
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -23,6 +24,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.documents import engine as documents_engine
+from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -47,12 +49,13 @@ def dashboard(request: MemberRequest, slug: str) -> HttpResponseBase:
 
 @member_view("GET", "POST")
 def create_lesson(request: MemberRequest, slug: str) -> HttpResponseBase:
-    """Create a lesson. `?from=` names its source testimonies, and `?review=` its review."""
+    """Create a lesson. `?from=` names its testimonies, `?review=` its review, `?activity=` its panel activity."""
     place, user = base.get_managed_territory(request, slug)
     chosen, review = (
         _get_requested_testimonies(request),
         reviews_queries.find_review(place, parse_int(request.GET.get("review"), 0)),
     )
+    activity = lifecycle_queries.find_by_reference(request.GET["activity"]) if "activity" in request.GET else None
     initial = (
         _get_initial_from_testimonies(chosen)
         if review is None
@@ -69,7 +72,7 @@ def create_lesson(request: MemberRequest, slug: str) -> HttpResponseBase:
         guards_enter=True,
         testimonies=chosen,
         review=review,
-        save=lambda data: _save_new_lesson(place, user, dict(data), chosen, review),
+        save=lambda data: _save_new_lesson(place, user, {**data, "activity": activity}, chosen, review),
         next_url=lambda lesson: reverse("lessons:lesson", args=[lesson.contribution.reference]),
     )
 
@@ -95,11 +98,15 @@ def _get_initial_from_review(review: Review, line: str) -> dict[str, Any]:
     return {"title": title, "raw": chosen or review.changed, "event": review.event_id, "key": uuid4()}
 
 
+@transaction.atomic
 def _save_new_lesson(
     place: Territory, user: User, data: dict[str, Any], chosen: list[Testimony], review: Review | None
 ) -> Lesson:
-    key = data.pop("key")
-    return lessons.create_lesson(territory=place, user=user, form_key=key, testimonies=chosen, review=review, **data)
+    key, activity = data.pop("key"), data.pop("activity")
+    lesson = lessons.create_lesson(territory=place, user=user, form_key=key, testimonies=chosen, review=review, **data)
+    if activity is not None:
+        lessons.link_source(lesson=lesson, user=user, source=activity)
+    return lesson
 
 
 @member_view("GET", "POST")

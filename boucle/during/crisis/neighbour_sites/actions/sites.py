@@ -62,3 +62,7 @@ def poll_next_site() -> bool:
         else:
             row.update(datasets=datasets, read_at=clock.now(), error="")
     return True
+
+
+def is_current(site: NeighbourSite) -> bool:
+    return site.read_at is not None and not site.error and clock.now() - site.read_at < 3 * POLL_INTERVAL
