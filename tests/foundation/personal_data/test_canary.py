@@ -76,12 +76,16 @@ def test_the_archives_still_open_after_an_erasure(crew, erased):
     assert_archives_open(crew)
 
 
-def test_ten_years_later_only_dates_and_counts_remain(crew):
-    lines = LogEntry.objects.count()
+@scenes.scene
+def without_roles(crew):
     for role in list_roles(Holder.objects.values("contact")):  # whoever holds a role is kept
         editing.update_entry(
             entry_set=plan_entries.find_set(role), entry=role, user=crew.mayor, fields={}, contact=ContactDetails()
         )
+
+
+def test_ten_years_later_only_dates_and_counts_remain(crew, without_roles):
+    lines = LogEntry.objects.count()
     with clock.freeze(clock.now() + timedelta(days=3653)):
         for purge in registry.PURGES.values():
             purge.run()
