@@ -290,6 +290,7 @@ BOUCLE = {
     "IN_MAINTENANCE": "",  # set for every server by `boucle maintenance on`
     "DASK": environment.get_str("BOUCLE_DASK"),  # a scheduler's address, for large domino runs
     # Nightly backup directory; empty disables backups.
+    "UNCHECKED_SINCE": "",  # stored by a restore
     "BACKUP_DIR": ""
     if environment.get_bool("BOUCLE_DEMO")
     else environment.get_str("BOUCLE_COPIES", str(DATA / "copies")),

@@ -11,10 +11,12 @@ class SiteConfig(AppConfig):
         from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
         from boucle.foundation.personal_data.actions import erasure
         from boucle.foundation.personal_data.registry import HOUR_SECONDS, PURGES
+        from boucle.site import replays
         from boucle.site.departures import actions, queries
         from boucle.site.membership.actions import erase_due
         from boucle.site.setup.datasets.actions import queue
 
+        replays.register()
         register_periodic(PeriodicTask("map data", 3, queue.run_next_load, threads=1))
         town_events.check_started.connect(queue.look_again)
         events.scope_reduced.connect(actions.release_scope)

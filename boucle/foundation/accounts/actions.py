@@ -22,6 +22,7 @@ from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import Invitation, Scope, User
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.core.errors import NotAllowedError
+from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
@@ -157,6 +158,7 @@ def _send_invitation(invitation: Invitation, secret: str) -> None:
 def withdraw_invitation(*, by: User, invitation: Invitation) -> None:
     rules.check_coordinate(by, invitation.territory_id)
     events.invitation_closed.send(sender=None, invitation=invitation)
+    endings.record_rows("delete", invitation)
     invitation.delete()
 
 
@@ -209,6 +211,7 @@ def update_scope(*, by: User, scope: Scope, rights: frozenset[Right], is_deputy:
     offer = rules.ScopeOffer(scope.territory, scope.theme, Post(scope.post), rights, is_deputy)
     rules.check_offer(by, offer)
     updated = grant_scope(user=scope.user, offer=offer)
+    _record_scope(updated, [right for right in Right if getattr(updated, f"can_{right.value}")])
     if updated.is_read_only:
         events.scope_reduced.send(sender=None, scope=updated, by=by)
     return updated
@@ -217,15 +220,34 @@ def update_scope(*, by: User, scope: Scope, rights: frozenset[Right], is_deputy:
 @transaction.atomic
 def remove_scope(*, by: User, scope: Scope) -> None:
     rules.check_remove_scope(by, scope)
+    _record_scope(scope, [])
     scope.delete()
     _update_observer_flag(scope.user)
     events.scope_reduced.send(sender=None, scope=scope, by=by)
 
 
+def _record_scope(scope: Scope, rights: list[Right]) -> None:
+    where = {"territory": scope.territory_id, "theme": scope.theme_id, "post": scope.post}
+    endings.record_rows("scope", scope.user, rights=rights, where=where)
+
+
+def limit_scopes(users: QuerySet[User], rights: list[str], where: dict[str, object]) -> None:
+    """Leave a restored scope no more than these rights."""
+    for user in users:
+        scopes = user.scopes.filter(**where)
+        if rights:
+            scopes.update(**{f"can_{each.value}": False for each in Right if each not in rights})
+        else:
+            scopes.delete()
+        _update_observer_flag(user)
+
+
 @transaction.atomic
 def revoke_access(*, user: User, places: QuerySet[Territory]) -> None:
     """Delete the user's scopes in these places, end their sessions and void their sign-in links."""
-    user.scopes.filter(territory__in=places).delete()
+    ended = user.scopes.filter(territory__in=places)
+    endings.record_rows("access", user, places=list(ended.values_list("territory", flat=True)))
+    ended.delete()
     _update_observer_flag(user)
     user.access_ended_at = clock.now()
     user.save(update_fields=["access_ended_at"])
@@ -239,6 +261,8 @@ def set_absence(*, user: User, until: date | None) -> None:
 
 @transaction.atomic
 def set_administrator(*, user: User, is_administrator: bool) -> None:
+    if user.is_staff and not is_administrator:
+        endings.record_rows("update", user, is_staff=False)
     user.is_staff = is_administrator
     user.save(update_fields=["is_staff"])
 
@@ -261,6 +285,7 @@ def update_profile(*, user: User, name: str, phone: str) -> None:
 @transaction.atomic
 def erase_account(*, user: User) -> None:
     """Delete a user's personal data; their decisions remain, anonymized."""
+    endings.record_rows("account", user)
     Invitation.objects.filter(email__in=[user.email]).delete()
     Invitation.objects.filter(accepted_by=user).delete()
     Authenticator.objects.filter(user=user).delete()

@@ -29,7 +29,7 @@ declare(
     Purge("expired records", erasure.purge_expired),
     Purge("log of data requests", erasure.purge_log),
 )
-declare_impersonal("personal_data", PendingErasure="keys watched")
+declare_impersonal("personal_data", PendingErasure="keys watched", Ending="kind content")
 declare_impersonal(
     "territories",
     Territory="code slug name country logo tools",

@@ -1,8 +1,9 @@
-"""The log of searches, exports and erasures, the erasures that must wait, and whom imports keep out."""
+"""The log of searches, exports and erasures, the erasures that must wait, and what must not come back."""
 
 from django.conf import settings
 from django.db import models
 
+from boucle.foundation.core import ids
 from boucle.foundation.personal_data.enums import Operation
 from boucle.foundation.territories.models import Territory
 
@@ -51,3 +52,18 @@ class Suppression(models.Model):
 
     def __str__(self) -> str:
         return str(self.pk)
+
+
+class Ending(models.Model):
+    """Something that a restore must not undo: an erasure, the end of an access or of a link, a STOP."""
+
+    uid = models.UUIDField(unique=True, default=ids.uuid7)
+    kind = models.CharField(max_length=20)  # a key of `endings.REPLAYS`
+    content = models.JSONField()  # keyed hashes of what it concerns, and what was done
+    at = models.DateTimeField()
+
+    class Meta:
+        ordering = ["at", "id"]
+
+    def __str__(self) -> str:
+        return self.kind

@@ -16,12 +16,15 @@ class ServerConfig(AppConfig):
         from boucle.foundation.documents.registry import logo_getters
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.server.actions import failures, servers, settings, statistics
-        from boucle.foundation.server.backups import retention
+        from boucle.foundation.server.backups import monitor, retention
         from boucle.foundation.server.queries import stored_settings
         from boucle.foundation.territories.events import territory_opened
 
         registry.register_periodic(
-            registry.PeriodicTask("copies", retention.CHECK_INTERVAL_SECONDS, retention.start_if_due)
+            registry.PeriodicTask("copies", retention.CHECK_INTERVAL_SECONDS, monitor.check_backups)
+        )
+        registry.register_periodic(
+            registry.PeriodicTask("journal", monitor.JOURNAL_SECONDS, monitor.start_journal_if_due)
         )
         registry.register_periodic(registry.PeriodicTask("statistics", HOUR_SECONDS, statistics.refresh_statistics))
         registry.register_periodic(

@@ -15,6 +15,8 @@ from django.views.decorators.http import require_safe
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.server.actions import mail_check
+from boucle.foundation.server.actions.settings import confirm_restore
+from boucle.foundation.server.backups import state
 from boucle.foundation.server.queries import diagnostics, mail_server, outages
 from boucle.foundation.server.queries import health as server_health
 
@@ -37,6 +39,8 @@ def ready(request: HttpRequest) -> HttpResponse:
     """Tell an uptime monitor whether the site can save data and send messages: 200, or 503 with the problems."""
     try:
         problems = outages.detect_outage().codes
+        if state.find_problem():
+            problems.append("no backup")
     except DatabaseError:
         problems = ["no database"]
     return JsonResponse({"ready": not problems, "problems": problems}, status=503 if problems else 200)
@@ -59,6 +63,9 @@ def metrics(request: HttpRequest) -> HttpResponse:
 def status_page(request: MemberRequest) -> HttpResponse:
     """Show coordinators the findings of `boucle doctor`; POST sends them a test email."""
     user = request.user
+    if "restore_checked" in request.POST and user.is_staff:
+        confirm_restore()
+        return redirect("moderation:queue")
     if not accounts_queries.list_coordinated_territories(user).exists():
         raise PermissionDenied(_("This page is for coordinators only."))
     if request.method == "POST":

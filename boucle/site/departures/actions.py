@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.db import transaction
+from django.db.models import QuerySet
 
 from boucle.before.plans.models import Recipient
 from boucle.before.town.models import Person
@@ -18,6 +19,7 @@ from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Entrusted
 from boucle.foundation.territories.models import Territory
@@ -33,12 +35,14 @@ def end_access(
     list(User.objects.select_for_update().filter(pk__in=[by.pk, user.pk]))
     rules.check_end_access(by, user)
     places = accounts_queries.list_coordinated_territories(by)
+    endings.record_rows("departure", user, by=by.pk, leaves_directory=leaves_directory)
     _hand_over(user, places, by, successor or by)
     for task in queries.select_role_tasks(user, places):
         tasks_actions.assign_task(task=task, by=by, to=successor or by)
     if leaves_directory:
         _vacate_roles(user, places, by)
     for row, column in queries.list_shared_links(places) if renews_links else ():
+        endings.record_rows("update", row, **{column: ""})
         setattr(row, column, ids.generate_secret())
         row.save(update_fields=[column])
         if isinstance(row, Team):
@@ -46,6 +50,13 @@ def end_access(
     if by.is_staff:
         accounts_actions.set_administrator(user=user, is_administrator=False)
     _revoke(user, places, by)
+
+
+def replay_departure(users: QuerySet[User], by: int, leaves_directory: bool) -> None:
+    """Hand a leaver's restored work over. Their scopes and keys have their own endings, in case this one fails."""
+    for user in users:
+        if queries.has_access(user):
+            end_access(by=User.objects.get(pk=by), user=user, leaves_directory=leaves_directory)
 
 
 def _vacate_roles(user: User, places: queries.Places, by: User) -> None:
@@ -90,7 +101,7 @@ def _hand_over(user: User, places: queries.Places, by: User, successor: User) ->
 def _revoke(user: User, places: queries.Places, by: User) -> None:
     for invitation in queries.select_invitations(user, places):
         accounts_actions.withdraw_invitation(by=by, invitation=invitation)
-    queries.select_keys(user, by, places).update(revoked_at=clock.now())
+    endings.revoke(queries.select_keys(user, by, places))
     Contact.objects.filter(pk__in=queries.select_report_readers(user, places).values("contact")).delete()
     accounts_actions.revoke_access(user=user, places=places)
     if not queries.has_access(user):  # a queued email does not record its territory

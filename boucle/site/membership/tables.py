@@ -28,6 +28,7 @@ EXCLUDED = {
         " opendata.ApiKey opendata.ApiCall consultations.PanelPass consultations.ParticipantPass"
     ),
     "the whole site's": (
+        "personal_data.Ending "
         "running standby situations.Theme situations.Template territories.DatasetLoad watch.ServiceQuota library.Check"
         " sms.GatewayState sms.OptOut sms.IncomingSms personal_data.Suppression exchange.SuspendedContact"
         " opendata.FollowedFile opendata.FollowedFile_vanished opendata.FollowedFile_closed"

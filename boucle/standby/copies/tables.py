@@ -18,7 +18,7 @@ Model = type[models.Model]
 UNCOPIED_APPS = {"account", "auth", "contenttypes", "live", "mfa", "running", "sessions", "socialaccount"}
 UNCOPIED_MODELS = {
     *("accounts.User_groups", "accounts.User_user_permissions"),
-    *("lifecycle.Delivery", "outgoing.MailboxMail", "sms.GatewayState"),
+    *("lifecycle.Delivery", "outgoing.MailboxMail", "sms.GatewayState", "personal_data.Ending"),
     *("standby.Laptop", "standby.RestorePoint", "standby.RestorePart"),
 }
 PART_SIZE, PART_SIZE_WITH_PHOTOS = 256, 8  # ids per part

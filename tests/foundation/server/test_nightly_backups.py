@@ -8,17 +8,18 @@ from zoneinfo import ZoneInfo
 import pytest
 from pytest_django import Settings
 
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core import background, clock, formatting
 from boucle.foundation.lifecycle import registry
-from boucle.foundation.server.backups import dump, retention
-from boucle.foundation.server.queries import diagnostics
+from boucle.foundation.server.backups import dump, retention, state
+from tests.factories import territories
 
 PARIS = ZoneInfo("Europe/Paris")
 Clock = Callable[[datetime], None]
 
 
 @pytest.fixture
-def folder(tmp_path: Path, settings: Settings) -> Path:
+def folder(tmp_path: Path, settings: Settings, db: None) -> Path:
     settings.BOUCLE = {**settings.BOUCLE, "BACKUP_DIR": str(tmp_path / "copies")}
     return tmp_path / "copies"
 
@@ -26,6 +27,11 @@ def folder(tmp_path: Path, settings: Settings) -> Path:
 @pytest.fixture
 def set_clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
     return lambda at: monkeypatch.setattr(clock, "now", lambda: at)
+
+
+def check_backups() -> None:
+    registry.PERIODIC_TASKS["copies"].run()
+    background.join_all()
 
 
 def write_empty(*, target: Path) -> None:
@@ -66,18 +72,19 @@ def test_a_wrong_clock_neither_deletes_nor_blocks_backups(
 def test_the_worker_backs_up_in_the_background_and_the_doctor_reports_the_age(
     folder: Path, set_clock: Clock, settings: Settings
 ) -> None:
-    assert diagnostics.diagnose_backups().remedy.endswith("boucle backup")
+    assert state.diagnose_backups().remedy.endswith("boucle backup")
     registry.PERIODIC_TASKS["copies"].run()
     assert background.join_all() <= 1  # it is on a thread of its own
     [copy] = retention.list_backups()
     assert dump.verify_backup(source=copy.path)["rows"]["django_migrations"] > 0
-    assert not registry.PERIODIC_TASKS["copies"].run()
-    assert diagnostics.diagnose_backups().level == "ok"
+    check_backups()
+    assert (retention.list_backups(), state.get_rehearsed()) == ([copy], copy.made_at)
+    assert state.diagnose_backups().level == "ok"
     settings.DATA = folder.parent
-    assert "BOUCLE_COPIES" in diagnostics.diagnose_backups().remedy  # beside the database: lost with it
+    assert "BOUCLE_COPIES" in state.diagnose_backups().remedy  # beside the database: lost with it
     set_clock(clock.now() + timedelta(hours=50))
-    assert diagnostics.diagnose_backups().level == "problem"
-    assert formatting.format_numeric_datetime(copy.made_at) in diagnostics.diagnose_backups().what
+    assert state.diagnose_backups().level == "problem"
+    assert formatting.format_numeric_datetime(copy.made_at) in state.diagnose_backups().what
 
 
 @pytest.mark.django_db(transaction=True)
@@ -91,3 +98,22 @@ def test_a_failed_backup_leaves_the_others(folder: Path, monkeypatch: pytest.Mon
     monkeypatch.setattr(dump, "create_backup", fail)
     assert retention.create_nightly_backup() is None
     assert [copy.path for copy in retention.list_backups()] == [before]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_failure_shows_its_cause_everywhere_until_a_backup_succeeds(folder, client):
+    territories.metropole()
+    administrator = User.objects.create_superuser("ana@example.org")
+    folder.touch()  # a file is in the folder's place
+    for _pass in range(3):
+        check_backups()
+    assert str(folder) in state.find_problem().what
+    assert str(folder) in administrator.emails.get().once["text"]
+    assert "no backup" in client.get("/ready").json()["problems"]
+    folder.unlink()
+    check_backups()
+    assert "no backup" not in client.get("/ready").json()["problems"]
+    [copy] = retention.list_backups()
+    copy.path.write_bytes(copy.path.read_bytes()[:500])
+    check_backups()
+    assert "restauration d’essai" in state.find_problem().what

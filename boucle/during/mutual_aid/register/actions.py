@@ -25,7 +25,7 @@ from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.personal_data.actions import suppression
+from boucle.foundation.personal_data.actions import endings, suppression
 from boucle.foundation.personal_data.enums import ImportedList
 from boucle.foundation.personal_data.suppressions import SuppressionList
 from boucle.foundation.territories.models import Territory
@@ -103,9 +103,12 @@ def save_person(*, person: RegisteredPerson, listed: ListedPerson, user: User) -
 def remove_person(*, person: RegisteredPerson, user: User) -> None:
     """Delete an entry, and keep its person out of imports. Raise NotAllowedError if calls to them are under way."""
     listed = to_listed_person(person)
+    endings.record_rows("delete", person.contact)
     _delete_person(person, user)
     suppressed = SuppressionList(ImportedList.REGISTER)
-    suppression.suppress(suppressed.list_digests(listed.name, ", ".join(listed.phones), address=listed.address))
+    digests = suppressed.list_digests(listed.name, ", ".join(listed.phones), address=listed.address)
+    endings.record("suppression", digests=digests)
+    suppression.suppress(digests)
 
 
 def _delete_person(person: RegisteredPerson, user: User) -> None:

@@ -8,7 +8,7 @@ from boucle.foundation.lifecycle.actions import record
 from boucle.foundation.lifecycle.actions.archive import withdraw
 from boucle.foundation.lifecycle.enums import State, Verb
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.personal_data.actions import columns
+from boucle.foundation.personal_data.actions import columns, endings
 
 
 @transaction.atomic
@@ -22,6 +22,7 @@ def erase(*, contribution: Contribution, by: rules.Principal) -> None:
         raise rules.ForbiddenError(rules.get_out_of_scope_message())
     if transitions.find_move(Verb.WITHDRAW, State(locked.state)) and locked.merged_into_id is None:
         locked = withdraw(contribution=locked, by=by)
+    endings.record_rows("contribution", locked)
     registry.get_kind(locked.kind).before_erase(locked)
     _delete_kind_rows(locked)
     columns.blank(locked.transitions.all())

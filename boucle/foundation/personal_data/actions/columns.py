@@ -13,6 +13,10 @@ def delete(rows: Rows) -> int:
     return rows.delete()[0]
 
 
+def overwrite(rows: Rows, **values: Any) -> int:
+    return rows.update(**values)
+
+
 def blank(rows: Rows, *, keeps_unique: bool = False) -> int:
     """Empty the rows' personal columns and mask the whole of their free text. Dates and counts remain.
 

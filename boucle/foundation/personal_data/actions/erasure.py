@@ -11,15 +11,17 @@ from django.db import transaction
 
 from boucle.foundation.core import clock, phones
 from boucle.foundation.core.identity import Identity
+from boucle.foundation.core.text import fold
 from boucle.foundation.personal_data import engine, patterns, queries, registry
-from boucle.foundation.personal_data.actions import columns, suppression
+from boucle.foundation.personal_data.actions import columns, endings, suppression
 from boucle.foundation.personal_data.enums import Operation
 from boucle.foundation.personal_data.models import Access, PendingErasure
-from boucle.foundation.personal_data.registry import Role
+from boucle.foundation.personal_data.registry import Role, Table
 from boucle.foundation.personal_data.suppressions import SuppressionList
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory, Within
 
+MAX_PHRASE_WORDS = 12  # of a masked name, number or address
 LOG_RETENTION = timedelta(days=3 * 365)
 BATCH_SIZE = 50  # records per transaction, so that a purge never keeps a call for help waiting
 
@@ -45,6 +47,7 @@ def erase_person(*, territory: Territory, user: Any, found: queries.Findings, ke
         user=user,
         defaults={"watched": watched, "terms": _build_stored_terms(found, chosen), "at": clock.now()},
     )
+    _record_ending(territory, chosen, found.terms)
     erased = _advance(pending)
     if pending.keys:
         log_access(territory=territory, user=user, operation=Operation.DELAY, count=len(pending.keys))
@@ -202,3 +205,54 @@ def _mask_in_archives(due: Sequence[tuple[Role, registry.Rows]]) -> None:
             if reach == registry.OWN_TERRITORY:
                 lookup[f"{table.situation}__territory__in"] = Within.objects.filter(inside=pk).values("outside")
             columns.mask(queries.exclude_held(table, registry.select_all(table.model).filter(**lookup)), terms.mask)
+
+
+def _record_ending(territory: Territory, keys: Sequence[str], terms: engine.Terms) -> None:
+    rows = {}
+    masked: set[str] = set()
+    for source, found in queries.select_by_keys(keys):
+        rows[source.key] = list(endings.hash_rows(found))
+        for text in _list_texts(source, found):
+            masked.update(" ".join(_list_words(text[start:end])) for start, end in terms.find(text))
+    endings.record("erasure", territory=territory.pk, rows=rows, masked=list(map(endings.compute_digest, masked)))
+
+
+def replay_erasure(*, territory: int, rows: dict[str, list[str]], masked: list[str]) -> None:
+    """Erase again, in a restored database. The words to mask are recognised by their hashes."""
+    sources: dict[str, Role | Table] = {**registry.ROLES, **registry.TABLES}
+    keys: list[str] = []
+    details: list[engine.Details] = []
+    phrases: set[str] = set()
+    for name, digests in rows.items():
+        source = sources[name]
+        found = endings.select_rows(source.model, digests)
+        keys += [f"{name}:{pk}" for pk in found.values_list("pk", flat=True)]
+        if isinstance(source, Role):
+            for country in phones.COUNTRIES:
+                details += queries.list_details(queries.load_records(source, found, country))
+        for text in _list_texts(source, found):
+            phrases.update(each for each in _iter_phrases(text) if endings.compute_digest(each) in masked)
+    if keys:
+        known = engine.build_terms(details)
+        terms = asdict(known) | {"phrases": [*known.phrases, *phrases]}
+        stored = {"masked": terms, "own": asdict(engine.Terms()), "unticked": []}
+        _advance(
+            PendingErasure.objects.create(territory_id=territory, keys=keys, watched=[], terms=stored, at=clock.now())
+        )
+
+
+def _list_texts(source: Role | Table, rows: registry.Rows) -> list[str]:
+    if isinstance(source, Role):
+        return []
+    return engine.list_strings([list(each) for each in rows.values_list(*source.text.split())])
+
+
+def _list_words(text: str) -> list[str]:
+    return [fold(each) for each in engine.WORD.findall(text)]
+
+
+def _iter_phrases(text: str) -> Iterator[str]:
+    words = _list_words(text)
+    for start in range(len(words)):
+        for length in range(1, MAX_PHRASE_WORDS + 1):
+            yield " ".join(words[start : start + length])

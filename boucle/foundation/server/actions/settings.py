@@ -50,3 +50,8 @@ def save_listen_origin(*, host: str, port: int) -> None:
     """Record the server's own URL, which links in emails and PDFs use until a public one is set."""
     host = WILDCARD_TO_LOOPBACK.get(host, host)
     save_settings(values={stored_settings.LISTEN_ORIGIN: f"http://{f'[{host}]' if ':' in host else host}:{port}"})
+
+
+def confirm_restore() -> None:
+    StoredSetting.objects.filter(name=stored_settings.UNCHECKED_SINCE).delete()
+    stored_settings.refresh()

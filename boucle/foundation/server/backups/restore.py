@@ -16,8 +16,10 @@ from django.utils.translation import gettext as _
 from boucle.foundation.core import clock, progress
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.personal_data.actions import endings
+from boucle.foundation.personal_data.models import Ending
 from boucle.foundation.server import events
-from boucle.foundation.server.backups import archive, postgresql, retention, sqlite, staging, tables
+from boucle.foundation.server.backups import archive, journal, postgresql, retention, sqlite, staging, state, tables
 from boucle.foundation.server.backups.archive import BackupError
 from boucle.foundation.server.models import Heartbeat, StoredSetting
 from boucle.foundation.server.queries import servers, stored_settings
@@ -39,6 +41,7 @@ class RestoreResult:
     broken: list[str]  # references of broken histories
     key: str
     safety_backup: Path | None  # the backup of the data that was replaced
+    unchecked_since: datetime | None = None  # what was ended after this may have come back
 
 
 def restore_backup(
@@ -48,20 +51,25 @@ def restore_backup(
     with archive.temporary_folder(Path(settings.DATA)) as folder:
         on_progress(_("1/5 Verifying the backup…"))
         manifest = archive.extract_and_verify(source, folder)
+        made_at = datetime.fromisoformat(manifest["made_at"])
+        ended, known_until = _collect_endings(source, folder, made_at)
+        if Ending._meta.db_table not in manifest["rows"]:  # its release recorded none
+            known_until = made_at
         on_progress(_("2/5 Upgrading it to this version…"))
         _prepare_staged_database(folder, manifest, on_progress)
         on_progress(_("3/5 Backing up the current data…"))
         safety_backup = retention.create_pre_restore_backup()
         on_progress(_("4/5 Replacing the data…"))
-        made_at = datetime.fromisoformat(manifest["made_at"])
         if connection.vendor == "sqlite":
             with staging.use_sqlite_file(folder / archive.DATABASE_FILE):
                 events.restoring.send(sender=None, made_at=made_at, has_laptop=has_laptop)
+                unchecked_since = _replay_endings(folder, ended, known_until)
             sqlite.replace_database(folder / archive.DATABASE_FILE)
         else:
             with transaction.atomic():
                 postgresql.replace_database(folder, manifest, on_progress)
                 events.restoring.send(sender=None, made_at=made_at, has_laptop=has_laptop)
+                unchecked_since = _replay_endings(folder, ended, known_until)
         key = restore_secret_key(folder / archive.KEY_FILE)
         _restore_settings(folder / archive.SETTINGS_FILE)
         _restore_basemap(folder / archive.BASEMAP_FILE)
@@ -69,7 +77,41 @@ def restore_backup(
     on_progress(_("5/5 Checking the histories…"))
     contributions = Contribution.objects.all()
     broken = [reference for reference, _ in lifecycle_queries.iter_broken_histories(contributions)]
-    return RestoreResult(manifest, contributions.count(), broken, key, safety_backup)
+    return RestoreResult(manifest, contributions.count(), broken, key, safety_backup, unchecked_since)
+
+
+def rehearse(*, source: Path) -> None:
+    """Read a stored backup back, and load every row into a scratch SQLite database. Raise if that fails."""
+    with archive.temporary_folder(Path(settings.DATA)) as folder:
+        manifest = archive.extract_and_verify(source, folder)
+        if manifest["engine"] == "postgresql":
+            staging.convert_to_sqlite(
+                folder, manifest, staging.read_applied_migrations(folder, manifest), progress.ignore
+            )
+
+
+def _collect_endings(source: Path, folder: Path, made_at: datetime) -> tuple[list[Ending], datetime | None]:
+    """Return the site's endings, and until when they are all known: None, for now, if its database is still there."""
+    with journal.use_key(folder / archive.KEY_FILE) as is_same_site:
+        current = journal.read_database(made_at) if is_same_site else None
+        folders = {source.parent, retention.get_backup_folder() or source.parent}
+        found = list(filter(None, [current, *map(journal.read_file, folders)]))
+    ended = {uid: ending for each in found for uid, ending in each.endings.items()}
+    if current:
+        return list(ended.values()), state.get_unchecked_since()
+    return list(ended.values()), max([made_at, *(each.written_at for each in found)])
+
+
+def _replay_endings(folder: Path, ended: list[Ending], known_until: datetime | None) -> datetime | None:
+    """End it all again before anybody can read the restored rows. Return the date from which staff must check."""
+    with journal.use_key(folder / archive.KEY_FILE):
+        failed = endings.replay(ended)
+    since = min(filter(None, [known_until, state.get_unchecked_since(), *(each.at for each in failed)]), default=None)
+    if since:
+        StoredSetting.objects.update_or_create(
+            name=stored_settings.UNCHECKED_SINCE, defaults={"value": since.isoformat()}
+        )
+    return since
 
 
 def _prepare_staged_database(folder: Path, manifest: dict[str, Any], on_progress: progress.Callback) -> None:

@@ -1,6 +1,7 @@
 """Nightly backups and their retention: 7 daily, 4 weekly, 12 monthly."""
 
 import logging
+import os
 import re
 import shutil
 from collections.abc import Callable, Iterable
@@ -13,7 +14,7 @@ from django.db import DatabaseError
 from django.utils import timezone
 
 from boucle.foundation.core import background, clock
-from boucle.foundation.server.backups import archive, dump, tables
+from boucle.foundation.server.backups import archive, dump, failures, tables
 from boucle.foundation.server.backups.archive import BackupError
 
 logger = logging.getLogger("boucle.copies")
@@ -47,7 +48,8 @@ def get_backup_folder() -> Path | None:
 
 def list_backups() -> list[Backup]:
     directory = get_backup_folder()
-    if directory is None or not directory.is_dir():
+    # A folder that cannot be read has no backup, so one is tried, and its failure gives the cause.
+    if directory is None or not os.access(directory, os.R_OK) or not directory.is_dir():
         return []
     found = [(path, FILE_NAME.fullmatch(path.name)) for path in directory.iterdir()]
     backups = [
@@ -66,7 +68,10 @@ def build_backup_path(reason: str) -> Path:
 
 
 def start_if_due() -> bool:
-    if get_backup_folder() is None or background.is_running(THREAD_NAME) or not is_due():
+    if get_backup_folder() is None or background.is_running(THREAD_NAME):
+        return False
+    has_failed = failures.BACKUP in failures.load()  # one made from a shell does not show that the worker can write
+    if not is_due() and not has_failed:
         return False
     background.start(THREAD_NAME, create_nightly_backup)
     return True
@@ -84,13 +89,12 @@ def is_due() -> bool:
 def create_nightly_backup() -> Path | None:
     """Create a backup, then delete old ones. If the backup fails, return None and delete nothing."""
     path = build_backup_path(NIGHTLY)
-    try:
+
+    def back_up() -> None:
         dump.create_backup(target=path)
         _prune_backups()
-    except Exception:
-        logger.warning("nightly backup failed", exc_info=True)
-        return None
-    return path
+
+    return path if failures.attempt(failures.BACKUP, back_up) else None
 
 
 def create_pre_restore_backup() -> Path | None:
@@ -100,7 +104,11 @@ def create_pre_restore_backup() -> Path | None:
     try:
         if not tables.has_user_data():
             return None
-        dump.create_backup(target=path)
+        try:
+            dump.create_backup(target=path)
+        except OSError:  # a restore must be possible from a disk that is full or read-only
+            path = Path(settings.DATA) / "copies" / path.name
+            dump.create_backup(target=path)
     except (BackupError, DatabaseError):
         logger.warning("pre-restore backup failed", exc_info=True)
         return None

@@ -28,7 +28,7 @@ from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.lifecycle.models import Delivery
 from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.messages.enums import ErrorType
-from boucle.foundation.server.backups import retention
+from boucle.foundation.server.backups import state as backups_state
 from boucle.foundation.server.findings import Finding
 from boucle.foundation.server.models import Failure
 from boucle.foundation.server.queries import health, mail_server, outages, servers, stored_settings
@@ -61,7 +61,6 @@ EMAIL_REMEDIES = {
 
 MAX_LISTED_NAMES = 5  # per finding
 MIN_FREE_BYTES = 512 * 1024 * 1024
-MAX_BACKUP_AGE_HOURS = 30
 # The WAL-reset bug (sqlite.org/wal.html) is fixed from this version on, and in two older branches.
 WAL_FIX, WAL_BACKPORTS = (3, 51, 3), ((3, 50, 7), (3, 44, 6))
 
@@ -80,7 +79,6 @@ def run_diagnostics() -> Iterator[Finding]:
         _diagnose_static_files,
         _diagnose_translations,
         diagnose_mail,
-        diagnose_backups,
     ]
     if database_finding.level == "ok":
         tables = diagnose_migrations()
@@ -88,6 +86,7 @@ def run_diagnostics() -> Iterator[Finding]:
         checks += [diagnose_sqlite_version] if connection.vendor == "sqlite" else []
         checks += [diagnose_integrity]
         if tables.level == "ok":
+            checks += [backups_state.diagnose_backups, backups_state.diagnose_restore]
             checks += [
                 diagnose_proxy,
                 diagnose_territories,
@@ -261,37 +260,6 @@ def diagnose_proxy() -> Finding:
             _("Set BOUCLE_BEHIND_PROXY=1, then restart."),
         )
     return Finding("ok", _("Visitors connect without a proxy"))
-
-
-def diagnose_backups() -> Finding:
-    folder = retention.get_backup_folder()
-    if folder is None:
-        return Finding("ok", _("No backups are kept here"))
-    backups = [
-        backup
-        for backup in retention.list_backups()
-        if backup.reason == retention.NIGHTLY and backup.made_at <= clock.now()
-    ]
-    if not backups:
-        return Finding("advice", _("There is no backup yet"), _("The worker makes one each night. Now: boucle backup"))
-    params = {
-        "made_at": formatting.format_numeric_datetime(backups[0].made_at),
-        "count": len(backups),
-        "folder": folder,
-    }
-    what = _("Last backup: %(made_at)s; backups kept in %(folder)s: %(count)d") % params
-    if clock.now() - backups[0].made_at > timedelta(hours=MAX_BACKUP_AGE_HOURS):
-        return Finding("problem", what, _("Run boucle backup: it creates a backup or reports why it failed."))
-    if folder.resolve().is_relative_to(settings.DATA):
-        return Finding(
-            "advice",
-            what,
-            _(
-                "A disk failure would destroy them: set BOUCLE_COPIES to a folder on another disk, or copy them "
-                "elsewhere."
-            ),
-        )
-    return Finding("ok", what)
 
 
 def _diagnose_basemap() -> Finding:

@@ -25,6 +25,7 @@ LISTEN_ORIGIN = "listen_origin"  # the URL on which `boucle serve` listens; the 
 TIME_ZONE = "BOUCLE_TIME_ZONE"  # stored from the open territories, not by a form
 LOGO = "logo"
 MAINTENANCE = "maintenance"  # its value says who turned it on
+UNCHECKED_SINCE = "unchecked_since"  # after a restore that may have undone erasures, until staff have checked
 LAPTOP = "laptop"  # set once a standby laptop has called, so that other sites' pages never look for one
 
 # Environment variable → the Django settings that it sets.
@@ -41,6 +42,7 @@ ATTRIBUTES = {
 # Environment variable → its key in `settings.BOUCLE`.
 KEYS = {
     LOGO: "LOGO",
+    UNCHECKED_SINCE: "UNCHECKED_SINCE",
     LAPTOP: "HAS_LAPTOP",
     MAINTENANCE: "IN_MAINTENANCE",
     "BOUCLE_DATA_PROTECTION_OFFICER": "OFFICER",

@@ -1,6 +1,7 @@
 """Template tags for email and SMS delivery status. `accounts` and `tasks` use them without importing `messages`."""
 
 from collections.abc import Iterable
+from datetime import datetime
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -16,6 +17,7 @@ from boucle.foundation.core.shortcuts import LOOPBACK_HOSTS
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.messages.enums import DeliveryState, ErrorType, Template
 from boucle.foundation.messages.models import MAX_PENDING, OutgoingEmail
+from boucle.foundation.server.backups import state
 from boucle.foundation.server.queries import mail_server, outages
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
@@ -53,6 +55,12 @@ def mail_outage(context: dict[str, Any], otherwise: str = "") -> dict[str, objec
     stuck = Q(error_type=ErrorType.CONNECTION, next_at__isnull=False) | Q(next_at__lt=clock.now() - MAX_PENDING)
     is_down = OutgoingEmail.objects.filter(stuck).exists() or mail_server.is_unconfigured()
     return {"is_down": is_down or outages.get_recent_outage().stops_email, "otherwise": otherwise}
+
+
+@register.simple_tag
+def restore_warning() -> str:
+    since = str(settings.BOUCLE["UNCHECKED_SINCE"])
+    return state.format_restore_warning(datetime.fromisoformat(since)) if since else ""
 
 
 @register.simple_tag

@@ -8,6 +8,7 @@ from datetime import timedelta
 from django.db import transaction
 
 from boucle.foundation.core import clock, phones, text, wakeup
+from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.sms import backends, events, queries
 from boucle.foundation.sms.actions import enqueue, outcome, rehearse
 from boucle.foundation.sms.backends.base import GatewayError, Incoming, Receipt
@@ -178,13 +179,20 @@ def _apply_keyword(message: IncomingSms) -> bool:
         remove_opt_out(number=message.number)
         return True
     if STOP.fullmatch(words):
-        OptOut.objects.get_or_create(number=message.number, defaults={"created_at": clock.now()})
-        enqueue.fail_queued(OutgoingSms.objects.filter(number=message.number), ErrorType.OPTED_OUT)
+        add_opt_out(number=message.number)
         return True
     return False
+
+
+def add_opt_out(*, number: str) -> None:
+    _opt_out, is_new = OptOut.objects.get_or_create(number=number, defaults={"created_at": clock.now()})
+    if is_new:
+        endings.record("opt-out", digest=endings.compute_digest(number), is_on=True)
+    enqueue.fail_queued(OutgoingSms.objects.filter(number=number), ErrorType.OPTED_OUT)
 
 
 def remove_opt_out(*, number: str) -> None:
     """Allow messages to this number again. Call it only if the number's owner has asked for them."""
     if OptOut.objects.filter(number=number).delete()[0]:
+        endings.record("opt-out", digest=endings.compute_digest(number), is_on=False)
         events.opt_out_removed.send(sender=OptOut, number=number)

@@ -32,6 +32,7 @@ from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.actions.notifier import Email, notify
+from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.enums import Level
@@ -308,6 +309,8 @@ def set_check_in_link(*, shelter: Shelter, user: User, is_enabled: bool) -> None
     shelters_rules.check_manage(shelter, user)
     locked = register.lock_shelter(shelter)
     if bool(locked.link_key) != is_enabled:
+        if not is_enabled:
+            endings.record_rows("update", locked, link_key="")
         locked.link_key = ids.generate_secret() if is_enabled else ""
         locked.save(update_fields=["link_key"])
         register.log(

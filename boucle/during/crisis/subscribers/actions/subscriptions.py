@@ -28,7 +28,7 @@ from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
-from boucle.foundation.personal_data.actions import suppression
+from boucle.foundation.personal_data.actions import endings, suppression
 from boucle.foundation.personal_data.suppressions import compute_digest
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue, receive
@@ -233,6 +233,7 @@ def remove_subscribers(subscribers: QuerySet[AlertSubscriber]) -> int:
 
 @transaction.atomic
 def unsubscribe(subscribers: QuerySet[AlertSubscriber]) -> None:
+    endings.record_rows("unsubscribe", subscribers)
     suppression.suppress(map(compute_digest, subscribers.values_list("destination", flat=True)))
     remove_subscribers(subscribers)
 

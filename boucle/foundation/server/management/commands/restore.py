@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.foundation.core import formatting, progress
-from boucle.foundation.server.backups import restore, retention
+from boucle.foundation.server.backups import restore, retention, state
 from boucle.foundation.server.backups.archive import BackupError, format_file_size, format_filesystem_error
 
 REASON_LABELS = {
@@ -76,6 +76,10 @@ class Command(BaseCommand):
         if restored.broken:
             some = {"references": ", ".join(restored.broken[:10])}
             self.stdout.write(_("To check: %(references)s. For details, run boucle history.") % some)
+        if restored.unchecked_since:
+            self.stdout.write(state.format_restore_warning(restored.unchecked_since))
+        else:
+            self.stdout.write(_("Erasures, ended access, revoked keys and links, and STOP are kept."))
         if KEY_MESSAGES[restored.key]:
             self.stdout.write(str(KEY_MESSAGES[restored.key]))
 

@@ -1,0 +1,92 @@
+"""How the backups stand, for `boucle doctor`, `/ready` and the state page."""
+
+from datetime import datetime, timedelta
+
+from django.conf import settings
+from django.utils.translation import gettext as _
+
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, formatting
+from boucle.foundation.server.backups import failures, retention
+from boucle.foundation.server.findings import Finding
+from boucle.foundation.server.models import StoredSetting
+from boucle.foundation.server.queries import stored_settings
+
+MAX_AGE = timedelta(hours=30)
+REHEARSED = "rehearsed_backup"  # a stored setting: the date of the last backup whose restore was tried
+
+
+def list_nightly() -> list[retention.Backup]:
+    stored = retention.list_backups()
+    return [each for each in stored if each.reason == retention.NIGHTLY and each.made_at <= clock.now()]
+
+
+def get_rehearsed() -> datetime | None:
+    return _get_date(REHEARSED)
+
+
+def get_unchecked_since() -> datetime | None:
+    return _get_date(stored_settings.UNCHECKED_SINCE)
+
+
+def find_problem() -> Finding | None:
+    finding = diagnose_backups()
+    return finding if finding.level == "problem" else None
+
+
+def diagnose_backups() -> Finding:
+    folder = retention.get_backup_folder()
+    if folder is None:
+        return Finding("ok", _("No backups are kept here"))
+    if failure := _describe_failure():
+        return Finding("problem", failure, _("Fix this cause. The worker tries again by itself."))
+    backups = list_nightly()
+    if not backups:
+        is_overdue = User.objects.filter(joined_at__lt=clock.now() - MAX_AGE).exists()
+        remedy = _("The worker makes one each night. Now: boucle backup")
+        return Finding("problem" if is_overdue else "advice", _("There is no backup yet"), remedy)
+    params = {
+        "made_at": formatting.format_numeric_datetime(backups[0].made_at),
+        "count": len(backups),
+        "folder": folder,
+    }
+    what = _("Last backup: %(made_at)s; backups kept in %(folder)s: %(count)d") % params
+    if clock.now() - backups[0].made_at > MAX_AGE:
+        return Finding("problem", what, _("Run boucle backup: it creates a backup or reports why it failed."))
+    if rehearsed := get_rehearsed():
+        what += ". " + _("That of %(day)s passed a trial restore") % {"day": formatting.format_date(rehearsed)}
+    if folder.resolve().is_relative_to(settings.DATA):
+        remedy = _(
+            "A disk failure would destroy them: set BOUCLE_COPIES to a folder on another disk, or copy them elsewhere."
+        )
+        return Finding("advice", what, remedy)
+    return Finding("ok", what)
+
+
+def diagnose_restore() -> Finding:
+    if since := get_unchecked_since():
+        return Finding("advice", format_restore_warning(since), _("Then confirm it in the notice on the staff pages."))
+    return Finding("ok", _("No restore is waiting to be checked"))
+
+
+def format_restore_warning(since: datetime) -> str:
+    message = _(
+        "This site was restored. Repeat any erasure, end of access, revocation of a key or link, unsubscription or "
+        "STOP made since %(since)s."
+    )
+    return message % {"since": formatting.format_numeric_datetime(since)}
+
+
+def _describe_failure() -> str:
+    sentences = {
+        failures.BACKUP: _("The last backup failed."),
+        failures.JOURNAL: _("The journal of erasures and ended access cannot be written."),
+        failures.REHEARSAL: _("The trial restore of a backup failed."),
+    }
+    causes = failures.load()
+    return next((f"{sentence} {causes[job]}" for job, sentence in sentences.items() if job in causes), "")
+
+
+def _get_date(name: str) -> datetime | None:
+    stored = StoredSetting.objects.filter(name=name).first()
+    return datetime.fromisoformat(stored.value) if stored else None
