@@ -146,7 +146,8 @@ def plain_refusals(monkeypatch: pytest.MonkeyPatch) -> None:
 def test_every_route_is_declared_and_every_declaration_has_a_route() -> None:
     found = list(routes.iter_routes())
     assert [route.path for route in found if route.access is None] == []
-    assert set(routes.BY_NAME) <= {route.name for route in found}
+    on_laptop = {f"{space}:{name}".lstrip(":") for space, names in routes.ON_LAPTOP.items() for name in names.split()}
+    assert {*routes.BY_NAME, *on_laptop} <= {route.name for route in found}
 
 
 def test_an_undeclared_route_is_served_to_nobody(db: None, client: Client, monkeypatch: pytest.MonkeyPatch) -> None:

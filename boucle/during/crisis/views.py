@@ -85,7 +85,7 @@ def _reads_own_records(request: HttpRequest) -> bool:
     match = request.resolver_match
     if match is None or (match.view_name == "crisis:log" and request.method == "POST"):
         return False
-    return match.func.__module__.startswith(tuple(f"{__package__}.{each}" for each in ("log", "reports", "orders")))
+    return match.route.startswith(tuple(f"room/<int:number>/{each}/" for each in ("log", "reports", "orders")))
 
 
 def get_watched_territory(slug: str) -> Territory:

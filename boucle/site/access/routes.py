@@ -163,6 +163,38 @@ DECLARED = {
         "site": "datasets setup",
     },
 }
+# The forms that the standby laptop accepts. Closing a crisis and erasing need the site, which holds the real data.
+ON_LAPTOP = {
+    "": "account_logout",
+    "crisis": (
+        "acknowledge_entry act_on_signal act_on_zone add_line_files add_party alert_calls begin_report call "
+        "change_alert change_order check_address confirm_signal confirm_subscription decide_alert declare deny_signal "
+        "door door_streets doors end_notice end_order escalated field_staff follow follow_line give_order handover "
+        "hosted_shelter hosted_shelter_offers hosted_shelter_settings import_entries join join_team line log map "
+        "next_call offers party party_claim party_correct party_link party_outside party_request party_same "
+        "party_split party_team party_unlink pass_on people readers redact_line release_signal report_signal "
+        "resources restore_report retract_decision revise_report role round rule_out_danger send_report shelter "
+        "shelter_link shelter_offers shelter_settings shelters sign_report sign_up sort_signal start subscribers "
+        "subscription sync_entries take_signal tasks team_sheet transfer unaccounted unsubscribe_reports "
+        "withdraw_report write_alert write_notice write_order write_report zone"
+    ),
+    "initiatives": "claim confirm follow message propose report requests restore revise similar verify withdraw",
+    "moderation": (
+        "assign_fiche bulk contacts dashboard_remind decide edit hold merge situation situation_end_review "
+        "situation_new situation_phase still_true"
+    ),
+    "mutual_aid": (
+        "add_registered_person answer_need answer_offer ask availability call campaign campaigns circle circle_code "
+        "circle_member end_campaign interest interest_calls interest_grid leave_circle need need_command next_call "
+        "offer offer_help one_call open_circle register registered_person restore_need restore_offer revise_need "
+        "revise_offer rules settle volunteer withdraw_need withdraw_offer write_in_circle"
+    ),
+    "plans": "activate call_out play play_alone reached seen",
+    "site": "language",
+    "sms": "status test_link webhook",
+    "standby": "laptop laptop_sms sign_in",
+    "tasks": "entrusted move upload",
+}
 BY_NAME = {
     f"{namespace}:{name}": access
     for access, namespaces in DECLARED.items()
