@@ -22,6 +22,7 @@ TRUSTED_PROXIES = environment.get_list("BOUCLE_TRUSTED_PROXIES")
 BEHIND_PROXY = environment.get_bool("BOUCLE_BEHIND_PROXY") or bool(TRUSTED_PROXIES)
 CSRF_TRUSTED_ORIGINS = [ORIGIN]
 
+OWN_SECRET_KEY = SECRET_KEY  # a standby laptop replaces SECRET_KEY with its site's
 DATABASES = {"default": environment.configure_database(DATA)}
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
@@ -314,6 +315,8 @@ BOUCLE = {
     "SMS_PRICE": environment.get_euros(
         "BOUCLE_SMS_PRICE", is_required=bool(environment.get_euros("BOUCLE_SMS_DAILY_BUDGET"))
     ),
+    "HIC_TOKEN": environment.get_str("BOUCLE_HIC_TOKEN"),
+    "VMM_TOKEN": environment.get_str("BOUCLE_VMM_TOKEN"),
     "ECOWATT_CLIENT_ID": environment.get_str("BOUCLE_ECOWATT_CLIENT_ID"),
     "ECOWATT_CLIENT_SECRET": environment.get_str("BOUCLE_ECOWATT_CLIENT_SECRET"),
     "EMBEDDINGS": environment.get_str("BOUCLE_EMBEDDINGS"),  # the folder of a local model

@@ -84,11 +84,17 @@ class Handler(BaseHTTPRequestHandler):
         match self.command, self.path.removeprefix(f"/sms/{ACCOUNT}").split("/")[1:]:
             case "POST", ["jobs"] if body["noStopClause"] and ("sender" in body) != ("senderForResponse" in body):
                 return self.answer_ovh_job()
-            case "GET", ["incoming"]:
+            case "POST", ["virtualNumbers", "0033639980000", "jobs"] if body.keys() <= {
+                "message",
+                "receivers",
+                "coding",
+            }:
+                return self.answer_ovh_job()
+            case "GET", ["incoming"] | ["virtualNumbers", "0033639980000", "incoming"]:
                 return 200, list(server.inbox)
-            case "GET", ["incoming", number]:
+            case "GET", [*_, "incoming", number]:
                 return 200, server.inbox[int(number)]
-            case "DELETE", ["incoming", number]:
+            case "DELETE", [*_, "incoming", number]:
                 del server.inbox[int(number)]
                 return 200, None
             case "PUT", []:

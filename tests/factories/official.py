@@ -191,7 +191,7 @@ class Vigilance:
 class Kiwis:
     """Metres, possibly null, in local time with an offset. Each network has its own datasource and group."""
 
-    NETWORKS = (("SPW", "0", "1962373"), ("VMM", "1", "192780"), ("HIC", "4", "156154"))
+    NETWORKS = (("SPW", "0", "1962373"), ("VMM", "1", "192780"), ("HIC", "4", "156163"))
     SERIES = (  # network, id, series, unit, station number and name, longitude, latitude, days since its last value
         ("SPW", "11", "05-Hauteur.Complet", "m", "6228", "Chaudfontaine", 5.65, 50.59, 0),
         ("SPW", "12", "10-Hauteur.1h.Moyen", "m", "6228", "Chaudfontaine", 5.65, 50.59, 0),

@@ -223,11 +223,13 @@ def _register_background_tasks() -> None:
 
 def _register_source_tasks() -> None:
     from boucle.during.crisis.neighbour_sites.actions import requests, sites
-    from boucle.during.crisis.sources.actions import external_alerts, poller
+    from boucle.during.crisis.sources.actions import external_alerts, poller, sources
     from boucle.during.crisis.sources.gauges import actions as gauges_actions
     from boucle.during.crisis.sources.proposals import actions as proposals_actions
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+    from boucle.foundation.server.events import encrypting
 
+    encrypting.connect(sources.encrypt_former_keys)
     next_in = poller.seconds_until_next_poll
     register_periodic(
         PeriodicTask("watched sources", 3, poller.poll_due_sources, threads=SOURCE_POLL_THREADS, next_in=next_in)

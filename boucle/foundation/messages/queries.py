@@ -3,6 +3,7 @@
 import math
 from datetime import datetime, timedelta
 
+from django.conf import settings
 from django.db import connection
 from django.db.models import Count, Max, Min, QuerySet
 from django.urls import reverse
@@ -15,12 +16,15 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import registry
 from boucle.foundation.messages.enums import ErrorType, Template
 from boucle.foundation.messages.models import OutgoingEmail, Subscription
+from boucle.foundation.messages.oauth import MICROSOFT_HOST
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories import queries as territories_queries
 
 UNSUBSCRIBE_SIGNER = tokens.TokenSigner("boucle.messages.leave")
 CONFIRM_SIGNER = tokens.TokenSigner("boucle.messages.confirm", timedelta(days=7))
+MICROSOFT_PER_MINUTE = 28  # it allows 30, and two other senders may each have one on its way
+MICROSOFT_PER_DAY = 10_000
 MAX_DIGEST_ITEMS = 200
 CLOCK_SKEW_THRESHOLD = timedelta(days=2)  # longer than any retry delay, so only a wrong clock can exceed it
 
@@ -39,7 +43,21 @@ def find_next_due(*, locks: bool = False) -> OutgoingEmail | None:
 
 def seconds_until_next() -> float:
     found = OutgoingEmail.objects.filter(next_at__isnull=False).aggregate(next=Min("next_at"))["next"]
-    return math.inf if found is None else max(0.0, (found - clock.now()).total_seconds())
+    return math.inf if found is None else max(seconds_until_allowed(), (found - clock.now()).total_seconds())
+
+
+def uses_microsoft() -> bool:
+    return bool(MICROSOFT_HOST.search(settings.EMAIL_HOST))
+
+
+def seconds_until_allowed() -> float:
+    """Return how long the mail server's known rate makes the next email wait."""
+    if not uses_microsoft():
+        return 0.0
+    since = clock.now() - timedelta(minutes=1)
+    sent = OutgoingEmail.objects.filter(sent_at__gt=since, sent_at__lte=clock.now())
+    recent = sent.aggregate(count=Count("pk"), first=Min("sent_at"))
+    return float((recent["first"] - since).total_seconds()) if recent["count"] >= MICROSOFT_PER_MINUTE else 0.0
 
 
 def list_skewed_emails() -> QuerySet[OutgoingEmail]:

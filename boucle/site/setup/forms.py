@@ -63,7 +63,7 @@ class SettingsForm(forms.Form):
                 field.help_text = _("Locked: the server’s configuration decides this.")
             if not isinstance(field, SecretField):
                 self.initial[name] = self.get_current(name)
-            elif variable in self.stored and not field.disabled:
+            elif self.stored.get(variable) and not field.disabled:
                 field.help_text = _("One is saved. Leave this empty to keep it, unless you change servers.")
 
     def list_setting_names(self) -> list[str]:

@@ -41,6 +41,21 @@ def test_the_declared_rights_are_enough(gateway):
     assert (backends.get_backend().register_webhook(), send().status, gateway.inbox) == (True, "sent", {})
 
 
+def test_a_virtual_number_uses_its_own_routes(gateway, monkeypatch):
+    monkeypatch.setitem(settings.BOUCLE, "SMS_SENDER", "06 39 98 00 00")
+    gateway.rights = [each for each in backends.get_capabilities().rights if "/virtualNumbers/0033639980000/" in each]
+    gateway.inbox = {7: {"sender": NUMBER, "message": "Oui"}}
+    receive.poll_incoming()
+    assert (send().status, IncomingSms.objects.get().text, gateway.inbox) == ("sent", "Oui", {})
+
+
+def test_a_key_without_the_virtual_numbers_rights_still_sends(gateway, monkeypatch):
+    monkeypatch.setitem(settings.BOUCLE, "SMS_SENDER", "+33639980000")
+    gateway.rights = [f"POST {ACCOUNT}/jobs"]
+    receive.poll_incoming()
+    assert (send().status, queries.can_receive_replies()) == ("sent", False)
+
+
 def test_a_missing_right_to_send_or_to_register_is_named(gateway):
     gateway.rights = []
     assert (send().status, queries.get_gateway_state().detail) == ("queued", f"POST {ACCOUNT}/jobs")

@@ -19,7 +19,7 @@ class Source(models.Model):
     name = models.CharField(max_length=120)
     address = models.URLField(max_length=500)
     query = models.CharField(max_length=120, blank=True)  # Mastodon: hashtag without #, or account; gauge: station code
-    api_key = models.TextField(blank=True, default="")  # Météo-France; a secret, never displayed
+    api_key = models.TextField(blank=True, default="")  # Météo-France; encrypted, never displayed
     is_on = models.BooleanField(default=True)
     next_at = models.DateTimeField()
     read_at = models.DateTimeField(null=True, blank=True)

@@ -7,6 +7,7 @@ import base64
 from datetime import datetime, timedelta
 
 import shapely
+from django.conf import settings
 from shapely.geometry import base
 
 from boucle.during.crisis.sources import footprints, presets
@@ -17,6 +18,9 @@ from boucle.foundation.territories.models import Territory
 
 MAX_STATIONS = 40
 SEARCH_TIMEOUT_SECONDS = 10.0  # per network: a user is waiting
+DAY_SECONDS = 24 * 60 * 60
+
+_bearers: dict[str, tuple[str, datetime]] = {}  # by client token, with its expiry: HIC asks for one request a day
 
 
 def fetch_weather_bulletin(api_key: str) -> vigilance.Bulletin:
@@ -73,11 +77,46 @@ def _search_kiwis(network: str, shape: base.BaseGeometry) -> list[hubeau.Station
 
 
 def _fetch_series_list(network: str, timeout: float = TIMEOUT_SECONDS) -> list[kiwis.Series]:
-    response = fetch_url(kiwis.build_series_url(presets.KIWIS_URLS[network], network), timeout=timeout)
-    series = kiwis.parse_series(response.content, network, clock.now())
+    content = _call_kiwis(network, kiwis.build_series_url(presets.KIWIS_URLS[network], network), timeout)
+    series = kiwis.parse_series(content, network, clock.now())
     if series is None:
         raise FetchError("no data")
     return series
+
+
+def _call_kiwis(network: str, url: str, timeout: float = TIMEOUT_SECONDS) -> bytes:
+    """The Flemish networks give scheduled programs a client token, which buys a bearer token for a day."""
+    client_token = str(settings.BOUCLE.get(f"{network}_TOKEN", ""))
+    if not client_token:
+        return fetch_url(url, timeout=timeout).content
+    try:
+        return fetch_url(url, {"Authorization": _get_bearer(network, client_token, timeout)}, timeout=timeout).content
+    except FetchError as error:
+        if error.code in ("401", "403"):
+            _bearers.pop(client_token, None)
+            raise FetchError("token") from error
+        raise
+
+
+def _get_bearer(network: str, client_token: str, timeout: float) -> str:
+    bearer, expires_at = _bearers.get(client_token, ("", clock.now()))
+    if expires_at > clock.now():
+        return bearer
+    headers = {"Authorization": f"Basic {client_token}", "Content-Type": "application/x-www-form-urlencoded"}
+    url = presets.KIWIS_AUTH_URLS[network]
+    try:
+        response = fetch_url(url, headers, timeout=timeout, method="POST", body=b"grant_type=client_credentials")
+    except FetchError as error:
+        if error.code == "400":  # HIC's answer to wrong credentials
+            raise FetchError("token") from error
+        raise
+    granted = documents.parse_object(response.content)
+    if not granted.get("access_token"):
+        raise FetchError("no data")
+    bearer = f"Bearer {granted['access_token']}"
+    seconds = min(documents.parse_number(granted.get("expires_in")) or DAY_SECONDS, DAY_SECONDS)
+    _bearers[client_token] = (bearer, clock.now() + timedelta(seconds=seconds - TIMEOUT_SECONDS))
+    return bearer
 
 
 def fetch_series(station: str) -> kiwis.Series:
@@ -91,7 +130,7 @@ def fetch_series(station: str) -> kiwis.Series:
 def fetch_series_heights(network: str, series_id: str, since: datetime) -> dict[datetime, int]:
     until = clock.now() + timedelta(minutes=10)  # the server's clock may be ahead
     url = kiwis.build_heights_url(presets.KIWIS_URLS[network], network, series_id, since, until)
-    heights = kiwis.parse_heights(fetch_url(url).content)
+    heights = kiwis.parse_heights(_call_kiwis(network, url))
     if heights is None:
         raise FetchError("no data")
     return heights

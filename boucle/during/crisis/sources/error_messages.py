@@ -23,6 +23,7 @@ ERROR_MESSAGES = {
     "credentials": gettext_lazy(
         "RTE refuses this site’s credentials. Check them, and that their application subscribes to Ecowatt."
     ),
+    "token": gettext_lazy("This network refuses the site’s token. Ask the administrator to check it."),
     "key": gettext_lazy("Météo-France refuses this key. It may have expired: enter a new one under Official sources."),
     "no station": gettext_lazy("This network has no station in service with this code."),
     "unexpected": gettext_lazy("The source sent unexpected data. It will be tried again later."),

@@ -73,7 +73,12 @@ def build_address_filter(url: str) -> http_client.AddressFilter:
 
 
 def fetch_url(
-    url: str, headers: Mapping[str, str] | None = None, *, timeout: float = TIMEOUT_SECONDS, method: str = "GET"
+    url: str,
+    headers: Mapping[str, str] | None = None,
+    *,
+    timeout: float = TIMEOUT_SECONDS,
+    method: str = "GET",
+    body: bytes | None = None,
 ) -> http_client.Response:
     """Return a 200, 206 (Hub'Eau: more pages follow) or 304 response; raise FetchError for anything else."""
     try:
@@ -81,6 +86,7 @@ def fetch_url(
             url,
             user_agent=_build_user_agent(),
             method=method,
+            body=body,
             headers=headers,
             allows=build_address_filter(url),
             timeout=timeout,

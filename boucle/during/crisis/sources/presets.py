@@ -21,6 +21,10 @@ KIWIS_URLS = {
     "VMM": "https://download.waterinfo.be/tsmdownload/KiWIS/KiWIS",
     "HIC": "https://hicws.vlaanderen.be/KiWIS/KiWIS",
 }
+KIWIS_AUTH_URLS = {
+    "VMM": "https://download.waterinfo.be/kiwis-auth/token",
+    "HIC": "https://hicwsauth.vlaanderen.be/auth",
+}
 RTE_URL = "https://digital.iservices.rte-france.com"
 PUBLIC_URLS = {
     SourceType.WEATHER: "https://vigilance.meteofrance.fr/",

@@ -3,6 +3,7 @@
 A subscriber is left out only if their address shows that they are outside the alert's area.
 """
 
+import math
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, field, replace
@@ -19,7 +20,9 @@ from boucle.during.crisis.enums import AlertChannel, CapMessageType
 from boucle.during.crisis.maps import streets
 from boucle.during.crisis.maps.engine import areas
 from boucle.during.crisis.models import AlertSubscriber, PublicAlert
-from boucle.foundation.core import text, tiles
+from boucle.foundation.core import formatting, text, tiles
+from boucle.foundation.messages import queries as messages_queries
+from boucle.foundation.sms import backends as sms_backends
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType
 from boucle.foundation.sms.models import OptOut
@@ -222,6 +225,23 @@ class Preview:
     @property
     def cost(self) -> Decimal:
         return sms_queries.compute_cost(self.segments)
+
+    @property
+    def sms_duration(self) -> str:
+        count = self.channels[AlertChannel.SMS]
+        rate = sms_backends.get_rate() if count else 0
+        return formatting.format_duration(math.ceil(count / rate / 60)) if rate else ""
+
+    @property
+    def email_duration(self) -> str:
+        """Empty unless the mail server's rate is known."""
+        minutes = math.ceil(self.channels[AlertChannel.EMAIL] / messages_queries.MICROSOFT_PER_MINUTE)
+        return formatting.format_duration(minutes) if minutes and messages_queries.uses_microsoft() else ""
+
+    @property
+    def exceeds_email_limit(self) -> bool:
+        is_over = self.channels[AlertChannel.EMAIL] > messages_queries.MICROSOFT_PER_DAY
+        return is_over and messages_queries.uses_microsoft()
 
     @property
     def exceeds_limit(self) -> bool:

@@ -42,6 +42,8 @@ def claim_next_email() -> OutgoingEmail | None:
     """Claim the next due email by postponing it, so that no other worker takes it."""
     if queries.find_next_due() is None:  # an idle worker never takes SQLite's only write lock
         return None
+    if queries.seconds_until_allowed():
+        return None
     with transaction.atomic():
         email = queries.find_next_due(locks=True)
         if email is None:

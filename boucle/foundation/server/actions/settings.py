@@ -5,7 +5,8 @@ from collections.abc import Mapping
 
 from django.db import transaction
 
-from boucle.foundation.core import images, wakeup
+from boucle.foundation.core import encryption, images, wakeup
+from boucle.foundation.server import events
 from boucle.foundation.server.models import StoredSetting
 from boucle.foundation.server.queries import stored_settings
 from boucle.foundation.territories.queries import time_zones
@@ -25,7 +26,8 @@ def save_settings(*, values: Mapping[str, str]) -> None:
         }
         for name, value in changed.items():
             if value:
-                StoredSetting.objects.update_or_create(name=name, defaults={"value": value})
+                stored = encryption.encrypt(value) if name in stored_settings.SECRETS else value
+                StoredSetting.objects.update_or_create(name=name, defaults={"value": stored})
             else:
                 StoredSetting.objects.filter(name=name).delete()
         if changed:
@@ -50,6 +52,16 @@ def save_listen_origin(*, host: str, port: int) -> None:
     """Record the server's own URL, which links in emails and PDFs use until a public one is set."""
     host = WILDCARD_TO_LOOPBACK.get(host, host)
     save_settings(values={stored_settings.LISTEN_ORIGIN: f"http://{f'[{host}]' if ':' in host else host}:{port}"})
+
+
+def encrypt_former_secrets() -> None:
+    """Run at start-up, and not as a migration: a restore migrates before it has the backup's secret key."""
+    in_clear = StoredSetting.objects.filter(name__in=stored_settings.SECRETS).exclude(
+        value__startswith=encryption.PREFIX
+    )
+    for setting in in_clear:
+        in_clear.filter(pk=setting.pk).update(value=encryption.encrypt(setting.value))
+    events.encrypting.send(sender=None)
 
 
 def confirm_restore() -> None:

@@ -101,7 +101,7 @@ def run_diagnostics() -> Iterator[Finding]:
                 diagnose_sms,
                 diagnose_server_errors,
             ]
-            checks += [_diagnose_basemap, _diagnose_maintenance]
+            checks += [_diagnose_basemap, _diagnose_maintenance, diagnose_secrets]
             checks += [servers.diagnose_shared_key] if connection.vendor == "postgresql" else []
     for check in checks:
         yield check()
@@ -260,6 +260,15 @@ def diagnose_proxy() -> Finding:
             _("Set BOUCLE_BEHIND_PROXY=1, then restart."),
         )
     return Finding("ok", _("Visitors connect without a proxy"))
+
+
+def diagnose_secrets() -> Finding:
+    stored = stored_settings.load()
+    lost = [name for name in stored_settings.SECRETS if stored.get(name) == "" and not stored_settings.is_locked(name)]
+    if lost:
+        remedy = _("Put the former key back, or enter these again: %(names)s.") % {"names": ", ".join(lost)}
+        return Finding("problem", _("Saved passwords cannot be read, because the secret key has changed"), remedy)
+    return Finding("ok", _("Saved passwords can be read"))
 
 
 def _diagnose_basemap() -> Finding:

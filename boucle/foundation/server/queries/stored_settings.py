@@ -14,6 +14,7 @@ from django.conf import settings
 from django.db import DatabaseError, connection
 from django.utils import timezone
 
+from boucle.foundation.core import encryption
 from boucle.foundation.core.page_cache import Application
 from boucle.foundation.server.models import StoredSetting
 from boucle.foundation.territories.models import Logo
@@ -63,6 +64,7 @@ DESTINATIONS = {
     "BOUCLE_SMS_KEY": ("BOUCLE_SMS", "BOUCLE_SMS_BACKEND"),
     "BOUCLE_SMS_CONSUMER_KEY": ("BOUCLE_SMS", "BOUCLE_SMS_BACKEND"),
 }
+SECRETS = (*DESTINATIONS, "BOUCLE_SMS_SIGNING_KEY", "BOUCLE_ECOWATT_CLIENT_SECRET")
 
 _lock = threading.Lock()
 _applied: dict[str, str] = {}
@@ -80,7 +82,8 @@ def is_locked(name: str) -> bool:
 
 
 def load() -> dict[str, str]:
-    return dict(StoredSetting.objects.values_list("name", "value"))
+    stored = dict(StoredSetting.objects.values_list("name", "value"))
+    return stored | {name: encryption.decrypt(stored[name]) for name in SECRETS if name in stored}
 
 
 def refresh() -> None:

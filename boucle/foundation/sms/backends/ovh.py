@@ -13,7 +13,7 @@ from urllib.parse import quote
 import orjson
 from django.http import HttpRequest
 
-from boucle.foundation.core import sms
+from boucle.foundation.core import phones, sms
 from boucle.foundation.sms.backends.base import (
     Backend,
     Capabilities,
@@ -38,9 +38,10 @@ class OvhBackend(Backend):
     def get_capabilities(self) -> Capabilities:
         """Without a sender, SMS leave from a short number, which takes replies but blocks links."""
         found, account = super().get_capabilities(), f"/sms/{self.config.account}"
-        rights = [f"POST {account}/jobs", f"PUT {account}"]
+        line = account + self._virtual_number_path
+        rights = [f"POST {line}/jobs", f"PUT {account}"]
         if found.replies:
-            rights += [f"GET {account}/incoming", f"GET {account}/incoming/*", f"DELETE {account}/incoming/*"]
+            rights += [f"GET {line}/incoming", f"GET {line}/incoming/*", f"DELETE {line}/incoming/*"]
         has_sender = bool(self.config.sender)
         calling_code = "" if has_sender else "+33"
         return replace(found, links=has_sender, rights=tuple(rights), calling_code=calling_code, max_length=MAX_LENGTH)
@@ -49,11 +50,9 @@ class OvhBackend(Backend):
         body = {
             "message": message.text,
             "receivers": [message.number],
-            "noStopClause": True,  # an SMS with a STOP clause counts as advertising, and is delayed at night
             "coding": "8bit" if sms.measure_message(message.text).non_gsm else "7bit",
-            **({"sender": self.config.sender} if self.config.sender else {"senderForResponse": True}),
         }
-        job = parse_response(self._call("POST", "/jobs", body))
+        job = parse_response(self._post_job(body))
         if job.get("invalidReceivers"):
             raise GatewayError(ErrorType.RECIPIENT, "invalidReceivers")
         if not job.get("ids"):
@@ -85,8 +84,8 @@ class OvhBackend(Backend):
     def fetch_incoming(self) -> Iterator[Incoming]:
         """Yield the replies. One that cannot be read or deleted does not hide the others: its error is raised last."""
         failure: Exception | None = None
-        for number in sorted(orjson.loads(self._call("GET", "/incoming"))):
-            path = f"/incoming/{int(number)}"
+        for number in sorted(orjson.loads(self._call("GET", f"{self._virtual_number_path}/incoming"))):
+            path = f"{self._virtual_number_path}/incoming/{int(number)}"
             try:
                 found = parse_response(self._call("GET", path))
                 yield Incoming(found["sender"], found["message"], f"ovh:{number}")
@@ -101,6 +100,24 @@ class OvhBackend(Backend):
     def register_webhook(self) -> bool:
         self._call("PUT", "", {"callBack": self.config.webhook_url})
         return True
+
+    @property
+    def _virtual_number_path(self) -> str:
+        """A virtual mobile number has its own routes under the account. Empty for any other sender."""
+        number = phones.to_e164(self.config.sender)
+        return f"/virtualNumbers/00{number[1:]}" if number else ""
+
+    def _post_job(self, body: dict[str, Any]) -> bytes:
+        if self._virtual_number_path:
+            try:
+                return self._call("POST", f"{self._virtual_number_path}/jobs", body)
+            except GatewayError as error:
+                # The key may predate this route, or the number not be virtual. The alert must leave all the same.
+                if error.error_type not in (ErrorType.RIGHT, ErrorType.CONFIGURATION):
+                    raise
+        sender: dict[str, Any] = {"sender": self.config.sender} if self.config.sender else {"senderForResponse": True}
+        # An SMS with a STOP clause counts as advertising, and is delayed at night.
+        return self._call("POST", "/jobs", body | sender | {"noStopClause": True})
 
     @cached_property
     def _clock_offset(self) -> int:

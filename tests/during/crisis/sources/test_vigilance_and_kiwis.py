@@ -8,13 +8,15 @@ from django.urls import reverse
 
 from boucle.before.plans.models import Scenario
 from boucle.during.crisis.models import ExternalAlert, GaugeReading, Proposal, Source
-from boucle.during.crisis.sources import coverage, fetchers, queries
+from boucle.during.crisis.sources import clients, coverage, fetchers, presets, queries
+from boucle.during.crisis.sources.engine import kiwis
 from boucle.during.crisis.sources.proposals import queries as proposals_queries
 from boucle.foundation.core import clock
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, contributions, plan_active, plans, territories, web
 from tests.factories.official import Kiwis, Vigilance, build_json, poll
+from tests.factories.sources import SHARED
 from tests.factories.web import Reply, Web
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("morning")]
@@ -182,6 +184,25 @@ def test_a_closed_or_silent_belgian_gauge_fails(
     client.post(gauges_url, {"station": code})
     poll()
     assert Source.objects.get().error_type == trouble
+
+
+@pytest.mark.shared
+def test_a_tidal_station_is_listed_although_it_has_no_timestamp() -> None:
+    content = (SHARED / "cases" / "round5" / "outside" / "hic-layer.json").read_bytes()
+    found = kiwis.parse_series(content, "HIC", datetime.fromisoformat("2026-12-30T09:00+01:00"))
+    assert {each.id for each in found} == {"1001", "1002"}
+
+
+def test_a_flemish_token_is_exchanged_once_and_goes_to_its_network_only(server, settings, monkeypatch) -> None:
+    Kiwis(server)
+    settings.BOUCLE = {**settings.BOUCLE, "HIC_TOKEN": "aWQ6c2VjcmV0"}
+    monkeypatch.setattr(clients, "_bearers", {})
+    monkeypatch.setitem(presets.KIWIS_AUTH_URLS, "HIC", server.address("/auth"))
+    server.pages["/auth"] = build_json({"access_token": "day", "token_type": "Bearer", "expires_in": 86400})
+    for station in ("HIC:zes57a-1066", "HIC:zes57a-1066", "VMM:L11_047"):
+        clients.fetch_series(station)
+    sent = [each.headers.get("authorization") for each in server.asked]
+    assert sent == ["Basic aWQ6c2VjcmV0", "Bearer day", "Bearer day", None]
 
 
 def test_a_belgian_gauge_proposes_a_scenario_at_its_threshold(scenario: Scenario, server: Web, client: Client) -> None:

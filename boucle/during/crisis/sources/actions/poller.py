@@ -26,7 +26,7 @@ from boucle.during.crisis.sources.engine.feeds import Entry
 from boucle.during.crisis.sources.fetchers import FetchError, FetchResult
 from boucle.during.crisis.sources.gauges import actions as gauges_actions
 from boucle.during.crisis.sources.proposals import actions as proposals_actions
-from boucle.foundation.core import clock, ids, text
+from boucle.foundation.core import clock, encryption, ids, text
 from boucle.foundation.territories import actions as territories_actions
 
 logger = logging.getLogger("boucle.work")
@@ -92,7 +92,7 @@ def _poll_feeds(sources: Sequence[Source]) -> None:
 
 
 def _poll_weather(sources: Sequence[Source]) -> None:
-    bulletin = clients.fetch_weather_bulletin(sources[0].api_key)
+    bulletin = clients.fetch_weather_bulletin(encryption.decrypt(sources[0].api_key))
     for source in sources:
         _record_poll(source, FetchResult(), levels.save_weather_levels(source=source, bulletin=bulletin))
 

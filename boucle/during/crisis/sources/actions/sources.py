@@ -12,7 +12,7 @@ from boucle.during.crisis.sources.engine import kiwis
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock, encryption, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
@@ -76,7 +76,7 @@ def add_preset(*, territory: Territory, user: User, preset: presets.SourcePreset
     if preset.needs_key and not API_KEY.fullmatch(api_key):
         raise NotAllowedError(_("Paste the API key from your account at portail-api.meteofrance.fr."))
     source = add_source(territory=territory, user=user, type_=preset.type, address=preset.address, name=preset.name)
-    source.api_key = api_key
+    source.api_key = encryption.encrypt(api_key)
     source.save(update_fields=["api_key"])
     return source
 
@@ -90,3 +90,9 @@ def add_gauge(*, territory: Territory, user: User, station: str, name: str) -> S
         query=station,
         name=name or station,
     )
+
+
+def encrypt_former_keys(**_signal: object) -> None:
+    for source in Source.objects.exclude(api_key="").exclude(api_key__startswith=encryption.PREFIX):
+        source.api_key = encryption.encrypt(source.api_key)
+        source.save(update_fields=["api_key"])

@@ -19,12 +19,13 @@ class Network:
     datasource: int
     group: int  # the `timeseriesgroup_id` of its water levels
     website: str
+    has_undated_series: bool = False  # its list gives no last value for tidal stations
 
 
 NETWORKS = {
     "SPW": Network(0, 1962373, "https://hydrometrie.wallonie.be/"),
     "VMM": Network(1, 192780, "https://www.waterinfo.be/"),  # Flanders, rivers that are not navigable
-    "HIC": Network(4, 156154, "https://www.waterinfo.be/"),  # Flanders, waterways
+    "HIC": Network(4, 156163, "https://www.waterinfo.be/", has_undated_series=True),  # Flanders, waterways
 }
 
 
@@ -61,6 +62,8 @@ def parse_series(content: bytes, network: str, now: datetime) -> list[Series] | 
         lon, lat = (documents.parse_number(row.get(name)) for name in ("station_longitude", "station_latitude"))
         at = timestamps.parse_timestamp(str(row.get("timestamp") or ""), timestamps.CENTRAL_EUROPE)
         code, label = f"{network}:{row.get('station_no') or ''}", str(row.get("ts_name"))
+        if at is None and NETWORKS[network].has_undated_series:
+            at = now - RETIRED_AFTER  # in service, but ranked after any series that has a date
         if lon is None or lat is None or at is None or now - at > RETIRED_AFTER or not STATION_CODE.fullmatch(code):
             continue
         # "Fout" is Dutch for "error": such a series is not a water level.
