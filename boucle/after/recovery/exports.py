@@ -83,6 +83,8 @@ def iter_victim_rows(rows: Iterable[File]) -> Iterator[list[Any]]:
         _("Damage to the home"): File.get_damage_display,
         _("What is damaged"): lambda file: file.description,
         _("Where the household sleeps"): File.get_lodging_display,
+        _("Name or address of the lodging"): lambda file: file.lodging_place,
+        _("Help needed"): lambda file: file.need_labels,
         _("Lodged until"): lambda file: file.lodging_until,
         _("Date of the declaration"): lambda file: timezone.localdate(file.opened_at),
         _("State of the file"): lambda file: file.state_label,
@@ -125,7 +127,7 @@ def _count_damage(request: Recognition) -> dict[str, Any]:
         _("People in these households"): counts["people"],
         _("Damaged buildings (distinct addresses)"): counts["buildings"],
         _("Uninhabitable homes"): counts["unfit"],
-        _("Files still to check, perhaps duplicates"): counts["unchecked"] or "",
+        _("Files still to check"): counts["unchecked"] or "",
         _("Files without a number of people"): counts["unsized"] or "",
         _("Files without an address"): counts["unplaced"] or "",
     }

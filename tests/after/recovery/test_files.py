@@ -8,7 +8,7 @@ from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
 from boucle.after.recovery.actions import survey
-from boucle.after.recovery.queries import files
+from boucle.after.recovery.queries import files, recoveries
 from boucle.during.cases.actions import reports
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions.contact import purge_contacts
@@ -149,3 +149,22 @@ def test_a_street_added_to_the_survey_gets_its_houses_once(crew, recovery):
     before = set(recovery.doors.all())
     survey.add_places(recovery=recovery, user=crew.mayor, lines=["rue des Tilleuls", "2 rue des tilleuls", "Le Moulin"])
     assert {each.address for each in set(recovery.doors.all()) - before} == {"2 Rue des Tilleuls", "Le Moulin"}
+
+
+def test_a_home_that_a_team_finds_unfit_is_to_rehouse_and_its_street_is_no_door(crew, recovery):
+    file = factory.file(recovery, street="14 rue Basse")
+    survey.add_places(recovery=recovery, user=crew.mayor, lines=["Rue Basse", "14 rue Basse"])
+    team = survey.assign_streets(recovery=recovery, user=crew.mayor, name="Voirie", streets=["Rue Basse"])
+    [door] = recoveries.find_survey(team, "")["doors"]
+    survey.mark_door(door=door, damage="uninhabitable", team=team)
+    assert file in recovery.files.filter(files.match_to_rehouse())
+
+
+def test_a_lodgings_place_comes_from_the_case_and_ends_with_that_lodging(crew, recovery, client):
+    report = reports.Report(source="staff", status="left", place="Chez sa sœur", is_displaced=True)
+    case = reports.record(case=town.find(crew, "Feraud"), report=report)
+    places = []
+    for lodging in ("relatives", "nowhere"):
+        submit(client, case.files.get().private_path, "lodging", lodging=lodging)
+        places.append(case.files.get().lodging_place)
+    assert places == ["Chez sa sœur", ""]

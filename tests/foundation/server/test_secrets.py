@@ -11,7 +11,7 @@ from tests.factories import contributions
 
 
 def test_every_secret_field_is_encrypted():
-    fields = {name: field for page in PAGES.values() for name, field in page.form.base_fields.items()}
+    fields = {name: field for page in PAGES.values() for name, field in page.form_class.base_fields.items()}
     names = {forms.get_variable_name(name) for name, field in fields.items() if isinstance(field, forms.SecretField)}
     assert names == set(stored_settings.SECRETS)
 

@@ -69,5 +69,6 @@ def answer_enquiry(request: MemberRequest, number: int) -> HttpResponse:
         enquiry=enquiry,
         row=row,
         authors=[each.name for each in speakers.list_speakers(enquiry.article)],
+        session_speakers=speakers.list_speakers(enquiry.article.session) if enquiry.article.session else [],
         agreement=build_agreement_path(row.territory, about=row),
     )

@@ -31,4 +31,6 @@ class Enquiry(models.Model):
 
     @property
     def status(self) -> str:
-        return {None: _("To pass on"), True: _("Request passed on"), False: _("Not passed on")}[self.is_passed_on]
+        return {None: _("Request to pass on"), True: _("Request passed on"), False: _("Not passed on")}[
+            self.is_passed_on
+        ]

@@ -14,6 +14,7 @@ from boucle.after.library.notebooks import presets
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution
@@ -128,11 +129,12 @@ def add_entry(
 
 def suggest_entry(*, notebook: Notebook, contribution: Contribution, ages: Sequence[str] = ()) -> None:
     """Record a reader's suggestion. A parents' space shows it once it is published; other editors must accept it."""
+    chapter = site_gettext("Suggested by parents") if notebook.is_live else ""
     last = notebook.entries.aggregate(last=Max("position"))["last"] or 0
     Entry.objects.get_or_create(
         notebook=notebook,
         contribution=contribution,
-        defaults={"position": last + 1, "is_kept": False, "ages": list(ages)},
+        defaults={"position": last + 1, "is_kept": False, "ages": list(ages), "chapter": chapter},
     )
 
 

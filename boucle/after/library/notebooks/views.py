@@ -61,6 +61,8 @@ def notebook_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
         "parts": queries.list_chapters(notebook, _get_age(request)),
         "age": _get_age(request),
         "ages": AgeRange.choices if notebook.has_ages else (),
+        "has_more": notebook.is_live
+        and queries.select_family_fiches(notebook.territory).count() > queries.MAX_LIVE_ENTRIES,
         "list_url": _build_family_list_url(notebook.territory),
         "formats": documents.FORMATS,
         "is_editor": is_editor,

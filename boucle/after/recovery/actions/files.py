@@ -14,7 +14,7 @@ from boucle.after.recovery.enums import SETTLED, Damage, Lodging
 from boucle.after.recovery.models import File, Photo, Recovery
 from boucle.after.recovery.queries import files as queries
 from boucle.during.cases.actions import reports
-from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting, phones
@@ -62,7 +62,10 @@ def follow_case(*, case: Case, report: reports.Report, **kwargs: Any) -> None:
 
 def describe_case(case: Case) -> dict[str, Any]:
     phone = ", ".join(case.phones.splitlines())
-    return {"name": case.name, "street": case.address, "phone": phone, "size": case.headcount or None}
+    values = {"name": case.name, "street": case.address, "phone": phone, "size": case.headcount or None}
+    if case.status != CaseStatus.ARRIVED:  # a shelter's register stays the record of who is there
+        values["lodging_place"] = case.place
+    return values
 
 
 def derive_key(*origin: object) -> UUID:
@@ -149,6 +152,10 @@ def update_case(file: File, user: User) -> None:
 
 
 def _apply(file: File, values: Mapping[str, Any]) -> None:
+    has_moved = file.lodging and values.get("lodging", file.lodging) != file.lodging
+    if has_moved:  # the place and the date were those of the former lodging
+        file.lodging_place = ""
+        file.lodging_until = None
     for name in values.keys() - DETAILS:
         setattr(file, name, values[name])
     if file.lodging in (Lodging.NOWHERE, Lodging.HOME, *SETTLED):

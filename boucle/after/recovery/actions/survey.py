@@ -80,7 +80,7 @@ def mark_new_door(*, neighbour: Door, address: str, damage: str, team: Team) -> 
 @transaction.atomic
 @site_language()
 def mark_door(*, door: Door, damage: str, team: Team) -> None:
-    """Damage at an address without a file opens one. A mark never changes a household's own file: staff are asked."""
+    """Damage at an address without a file opens one. A mark may worsen a household's file, never improve it."""
     files.lock(door.recovery)
     is_latest = Door.objects.filter(pk=door.pk).exclude(visited_at__gt=clock.acted_at())
     if not is_latest.update(damage=damage, visited_at=clock.acted_at()):
@@ -96,7 +96,8 @@ def mark_door(*, door: Door, damage: str, team: Team) -> None:
         elif _rests_on_marks_alone(file):
             _correct(file, damage, note)
         else:
-            files.save_changes(file, {"is_checked": False, "closed_at": None}, note)
+            worst = max(file.damage, damage, key=Damage.values.index)
+            files.save_changes(file, {"damage": worst, "is_checked": False, "closed_at": None}, note)
 
 
 def _rests_on_marks_alone(file: File) -> bool:

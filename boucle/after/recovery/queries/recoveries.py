@@ -3,7 +3,7 @@
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import Count, Exists, OuterRef, Prefetch, Q, QuerySet, Sum
+from django.db.models import Count, Exists, F, OuterRef, Prefetch, Q, QuerySet, Sum
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -73,13 +73,21 @@ def select_staff(recovery: Recovery) -> QuerySet[User]:
     return User.objects.filter(pk__in=scopes.values("user"), is_active=True).order_by("name", "pk")
 
 
+def exclude_bare_streets(doors: QuerySet[Door]) -> QuerySet[Door]:
+    """A street that the address base lacks stands as one door, until one of its houses is listed."""
+    with_houses = doors.exclude(address=F("street")).values("street")
+    return doors.exclude(address=F("street"), visited_at=None, street__in=with_houses)
+
+
 def count_doors(recovery: Recovery) -> dict[str, int]:
-    return recovery.doors.aggregate(total=Count("pk"), visited=Count("visited_at"))
+    return exclude_bare_streets(recovery.doors.all()).aggregate(total=Count("pk"), visited=Count("visited_at"))
 
 
 def list_streets(doors: QuerySet[Door]) -> list[dict[str, Any]]:
-    rows = doors.values("street", "team__name").annotate(
-        total=Count("pk"), remaining=Count("pk", filter=Q(visited_at=None))
+    rows = (
+        exclude_bare_streets(doors)
+        .values("street", "team__name")
+        .annotate(total=Count("pk"), remaining=Count("pk", filter=Q(visited_at=None)))
     )
     return [dict(each) for each in rows.order_by("street")]
 
@@ -97,7 +105,7 @@ def find_survey(team: Team, wanted_street: str) -> dict[str, Any]:
     return {
         "template": "recovery/team.html",
         "streets": streets,
-        "doors": list(doors.filter(street=street["street"])),
+        "doors": list(exclude_bare_streets(doors).filter(street=street["street"])),
         "marks": Damage.choices,
         "offline_urls": " ".join(each["url"] for each in streets),
     }
