@@ -27,7 +27,8 @@ def submit_enquiry(*, article: Article, key: UUID, name: str, email: str, messag
     list(Article.objects.select_for_update().filter(pk=article.pk).values("pk"))  # a double click counts once
     if Enquiry.objects.filter(form_key=key).exists():
         return
-    enquiry = article.enquiries.create(
+    enquiry = Enquiry.objects.create(
+        article=article,
         contact=_create_contact(article, name, email),
         message=message,
         language=translation.get_language(),
