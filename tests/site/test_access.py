@@ -11,9 +11,11 @@ from django.apps import apps
 from django.core.exceptions import ImproperlyConfigured
 from django.db import connection
 from django.http import HttpResponse
-from django.test import Client
+from django.template import Context, Template
+from django.test import Client, RequestFactory
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
+from django.utils.html import strip_tags
 
 from boucle.before.plans.activation import recipients
 from boucle.before.plans.activation.actions.call_out import ANSWER_SIGNER
@@ -29,12 +31,13 @@ from boucle.during.crisis.team.actions import members
 from boucle.foundation.accounts import actions, rules
 from boucle.foundation.accounts.enums import Access, Right
 from boucle.foundation.accounts.models import Invitation, User
+from boucle.foundation.core import viewer
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
-from boucle.site.access import engine, routes
+from boucle.site.access import routes
 from boucle.site.departures.actions import end_access
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.setup.actions import team
@@ -58,6 +61,7 @@ from tests.factories import (
 
 OPEN = (Access.PUBLIC, Access.LINK, Access.ACCOUNT)
 WRITE = re.compile(r'(?:INSERT (?:OR \w+ )?INTO|UPDATE|DELETE FROM) "?(\w+)')
+CONTROL = re.compile("<a |<form|<details")
 VALIDATE_FIRST = {"bulk", "move", "attachments", "decide"}  # their actions check the territory
 READING_TRACES = re.compile("session|cache|reading|access")
 
@@ -221,14 +225,27 @@ def test_an_observer_downloads_only_with_the_right_to_export(town: Town) -> None
     assert [client.get(url).status_code for url in urls] == [200, 200]
 
 
-def test_refused_controls_are_removed_and_the_rows_around_them_stay() -> None:
-    page = (
-        '<details><summary>More</summary><div><form method="post"><button>End</button></form></div></details>'
-        '<a class="button" href="/new">New</a><a href="/new">Anne</a><a href="/log">Log</a><div id="map"></div>'
-        '<form method="post"><table><td><input name="row">Row</td></table><button>Save</button></form>'
-    )
-    kept = engine.remove_controls(page, lambda url, is_write: is_write or url == "/new")
-    assert kept == 'Anne<a href="/log">Log</a><div id="map"></div><table><td>Row</td></table>'
+@pytest.mark.parametrize(
+    ("source", "kept"),
+    [
+        ('{% menu %}{% post_button "End" "" %}{% button_link "Call" "crisis:call" 1 %}{% endmenu %}', ""),
+        ('{% tab "Call" call %}{% back "Call" call %}{% button_link "CSV" "?format=csv" %}', ""),
+        ('{% text_link call %}Anne{% endtext_link %} {% item "Row" href=call %}{% enditem %}', "Anne Row"),
+        ('{% stat "Calls" 3 href=call %}', "Calls 3"),
+        ('{% if "crisis:log"|may_open %}Log{% endif %}{% if "crisis:log"|may_post %}<form>{% endif %}', "Log"),
+    ],
+)
+def test_components_leave_out_refused_controls_and_keep_their_rows(town: Town, source: str, kept: str) -> None:
+    def render(user: User) -> str:
+        request = RequestFactory().get("/room/1/log/")
+        vars(request).update(user=user, _cached_user=user)
+        with viewer.render_for(request):
+            return Template(source).render(Context({"call": reverse("crisis:call", args=[1])}))
+
+    observed = render(town.observer)
+    assert strip_tags(observed).split() == kept.split()
+    assert not CONTROL.search(observed)
+    assert CONTROL.search(render(town.mayor))
 
 
 def list_owners(town: Town) -> set[User | None]:

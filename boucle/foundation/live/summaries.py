@@ -18,7 +18,7 @@ from django.db import connection
 from django.http import HttpRequest, HttpResponse
 from django.utils import timezone, translation
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, viewer
 from boucle.foundation.core.params import parse_int
 
 T = TypeVar("T")
@@ -61,6 +61,7 @@ class Reader:
     """One request's access to the summaries of a channel, whose latest event is `event`. It checks no rights."""
 
     def __init__(self, request: HttpRequest, channel: str, event: int) -> None:
+        self.request = request
         self.channel, self.event = channel, event
         self.shown_event = event  # lowered by each older summary, so that the page knows to ask again
         self.saved_at = parse_int(request.COOKIES.get(SAVED_COOKIE), 0, max_digits=14) / 1000
@@ -80,7 +81,9 @@ class Reader:
         `is_full` tells that a list has no room for what a new `version` brings, so that it can wait.
         """
         language, zone = translation.get_language(), timezone.get_current_timezone()
-        slot = get_slot(self.channel, name, language, zone)
+        # Components leave out what a read-only member may not use, so their HTML must not reach the others.
+        audience = (viewer.is_read_only(self.request), viewer.is_observer(self.request))
+        slot = get_slot(self.channel, name, language, zone, audience)
         renew = partial(self._compute, slot, compute, version, is_full)
         summary = self._find_usable(slot, version, can_lag)
         if summary is None:
@@ -109,7 +112,8 @@ class Reader:
         self, slot: _Slot, compute: Callable[[], Any], version: Hashable, is_full: Callable[[Any], bool]
     ) -> _Summary:
         started_at, follows_event = clock.now().timestamp(), bool(slot.summary and slot.summary.event < self.event)
-        value = compute()
+        with viewer.render_for(self.request):  # the background thread has no request
+            value = compute()
         slot.summary = _Summary(value, version, self.event, started_at, follows_event, is_full(value))
         return slot.summary
 

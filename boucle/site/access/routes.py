@@ -7,7 +7,7 @@ without an account, and the staff routes that differ from their decorator.
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from django.urls import URLResolver, get_resolver
+from django.urls import ResolverMatch, URLResolver, get_resolver
 
 from boucle.foundation.accounts.enums import Access
 
@@ -213,6 +213,10 @@ class Route(NamedTuple):
         if self.path.startswith("account/") and ":" not in self.name:
             return Access.PUBLIC  # signing in and credentials, which django-allauth guards
         return BY_NAME.get(self.name) or getattr(self.view, "access", None)
+
+
+def find_access(match: ResolverMatch) -> Access | None:
+    return Route(match.route, match.view_name, match.func).access
 
 
 def iter_routes(resolver: URLResolver | None = None, prefix: str = "", namespace: str = "") -> Iterator[Route]:

@@ -3,7 +3,7 @@
 They build their markup here, not in templates, because a list page renders hundreds of them.
 
 A `target` is a URL, or a route's name followed by its arguments. A `tone` is one of `TONES`, or "". Other keywords
-become HTML attributes, with hyphens for underscores.
+become HTML attributes, with hyphens for underscores. A target that would refuse a read-only member is not offered.
 """
 
 import re
@@ -22,6 +22,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.core.icons import render_icon
 from boucle.foundation.core.navigation import NavLink
+from boucle.site.access import controls
 
 register = template.Library()
 
@@ -50,6 +51,25 @@ def capture(content: SafeString) -> SafeString:
 # Actions
 
 
+@register.filter
+def may_open(target: str) -> bool:
+    """Guard a hand-written link. Only a read-only member gets False."""
+    return controls.is_offered(str(target or ""))
+
+
+@register.filter
+def may_post(target: str) -> bool:
+    """Guard a hand-written form, or a link to one. Only a read-only member gets False."""
+    return controls.is_offered(str(target or ""), is_write=True)
+
+
+@register.simple_block_tag
+def text_link(content: SafeString, target: str, *args: Any, suffix: str = "") -> SafeString:
+    """Render a link whose text stays for a reader who may not open it."""
+    url = _build_url(target, args)
+    return format_html('<a href="{}{}">{}</a>', url, suffix, content) if may_open(url) else content
+
+
 @register.simple_tag
 def button(label: Text, *, kind: str = "", icon: str = "", **attributes: Any) -> SafeString:
     """Render the button of a form. `kind` lists keys of `BUTTON_KINDS`."""
@@ -62,7 +82,10 @@ def button_link(
     label: Text, target: str, *args: Any, kind: str = "", icon: str = "", suffix: str = "", **attributes: Any
 ) -> SafeString:
     """Render a link that starts an action. `suffix` is a query string or a fragment."""
-    values = (_join_button_classes(kind), _build_url(target, args), suffix, _format_attributes(attributes))
+    url = _build_url(target, args)
+    if not may_open(f"{url}{suffix}"):
+        return NOTHING
+    values = (_join_button_classes(kind), url, suffix, _format_attributes(attributes))
     return format_html('<a class="{}" href="{}{}"{}>{}{}</a>', *values, _draw(icon), label)
 
 
@@ -71,6 +94,8 @@ def post_button(
     context: Context, label: Text, target: str, /, *args: Any, kind: str = "", icon: str = "", **fields: Any
 ) -> SafeString:
     """Render a form that is one button. Keywords are its hidden fields; `target` "" posts to the current page."""
+    if not may_post(target):
+        return NOTHING
     fields = {"csrfmiddlewaretoken": context.get("csrf_token", ""), **fields}
     action = _format_attributes({"action": _build_url(target, args)})
     hidden = format_html_join("", '<input type="hidden" name="{}" value="{}">', fields.items())
@@ -97,6 +122,8 @@ def menu(content: SafeString, label: Text = "", icon: str = "") -> SafeString:
 @register.simple_tag
 def nav_link(link: NavLink, is_short: bool = False) -> SafeString:
     """Render a link of the sidebar, or of the tab bar with `is_short`."""
+    if not may_open(link.url):
+        return NOTHING
     holds_page = link.is_current and any(child.is_current for child in link.children)
     state = _format_attributes({"aria_current": "true" if holds_page else "page" * link.is_current})
     count = format_html(' <span class="count{}">{}</span>', _format_tone("danger" * link.is_urgent), link.count)
@@ -108,6 +135,8 @@ def nav_link(link: NavLink, is_short: bool = False) -> SafeString:
 @register.simple_tag
 def back(label: Text, target: str, *args: Any, suffix: str = "") -> SafeString:
     """Render the link to the parent page, above the page header."""
+    if not may_open(target):
+        return NOTHING
     values = (_build_url(target, args), suffix, _draw("arrow-left"), label)
     return format_html('<a class="back" href="{}{}">{}{}</a>', *values)
 
@@ -150,6 +179,8 @@ def tabs(content: SafeString, label: Text = "") -> SafeString:
 
 @register.simple_tag
 def tab(label: Text, target: str, *args: Any, current: Any = False, count: int = 0, suffix: str = "") -> SafeString:
+    if not may_open(target):
+        return NOTHING
     values = (_build_url(target, args), suffix, _format_attributes({"aria_current": "page" if current else ""}))
     return format_html('<a href="{}{}"{}>{}{}</a>', *values, label, format_html(" {}", badge(count)) if count else "")
 
@@ -228,7 +259,7 @@ def stat(label: Text, value: Text, *, unit: Text = "", note: Text = "", tone: st
         _wrap("<small> {}</small>", unit),
         _wrap("<em>{}</em>", note),
     )
-    if href:
+    if href and may_open(href):
         return format_html('<a class="card stat{}" href="{}">{}</a>', _format_tone(tone), href, body)
     return format_html('<div class="card stat{}">{}</div>', _format_tone(tone), body)
 
@@ -250,6 +281,7 @@ def item(
 
     `status` is the word that goes with the tone.
     """
+    href = href if may_open(href) else ""
     has_action = bool(content.strip())
     if href and has_action:
         title = format_html('<a href="{}">{}</a>', href, title)

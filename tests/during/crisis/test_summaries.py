@@ -18,7 +18,7 @@ from boucle.foundation.live import actions as live_actions
 from boucle.foundation.live import queries as live_queries
 from boucle.foundation.live import summaries
 from tests import scenes
-from tests.factories import mutual_aid, rooms
+from tests.factories import accounts, mutual_aid, rooms
 
 PAGES = ["crisis:board", "crisis:signals"]
 
@@ -68,6 +68,24 @@ def test_a_second_reader_costs_few_statements_and_still_needs_the_right(
         assert "Cave inondée" in other.get(url).content.decode()
     other.force_login(crew.outsider)
     assert other.get(url).status_code == 403
+
+
+def test_an_observers_summary_has_no_buttons_and_takes_none_from_the_others(crew, read, refreshes):
+    signal = rooms.signal(crew.room, "Cave inondée")
+    button = f'formaction="{signal.pk}/sort/"'
+    observer, url = Client(), reverse("crisis:signals", args=[crew.room.pk])
+    observer.force_login(accounts.observer(crew.room.situation.territory))
+    for count in (1, 60):
+        assert button not in observer.get(url).text
+        assert button in read("crisis:signals")
+        for _ in range(count):
+            live_actions.broadcast(crew.room.channel, what="overview")
+    with later(summaries.MAX_AGE_SECONDS + 1):
+        observer.get(url)
+        assert refreshes
+        for refresh in refreshes:
+            refresh()
+        assert button not in observer.get(url).text
 
 
 def test_each_language_has_its_own_summary(client, crew, read):

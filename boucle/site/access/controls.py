@@ -1,0 +1,41 @@
+"""Which links and forms a page offers to a read-only member. This is a courtesy, not the check."""
+
+from functools import cache
+from urllib.parse import parse_qs, urljoin, urlsplit
+
+from django.http import HttpRequest
+from django.urls import Resolver404, resolve
+
+from boucle.foundation.accounts.enums import Access
+from boucle.foundation.accounts.views import current_user
+from boucle.foundation.core import viewer
+from boucle.site.access import routes, rules
+
+
+def is_offered(target: str, *, is_write: bool = False) -> bool:
+    """`target` is a route's name or a URL; "" is the current page."""
+    request = viewer.current_request.get()
+    if request is None or not viewer.is_read_only(request):
+        return True
+    access = _index_routes().get(target) or _find_url_access(request, target)
+    answers: dict[tuple[Access | None, bool], bool] = vars(request).setdefault("offered", {})
+    if (access, is_write) not in answers:
+        missing = rules.find_missing_right(current_user.get_member(request), access, is_write=is_write)
+        answers[access, is_write] = missing is None
+    return answers[access, is_write]
+
+
+@cache
+def _index_routes() -> dict[str, Access | None]:
+    return {route.name: route.access for route in routes.iter_routes() if route.name}
+
+
+def _find_url_access(request: HttpRequest, target: str) -> Access | None:
+    try:
+        url = urlsplit(urljoin(request.path_info, target))
+        access = None if url.netloc else routes.find_access(resolve(url.path))
+    except (Resolver404, ValueError):
+        return None
+    if access == Access.ROOM and {"csv", "json"} & set(parse_qs(url.query).get("format", ())):
+        return Access.EXPORT  # the log's files share its route
+    return access
