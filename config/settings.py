@@ -289,6 +289,7 @@ BOUCLE = {
     "MAINTENANCE": DATA / "maintenance",  # maintenance mode is on while this file exists
     "HAS_LAPTOP": "",  # set for every server when a standby laptop first calls
     "IN_MAINTENANCE": "",  # set for every server by `boucle maintenance on`
+    "STATIC_COPY": environment.get_str("BOUCLE_STATIC_COPY"),  # the folder that the worker keeps fresh
     "DASK": environment.get_str("BOUCLE_DASK"),  # a scheduler's address, for large domino runs
     # Nightly backup directory; empty disables backups.
     "UNCHECKED_SINCE": "",  # stored by a restore

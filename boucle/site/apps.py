@@ -1,4 +1,5 @@
 from django.apps import AppConfig
+from django.conf import settings
 
 
 class SiteConfig(AppConfig):
@@ -25,3 +26,10 @@ class SiteConfig(AppConfig):
         register_periodic(PeriodicTask("communes that left", HOUR_SECONDS, erase_due, is_irreversible=True))
         for purge in PURGES.values():
             register_periodic(PeriodicTask(purge.name, purge.seconds, purge.run, is_irreversible=True))
+        if settings.BOUCLE["STATIC_COPY"]:
+            from boucle.site.static_copy import jobs
+
+            seconds = jobs.POLL_SECONDS
+            register_periodic(
+                PeriodicTask("static copy", seconds, jobs.refresh_if_due, threads=1, next_in=lambda: seconds)
+            )

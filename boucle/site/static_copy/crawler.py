@@ -1,9 +1,9 @@
-"""Request a territory's pages as an anonymous visitor, without cookies, and keep the public ones."""
+"""Request territories' pages as an anonymous visitor, without cookies, and keep the public ones."""
 
 import re
 import zlib
 from collections import deque
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from http import HTTPStatus
 from pathlib import Path
@@ -21,11 +21,14 @@ from boucle.foundation.territories.models import Territory
 from boucle.site.static_copy import engine
 
 DOWNLOAD = re.compile(r"/t/[^/]+/(s/[^/]+/archive\.\w+|data/\w+\.(csv|geojson))$")
-IMAGE = re.compile(r".*\.(svg|webp)$")
+IMAGE_OR_CAP = re.compile(r".*\.(svg|webp)$|/alerts/[^/]+\.xml$")
+# Each commune shows these lists of its group. The directory's first page is left out: leaflets print its address.
+POOLED = re.compile(r"/t/([^/]+)/(list/\?.*|(actors|consultations|data|lessons|library|workshops)/.*)")
 # Form pages of fiches and plan sections. They are skipped without a request, which halves the crawl time.
 FORM = re.compile(r"/[fs]/[^/]+/(report|message|claim|propose|annotate)/$")
 # These public pages lack `Cache-Control: public`, because participants with a cookie see different content.
-UNCACHED = re.compile(r"/(c/[^/]+/(projects/|results/(\d+/|report/)?)?|workshops/[^/]+/)$")
+# So does the choice of a territory, at the root.
+UNCACHED = re.compile(r"/(c/[^/]+/(projects/|results/(\d+/|report/)?)?|workshops/[^/]+/)?$")
 CSS_URL = re.compile(r"""url\(["']?([^"')]+)""")
 
 
@@ -35,8 +38,9 @@ class ExportError(Exception):
 
 @dataclass
 class Crawler:
-    territory: Territory
+    territories: Sequence[Territory]
     is_archive: bool
+    follows_pages: bool  # otherwise only links to files, such as images, are followed
     pages: dict[str, bytes] = field(default_factory=dict)  # by URL, compressed
     files: dict[str, bytes] = field(default_factory=dict)
     refused: set[str] = field(default_factory=set)  # forms and private pages
@@ -45,23 +49,38 @@ class Crawler:
         self.origin = str(settings.ORIGIN).rstrip("/")
         self._client = Client(raise_request_exception=False)
         self._seen = {"", "/", engine.SEARCH_PAGE, engine.CALL_PAGE}
-        inside = Q(outward__outside=self.territory) | Q(pk=self.territory.pk)
+        ids = [each.pk for each in self.territories]
+        inside = Q(outward__outside__in=ids) | Q(pk__in=ids)
         self._slugs = set(Territory.objects.filter(inside).values_list("slug", flat=True))
-        related = Territory.objects.filter(inside | Q(inward__inside=self.territory))
+        members = Territory.objects.filter(outward__outside__in=ids).exclude(pk__in=ids)
+        closest_last = members.order_by("-outward__distance")
+        self._group_slugs = dict(closest_last.values_list("slug", "outward__outside__slug"))
+        related = Territory.objects.filter(inside | Q(inward__inside__in=ids))
         self._territory_ids = {0, *related.values_list("pk", flat=True)}
 
     def crawl(self, urls: Iterable[str]) -> None:
-        """Fetch these URLs and follow their links.
-
-        When archiving a closed situation (`is_archive`), follow only links to files such as images, not to other pages.
-        """
+        """Fetch those of these URLs that are new, and follow their links."""
         queue = deque(urls)
         while queue:
-            url = queue.popleft()
+            url = self.get_canonical_url(queue.popleft())
             if url not in self._seen:
                 self._seen.add(url)
                 found = (engine.normalize_url(link, url, self.origin) for link in self._save(url))
-                queue.extend(each for each in found if not (self.is_archive and urlsplit(each).path.endswith("/")))
+                queue.extend(each for each in found if self.follows_pages or not urlsplit(each).path.endswith("/"))
+
+    def reload(self, urls: Sequence[str]) -> None:
+        """Like `crawl`, even for the URLs that were already seen."""
+        self._seen.difference_update(urls)
+        for url in urls:
+            self.pages.pop(url, None)
+        self.crawl(urls)
+
+    def get_canonical_url(self, url: str) -> str:
+        """Return the group's URL for a list that its communes share, so that the list is copied once."""
+        found = POOLED.match(url)
+        if found and found[1] in self._group_slugs:
+            return f"/t/{self._group_slugs[found[1]]}/{found[2]}"
+        return url
 
     def _save(self, url: str) -> list[str]:
         """Save a URL if it belongs in the copy, and return its links."""
@@ -72,7 +91,7 @@ class Crawler:
             self.refused.add(url)
             return []
         is_elsewhere = path.startswith("/t/") and path.split("/")[2] not in self._slugs
-        if is_elsewhere or not (path.endswith("/") or IMAGE.match(path) or DOWNLOAD.match(path)):
+        if is_elsewhere or not (path.endswith("/") or IMAGE_OR_CAP.match(path) or DOWNLOAD.match(path)):
             return []
         response = self._request(url)
         is_public = "public" in response.get("Cache-Control", "") or DOWNLOAD.match(path) or UNCACHED.match(path)

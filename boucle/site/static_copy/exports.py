@@ -3,8 +3,9 @@
 import json
 import re
 import zlib
-from collections.abc import Iterator
+from collections.abc import Callable, Iterable, Sequence
 from functools import partial
+from itertools import chain
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote, unquote, urlsplit
@@ -33,55 +34,137 @@ MAX_WORDS = 400  # distinct words indexed per page
 
 def export_site(territory: Territory, root: Path, situation: Situation | None = None) -> folder.Changes:
     """Write the territory's public pages to a folder. With `situation`, write only that closed situation's pages."""
-    saved_at = formats.date_format(timezone.localtime(clock.now()), "DATETIME_FORMAT")
-    copy = _SiteCopy(territory, situation)
-    script = f"document.getElementById('saved-at').textContent = {json.dumps(saved_at)};\n"
-    # A script supplies the export date, so that unchanged pages need not be rewritten.
-    copy.crawler.files[DATE_SCRIPT] = script.encode()
-    copy.crawler.files[UNAVAILABLE_PAGE] = copy.render("unavailable").encode()
-    names = [unquote(engine.get_file_name(url)) for url in copy.list_urls()]
-    dated = DATE_PLACEHOLDER.replace("><", f">{escape(saved_at)}<").encode()
-    files = zip(names, copy.build_files(), strict=True)
-    return folder.update(root, names, files, lambda page: page.replace(DATE_PLACEHOLDER.encode(), dated, 1))
+    if situation is None:
+        return export_territories([territory], root)
+    copy = _SiteCopy([territory], situation)
+    copy.crawl_archive(situation)
+    with folder.lock(root):
+        return copy.write(root)
+
+
+def export_territories(territories: Sequence[Territory], root: Path) -> folder.Changes:
+    """Write the public pages of these territories, and of their communes, as one copy."""
+    fingerprint = queries.compute_alerts_fingerprint()
+    copy = _SiteCopy(territories)
+    copy.crawl_site()
+    with folder.lock(root):
+        # `export_alerts` may have written a newer alert during the crawl.
+        if queries.compute_alerts_fingerprint() != fingerprint:
+            copy.crawl_alerts()
+        return copy.write(root)
+
+
+def export_alerts(territories: Sequence[Territory], root: Path) -> folder.Changes:
+    """Rewrite only the home pages and those to which an alert leads."""
+    with folder.lock(root):
+        copy = _SiteCopy(territories, is_partial=True)
+        copy.earlier_files = folder.list_files(root)
+        copy.crawl_alerts()
+        return copy.write(root)
 
 
 class _SiteCopy:
-    def __init__(self, territory: Territory, situation: Situation | None) -> None:
-        self.territory, self.situation = territory, situation
-        self.crawler = crawler = Crawler(territory, is_archive=situation is not None)
-        self.phone = find_help_phone(territory)
-        home = reverse("site:territory", args=[territory.slug])
+    def __init__(
+        self, territories: Sequence[Territory], situation: Situation | None = None, *, is_partial: bool = False
+    ) -> None:
+        self.territories = territories
+        self.territory = territories[0]
+        self.situation = situation
+        self.is_partial = is_partial
+        self.saved_at = formats.date_format(timezone.localtime(clock.now()), "DATETIME_FORMAT")
+        is_archive = situation is not None
+        self.crawler = Crawler(territories, is_archive=is_archive, follows_pages=not (is_archive or is_partial))
+        self.places = {each.slug: each for each in queries.list_places(territories)}
+        self.rows: list[dict[str, Any]] = []
+        self.earlier_files: set[str] = set()  # those that a partial copy leaves in place, and may link to
+        is_alone = len(territories) == 1
+        self.phone = find_help_phone(self.territory) if is_alone else ""
+        home = reverse("site:territory", args=[self.territory.slug]) if is_alone else "/"
         self.home = f"{home}s/{situation.slug}/" if situation else home
-        rows = queries.list_archive_rows(situation) if situation else queries.list_rows(territory)
-        self.rows = [{**row, "url": engine.normalize_url(row.get("url") or "#", "/", crawler.origin)} for row in rows]
-        crawler.crawl([self.home, *(row["url"] for row in self.rows), *map(static, SCRIPTS + MAP_FILES)])
-        if self.home not in crawler.pages:
-            raise ExportError(_("%(url)s is not a public page.") % {"url": self.home})
-        if situation:  # also copy the pages that the situation links to, such as its debrief and lessons
-            links = engine.list_links(self._load_page(self.home).find(".//main"))
-            crawler.crawl(engine.normalize_url(link, self.home, crawler.origin) for link in links)
-        else:
-            crawler.crawl(queries.list_tile_urls(territory))
-        self.search_form, self.whom_to_call = self.render("search_form"), self.render("call")
+        self.search_form = self.render("search_form")
+        self.calls_by_slug = {"": self.render("call")}
+
+    def crawl_alerts(self) -> None:
+        self.crawler.reload([self.home, *queries.list_alert_urls(self.territories)])
+        self._require_home()
+
+    def crawl_site(self) -> None:
+        self.crawl_alerts()
+        self._crawl_rows(row for each in self.territories for row in queries.list_rows(each))
+        self.crawler.crawl(queries.list_contribution_urls(self.territories))
+        for territory in self.territories:
+            self.crawler.crawl(queries.list_tile_urls(territory))
+
+    def crawl_archive(self, situation: Situation) -> None:
+        self.crawler.crawl([self.home])
+        self._require_home()
+        self._crawl_rows(queries.list_archive_rows(situation))
+        # Also copy the pages that the situation links to, such as its debrief and lessons.
+        links = engine.list_links(self._load_page(self.home).find(".//main"))
+        self.crawler.crawl(engine.normalize_url(link, self.home, self.crawler.origin) for link in links)
+
+    def write(self, root: Path) -> folder.Changes:
+        self.crawler.files[UNAVAILABLE_PAGE] = self.render("unavailable").encode()
+        if not self.is_partial:
+            # A script supplies the export date, so that unchanged pages need not be rewritten.
+            script = f"document.getElementById('saved-at').textContent = {json.dumps(self.saved_at)};\n"
+            self.crawler.files[DATE_SCRIPT] = script.encode()
+        builders = self._list_page_builders()
+        names = [unquote(engine.get_file_name(url)) for url in (*self.crawler.files, *builders)]
+        contents = chain(self.crawler.files.values(), (build() for build in builders.values()))
+        return folder.update(root, names, zip(names, contents, strict=True), self._add_date, is_partial=self.is_partial)
 
     def render(self, template: str, **context: Any) -> str:
         shared = {"territory": self.territory, "archived": self.situation, "phone": self.phone}
         emergency = self.territory.country.lower()
         return render_to_string(f"site/saved/{template}.html", {**shared, "emergency": emergency, **context}).strip()
 
-    def list_urls(self) -> list[str]:
-        return [*self.crawler.pages, "/", engine.CALL_PAGE, engine.SEARCH_PAGE, *self.crawler.files]
+    def _require_home(self) -> None:
+        if self.home not in self.crawler.pages:
+            raise ExportError(_("%(url)s is not a public page.") % {"url": self.home})
 
-    def build_files(self) -> Iterator[bytes]:
-        """Yield each file's content, in the order of `list_urls`."""
-        for url in self.crawler.pages:
-            yield self._convert_to_static(self._load_page(url), url, url)
-        yield self._convert_to_static(self._load_page(self.home), "/", self.home)
-        yield self._build_page(engine.CALL_PAGE, self.render("call_page"))
+    def _crawl_rows(self, rows: Iterable[dict[str, Any]]) -> None:
+        distinct = {repr(row): row for row in rows}  # an open commune's rows are also its group's
+        for row in distinct.values():
+            self.rows.append({**row, "url": engine.normalize_url(row.get("url") or "#", "/", self.crawler.origin)})
+        self.crawler.crawl([*(row["url"] for row in self.rows), *map(static, SCRIPTS + MAP_FILES)])
+
+    def _add_date(self, page: bytes) -> bytes:
+        dated = DATE_PLACEHOLDER.replace("><", f">{escape(self.saved_at)}<")
+        return page.replace(DATE_PLACEHOLDER.encode(), dated.encode(), 1)
+
+    def _list_page_builders(self) -> dict[str, Callable[[], bytes]]:
+        """Pages are built one at a time, as they are written, to save memory."""
+        builders: dict[str, Callable[[], bytes]] = {
+            url: partial(self._copy_page, url, url) for url in self.crawler.pages
+        }
+        builders["/"] = partial(self._copy_page, "/", self.home)
+        builders[engine.CALL_PAGE] = partial(self._build_page, engine.CALL_PAGE, self.render("call_page"))
+        if not self.is_partial:
+            builders[engine.SEARCH_PAGE] = self._build_search_page
+        return builders
+
+    def _copy_page(self, url: str, live_url: str) -> bytes:
+        page = self._load_page(live_url)
+        engine.replace_forms(page, self.search_form, self._render_whom_to_call(live_url))
+        return self._convert_to_static(page, url, live_url)
+
+    def _render_whom_to_call(self, url: str) -> str:
+        """A commune's page gives its own town hall's number."""
+        slug = url.split("/")[2] if url.startswith("/t/") else ""
+        if slug not in self.calls_by_slug:
+            place = self.places[slug]
+            self.calls_by_slug[slug] = self.render(
+                "call", phone=find_help_phone(place), emergency=place.country.lower()
+            )
+        return self.calls_by_slug[slug]
+
+    def _build_search_page(self) -> bytes:
         # Browsers do not let a file:// page fetch other files, so the outline is embedded as a data: URL.
         outline = f"data:application/json,{quote(json.dumps(background.serialize_background(self.territory)))}#"
-        yield self._build_page(engine.SEARCH_PAGE, self.render("search", entries=self._list_entries(), outline=outline))
-        yield from self.crawler.files.values()
+        return self._build_page(
+            engine.SEARCH_PAGE, self.render("search", entries=self._list_entries(), outline=outline)
+        )
 
     def _load_page(self, url: str) -> Any:
         page = engine.parse_page(zlib.decompress(self.crawler.pages[url]))
@@ -100,22 +183,22 @@ class _SiteCopy:
         home_main = page.find(".//main")
         home_main.getparent().replace(home_main, main)
         page.find(".//title").text = f"{engine.get_text(main.find('.//h1'))} · {self.territory.name}"
-        return self._convert_to_static(page, url, self.home, has_own_forms=True)
+        return self._convert_to_static(page, url, self.home)
 
-    def _convert_to_static(self, page: Any, url: str, live_url: str, *, has_own_forms: bool = False) -> bytes:
-        if not has_own_forms:
-            engine.replace_forms(page, self.search_form, self.whom_to_call)
-        engine.add_banner_and_noindex(page, self.render("banner"))
+    def _convert_to_static(self, page: Any, url: str, live_url: str) -> bytes:
+        engine.add_banner_and_noindex(page, self.render("banner", has_own_date=self.is_partial))
         engine.rewrite_links(page, partial(self._convert_link, live_url, url))
         page.get_element_by_id("saved-live").set("href", self.crawler.origin + live_url)
         return engine.serialize_page(page)
 
     def _convert_link(self, base: str, page_url: str, link: str) -> str:
         crawler = self.crawler
-        url = engine.normalize_url(link, base, crawler.origin)
+        url = crawler.get_canonical_url(engine.normalize_url(link, base, crawler.origin))
         if not url:
             return link
-        if url in crawler.pages or url in crawler.files or url in ("/", engine.SEARCH_PAGE) or "{z}" in url:
+        is_earlier = unquote(engine.get_file_name(url)) in self.earlier_files
+        is_saved = is_earlier or url in crawler.pages or url in crawler.files
+        if is_saved or url in ("/", engine.SEARCH_PAGE) or "{z}" in url:
             fragment = urlsplit(link).fragment
             return engine.get_relative_link(url, page_url) + (f"#{fragment}" if fragment else "")
         if url in crawler.refused or url == engine.CALL_PAGE:

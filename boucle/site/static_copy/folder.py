@@ -7,8 +7,8 @@ import fcntl
 import hashlib
 import json
 import os
-from collections.abc import Callable, Collection, Iterable
-from contextlib import suppress
+from collections.abc import Callable, Collection, Iterable, Iterator
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import NamedTuple
 
@@ -25,36 +25,52 @@ class Changes(NamedTuple):
     removed: int
 
 
+@contextmanager
+def lock(root: Path) -> Iterator[None]:
+    """Create the folder if needed, and keep other exports out of it."""
+    root.mkdir(parents=True, exist_ok=True)
+    descriptor = os.open(root, os.O_RDONLY)
+    try:
+        fcntl.flock(descriptor, fcntl.LOCK_EX)
+        yield
+    finally:
+        os.close(descriptor)
+
+
 def update(
-    root: Path, names: Collection[str], files: Iterable[tuple[str, bytes]], add_date: Callable[[bytes], bytes]
+    root: Path,
+    names: Collection[str],
+    files: Iterable[tuple[str, bytes]],
+    add_date: Callable[[bytes], bytes],
+    *,
+    is_partial: bool = False,
 ) -> Changes:
-    """Write the files that changed, and remove those that are no longer exported.
+    """Write the files that changed and, unless `is_partial`, remove the other exported ones. Hold the `lock`.
 
     `files` yields (name, content) for each of `names`. `add_date` inserts the export date in an HTML page. Pages are
     compared before the date is inserted, so a new date alone does not rewrite them.
     """
-    root.mkdir(parents=True, exist_ok=True)
-    lock = os.open(root, os.O_RDONLY)
-    try:
-        fcntl.flock(lock, fcntl.LOCK_EX)
-        known = _load_manifest(root)
-        _check_names(root, names, known)
-        # First list every name with an empty digest. If this run is interrupted, the next run rewrites or removes
-        # all of these files.
-        _write(root / MANIFEST, json.dumps(dict.fromkeys([*known, *names], "")).encode())
-        gone = known.keys() - set(names)
-        for name in gone:
-            _remove(root, name)
-        digests, written = {}, 0
-        for name, content in files:
-            digests[name] = hashlib.sha256(content).hexdigest()
-            if digests[name] != known.get(name) or not (root / name).exists():
-                _write(root / name, add_date(content) if name.endswith(".html") else content)
-                written += 1
-        _write(root / MANIFEST, json.dumps(digests).encode())
-    finally:
-        os.close(lock)
+    known = _load_manifest(root)
+    _check_names(root, names, known)
+    # First list every name with an empty digest. If this run is interrupted, the next run rewrites or removes all of
+    # these files.
+    _write(root / MANIFEST, json.dumps(dict.fromkeys([*known, *names], "")).encode())
+    digests = dict(known) if is_partial else {}
+    gone = known.keys() - {*names, *digests}
+    for name in gone:
+        _remove(root, name)
+    written = 0
+    for name, content in files:
+        digests[name] = hashlib.sha256(content).hexdigest()
+        if digests[name] != known.get(name) or not (root / name).exists():
+            _write(root / name, add_date(content) if name.endswith(".html") else content)
+            written += 1
+    _write(root / MANIFEST, json.dumps(digests).encode())
     return Changes(written, len(digests) - written, len(gone))
+
+
+def list_files(root: Path) -> set[str]:
+    return {name for name in _load_manifest(root) if (root / name).exists()}
 
 
 def _load_manifest(root: Path) -> dict[str, str]:

@@ -26,7 +26,7 @@ from boucle.foundation.server.queries import servers, stored_settings
 from boucle.foundation.territories.basemap import sharing
 from boucle.foundation.territories.models import Territory
 
-LOCAL_SETTINGS = ("DATABASE_URL", "BOUCLE_DATA", "BOUCLE_COPIES")
+LOCAL_SETTINGS = ("DATABASE_URL", "BOUCLE_DATA", "BOUCLE_COPIES", "BOUCLE_STATIC_COPY")
 
 
 @dataclass(frozen=True)
