@@ -1,10 +1,12 @@
 # Boucle in a container; docs/how-to/administer.md says how to run it.
 FROM docker.io/library/python:3.12-slim
 RUN useradd --system --home-dir /var/lib/boucle boucle && install -d -o boucle -m 0700 /var/lib/boucle
-COPY pyproject.toml setup.py README.md LICENSE /sources/
+COPY pyproject.toml setup.py README.md LICENSE requirements-runtime.lock /sources/
 COPY boucle /sources/boucle
 COPY config /sources/config
-RUN pip install --no-cache-dir /sources && rm -r /sources
+COPY deploy /sources/deploy
+RUN sh /sources/deploy/install && rm -r /sources
+ENV PATH=/opt/boucle/bin:$PATH
 USER boucle
 WORKDIR /var/lib/boucle
 VOLUME /var/lib/boucle

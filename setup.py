@@ -1,4 +1,4 @@
-"""Compiles the translations into what is built; everything else stands in pyproject.toml."""
+"""Adds the compiled translations and `deploy/` to what is built; everything else stands in pyproject.toml."""
 
 import shutil
 import sys
@@ -21,6 +21,7 @@ class BuildWithTranslations(build_py):
         shutil.rmtree(self.build_lib, ignore_errors=True)
         translations.compile_all()
         super().run()
+        shutil.copytree("deploy", Path(self.build_lib, "boucle/foundation/server/data/deploy"))  # for `boucle deploy`
 
 
 setup(cmdclass={"build_py": BuildWithTranslations})

@@ -17,7 +17,8 @@ if [ "$tier" = quick ]; then
 fi
 
 sh tests/browser.sh &
-sh tests/kannel.sh &
+sh tests/unpack.sh kannel kannel kannel-extras &
+sh tests/unpack.sh proxies caddy nginx systemd openssl &
 sh tests/gdal.sh &
 # Seed both engines' demos side by side. During the tests, the other processes would wait for the one that seeds.
 # If this fails, the tests try again and report why.

@@ -1,4 +1,4 @@
-"""The administration guide names things that exist. `python -m tests.examples` checks its server examples."""
+"""The administration guide names things that exist."""
 
 import re
 from pathlib import Path
@@ -6,11 +6,11 @@ from pathlib import Path
 from django.core.management import get_commands
 
 from config import environment
-from tests import examples
+from tests import container
 from tests.docs.test_reference import named_in
 from tests.journeys import test_installed
 
-TEXT = examples.PAGE.read_text(encoding="utf-8")
+TEXT = container.PAGE.read_text(encoding="utf-8")
 
 
 def test_the_documented_settings_and_commands_exist() -> None:
@@ -21,12 +21,12 @@ def test_the_documented_settings_and_commands_exist() -> None:
 
 def test_the_documented_settings_parse_as_written(tmp_path: Path) -> None:
     file = tmp_path / "boucle.env"
-    file.write_text(examples.read_example("/var/lib/boucle/boucle.env"))
+    file.write_text(TEXT.partition("# /var/lib/boucle/boucle.env")[2].partition("```")[0])
     kept = environment.read_env_file(file)
     assert kept["BOUCLE_SMTP_PASSWORD"] == "the password of that mailbox"
     assert kept["BOUCLE_MAIL_FROM"] == "Entraide <entraide@entraide.example>"
 
 
 def test_a_container_is_built_from_what_the_package_is_built_from() -> None:
-    copied = re.findall(r"^COPY (.+) /sources", (examples.PAGE.parents[2] / "Containerfile").read_text(), re.M)
+    copied = re.findall(r"^COPY (.+) /sources", (container.PAGE.parents[2] / "Containerfile").read_text(), re.M)
     assert {name for line in copied for name in line.split()} == set(test_installed.TAKEN)

@@ -23,7 +23,16 @@ from tests import databases
 pytestmark = pytest.mark.slow
 
 SOURCES = Path(__file__).resolve().parents[2]
-TAKEN = ("boucle", "config", "pyproject.toml", "setup.py", "README.md", "LICENSE")
+TAKEN = (
+    "boucle",
+    "config",
+    "deploy",
+    "requirements-runtime.lock",
+    "pyproject.toml",
+    "setup.py",
+    "README.md",
+    "LICENSE",
+)
 PIP = [sys.executable, "-m", "pip", "--disable-pip-version-check", "--quiet"]
 MAX_LENGTH = 120  # seconds, on a machine that does much else
 
@@ -150,6 +159,12 @@ def test_the_installed_package_does_the_main_job_in_french(link: str, mail: Mail
     listed = f"{origin}/t/limoges/list/"
     wait_for(lambda: typed["title"] in resident.get(listed).text, tmp_path / "log")
     assert "État du site" in coordinator.get(f"{origin}/state/").text
+
+
+def test_it_holds_the_files_to_deploy(environment: Path, tmp_path: Path) -> None:
+    asked = "from boucle.foundation.server import deployment; print(deployment.read_shipped_file('Caddyfile'))"
+    said = run([str(environment / "bin/boucle"), "shell", "-c", asked], tmp_path, BOUCLE_DATA=str(tmp_path))
+    assert (SOURCES / "deploy/Caddyfile").read_text() in said
 
 
 def test_its_data_is_not_stored_beside_its_code(environment: Path, tmp_path: Path) -> None:

@@ -16,10 +16,10 @@ from boucle.foundation.sms import backends, queries
 from boucle.foundation.sms.models import IncomingSms, OutgoingSms
 from tests.foundation.sms.helpers import NUMBER, send
 
-ROOT = Path(sys.prefix) / "kannel" / "root"  # unpacked by tests/kannel.sh
+ROOT = Path(sys.prefix) / "kannel" / "root"  # unpacked by tests/run.sh
 pytestmark = [
     pytest.mark.slow,
-    pytest.mark.skipif(not ROOT.exists() and not os.environ.get("CI"), reason="run tests/kannel.sh first"),
+    pytest.mark.skipif(not ROOT.exists() and not os.environ.get("CI"), reason="run make test-slow first"),
 ]
 # The fake SMSC's port cannot be bound to an interface, so it only accepts loopback clients.
 CONFIG = """

@@ -1,0 +1,62 @@
+"""Run the container commands of docs/how-to/administer.md: `python -m tests.container`.
+
+The container is built, creates a site, serves it and is replaced by another. Extra arguments go to `podman build`.
+"""
+
+import re
+import secrets
+import subprocess
+import sys
+import time
+from contextlib import suppress
+from http.client import HTTPConnection
+from pathlib import Path
+
+from tests.foundation.server.test_serve import free_port
+
+PAGE = Path(__file__).resolve().parents[1] / "docs" / "how-to" / "administer.md"
+NAME = "entraide.example"
+
+
+def main() -> None:
+    """Run the documented commands with their own names and port."""
+    name, port = f"boucle-{secrets.token_hex(4)}", free_port()
+    commands = re.search(r"```sh\n(podman build .*?)```", PAGE.read_text(encoding="utf-8"), re.S)
+    assert commands is not None
+    build, make, serve = commands[1].replace("\\\n", " ").splitlines()
+
+    def run(command: str, *more: str) -> str:
+        words = [re.sub(r"^boucle(?=$|:)", name, word) for word in command.replace(":8000:", f":{port}:").split()]
+        done = subprocess.run([*words[:2], *more, *words[2:]], cwd=PAGE.parents[2], text=True, capture_output=True)
+        assert done.returncode == 0, done.stdout + done.stderr
+        return done.stdout
+
+    try:
+        run(build, *sys.argv[1:])
+        assert f"https://{NAME}/account/link/" in run(make)
+        for _ in ("first", "after an upgrade"):
+            run(serve)
+            assert "Limoges" in fetch_home_page(port)
+            doctor = subprocess.run(["podman", "exec", name, "boucle", "doctor"], text=True, capture_output=True)
+            assert f"https://{NAME}" in doctor.stdout, doctor.stderr
+            run(f"podman rm -f {name}")
+    finally:
+        for what in (["rm", "-f"], ["volume", "rm", "-f"], ["rmi", "-f"]):
+            subprocess.run(["podman", *what, name], capture_output=True, check=False)
+
+
+def fetch_home_page(port: int) -> str:
+    """Fetch the home page as the reverse proxy would, waiting up to a minute."""
+    for _ in range(120):
+        with suppress(OSError):
+            connection = HTTPConnection("127.0.0.1", port, timeout=20)
+            connection.request("GET", "/", headers={"Host": NAME, "X-Forwarded-Proto": "https"})
+            response = connection.getresponse()
+            if response.status == 200:
+                return response.read().decode()
+        time.sleep(0.5)
+    raise SystemExit("The container does not serve.")
+
+
+if __name__ == "__main__":
+    main()
