@@ -15,7 +15,7 @@ TEXT = container.PAGE.read_text(encoding="utf-8")
 
 def test_the_documented_settings_and_commands_exist() -> None:
     assert set(re.findall(r"\b(?:BOUCLE_[A-Z_]+|DATABASE_URL)\b", TEXT)) <= named_in("settings.md")
-    typed = re.findall(r"(?:`|bin/|^)boucle ([a-z]+)", TEXT, re.M)
+    typed = re.findall(r"(?:`|bin/|^ *)boucle ([a-z]+)", TEXT, re.M)
     assert len(typed) > 5 and set(typed) <= set(get_commands())
 
 

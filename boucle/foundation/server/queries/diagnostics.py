@@ -31,7 +31,7 @@ from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.server.backups import state as backups_state
 from boucle.foundation.server.findings import Finding
 from boucle.foundation.server.models import Failure
-from boucle.foundation.server.queries import health, mail_server, outages, servers, stored_settings
+from boucle.foundation.server.queries import health, mail_server, outages, servers, static_copy, stored_settings
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.sms import backends, queries
 from boucle.foundation.sms.backends.base import GatewayError
@@ -102,9 +102,9 @@ def run_diagnostics() -> Iterator[Finding]:
                 diagnose_server_errors,
             ]
             checks += [_diagnose_basemap, _diagnose_maintenance, diagnose_secrets]
+            checks += [static_copy.diagnose_static_copy] if settings.BOUCLE["STATIC_COPY"] else []
             checks += [servers.diagnose_shared_key] if connection.vendor == "postgresql" else []
-    for check in checks:
-        yield check()
+    yield from (check() for check in checks)
 
 
 def _diagnose_versions() -> Finding:
