@@ -71,7 +71,7 @@ def restore_backup(
                 events.restoring.send(sender=None, made_at=made_at, has_laptop=has_laptop)
                 unchecked_since = _replay_endings(folder, ended, known_until)
         key = restore_secret_key(folder / archive.KEY_FILE)
-        _restore_settings(folder / archive.SETTINGS_FILE)
+        _restore_settings(folder / archive.SETTINGS_FILE, is_new_server=key != "same")
         _restore_basemap(folder / archive.BASEMAP_FILE)
     _reset_after_restore(made_at)
     on_progress(_("5/5 Checking the histories…"))
@@ -151,15 +151,20 @@ def restore_secret_key(backed_up: Path) -> str:
     return "elsewhere" if os.environ.get("BOUCLE_SECRET_KEY", "").strip() else "taken"
 
 
-def _restore_settings(backed_up: Path) -> None:
-    """Restore the settings file unless one exists. Machine-specific settings (LOCAL_SETTINGS) are left out."""
+def _restore_settings(backed_up: Path, *, is_new_server: bool) -> None:
+    """Add the settings that this server lacks, except LOCAL_SETTINGS. On the same server, a removed one stays out."""
     current = Path(settings.DATA) / archive.SETTINGS_FILE
-    if backed_up.exists() and not current.exists():
-        lines = backed_up.read_text(encoding="utf-8").splitlines(keepends=True)
-        current.touch(mode=0o600)
-        current.write_text(
-            "".join(line for line in lines if not line.lstrip().startswith(LOCAL_SETTINGS)), encoding="utf-8"
-        )
+    if not backed_up.exists() or (current.exists() and not is_new_server):
+        return
+    current.touch(mode=0o600)
+    known = {line.partition("=")[0].strip() for line in current.read_text(encoding="utf-8").splitlines()}
+    with current.open("a", encoding="utf-8") as file:
+        if known:
+            file.write("\n")
+        for line in backed_up.read_text(encoding="utf-8").splitlines():
+            name = line.partition("=")[0].strip()
+            if name not in known and not name.startswith(LOCAL_SETTINGS):
+                file.write(f"{line}\n")
 
 
 def _restore_basemap(backed_up: Path) -> None:
