@@ -65,6 +65,13 @@ def test_there_is_nothing_to_see_of_what_was_not_asked_before() -> None:
     assert feedback.find_feedback(second, other, participants[0]) is None
 
 
+def test_a_split_group_is_not_said_to_stand_at_its_median() -> None:
+    item = scale()
+    second, participants = second_round(item, [1, 1, 1, 5, 9, 9, 9])
+
+    assert "Le groupe est partagé" in rendered(feedback.find_feedback(second, item, participants[0]))
+
+
 def test_a_person_sees_their_own_answer_beside_the_groups() -> None:
     second, participants = second_round(scale(), [5, 6, 7, 7, 8, 9])
 

@@ -140,8 +140,8 @@ def test_whoever_began_to_vote_on_a_map_gets_no_second_participant() -> None:
     with clock.freeze(clock.now() + timedelta(days=1)):
         panel_actions.remind_nonrespondents(round=round_, user=consultations_factories.facilitator(row))
     reminders = {one.contact_id: one.once for one in OutgoingEmail.objects.filter(template=Template.PANEL_REMINDER)}
-    assert reminders[somebody.panellist.contact_id] == {}  # a link that would open nothing is not written
-    assert sum(1 for once in reminders.values() if once) == 1
+    assert reminders[somebody.panellist.contact_id] == {"name": ""}  # a link that would open nothing is not written
+    assert sum("private_path" in once for once in reminders.values()) == 1
 
 
 def test_an_open_vote_takes_one_answer_per_device_and_shows_what_was_checked() -> None:

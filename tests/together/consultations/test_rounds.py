@@ -6,8 +6,11 @@ from typing import Any
 
 import pytest
 from django.db import DatabaseError, IntegrityError, transaction
+from django.template.loader import render_to_string
+from django.urls import reverse
 
 from boucle.foundation.core import clock
+from boucle.foundation.core.formatting import format_datetime
 from boucle.foundation.lifecycle.enums import LinkType, State
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError, Principal
 from boucle.foundation.messages.enums import Template
@@ -141,6 +144,26 @@ def test_a_planned_round_can_be_edited_and_an_open_one_only_extended(row: Consul
     later = clock.now() + HOUR
     assert schedule.extend_round(round=round_, user=user, closes_at=later).closes_at == later
     assert Consultation.objects.get().closes_at == later
+
+
+def test_the_panel_is_told_once_of_a_new_end_date(row: Consultation) -> None:
+    consultations_factories.invited(row, 2)
+    round_ = opened(row, planned(row, closes_at=clock.now() + 48 * HOUR))
+    sooner = clock.now() + HOUR
+    for _ in range(2):
+        schedule.extend_round(round=round_, user=consultations_factories.facilitator(row), closes_at=sooner)
+    first, _ = OutgoingEmail.objects.filter(template=Template.PANEL_ROUND)
+    text = render_to_string("messages/mail/panel_round.txt", first.context)
+    assert text.startswith("Nouvelle date de fin") and format_datetime(sooner) in text
+
+
+def test_a_reason_typed_while_the_round_closes_is_given_back(client) -> None:
+    row = consultations_factories.consultation(access=Access.PUBLIC)
+    round_ = consultations_factories.open_round(row)
+    _, code = consultations_factories.participant(row)
+    consultations_factories.close_round(round_)
+    page = client.post(reverse("consultations:answer", args=[code, 1]), {"reason": "Le pont <ferme>"})
+    assert page.status_code == 409 and "Le pont &lt;ferme&gt;</textarea>" in page.text
 
 
 def alone(row: Consultation) -> None:

@@ -3,6 +3,7 @@
 from datetime import timedelta
 from importlib import import_module
 from types import SimpleNamespace
+from uuid import uuid4
 
 import pytest
 from django.apps import apps
@@ -14,6 +15,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.together.consultations.models import Interview, InterviewAnswer, Passage, Survey
 from boucle.together.consultations.surveys import actions, queries
+from boucle.together.consultations.surveys.forms import name_answer_field
 from boucle.together.workshops.lineage import queries as lineage_queries
 from tests import import_pages
 from tests.factories import accounts, contributions, mutual_aid, workshops
@@ -80,7 +82,7 @@ def test_an_interview_is_neither_counted_nor_exported_until_consent_is_recorded(
         url("interview_new"),
         site=survey.sites.first().pk,
         name="Odile",
-        **{f"answer_{survey.questions.first().pk}": NOTES},
+        **{name_answer_field(survey.questions.first()): NOTES},
     ).url
     key = InterviewAnswer.objects.get().pk
     submit(staff, page, **{f"code_{key}": "Entraide", f"passage_{key}": "les voisins"})
@@ -91,6 +93,16 @@ def test_an_interview_is_neither_counted_nor_exported_until_consent_is_recorded(
     assert NOTES in staff.get(csv).text and "Odile" not in staff.get(csv).text
     with pytest.raises(IntegrityError):
         Interview.objects.update(consent_at=None, may_quote=True)
+
+
+def test_an_answer_typed_before_its_question_was_reworded_is_given_back(staff):
+    survey = Survey.objects.get()
+    question = survey.questions.first()
+    typed = {"site": survey.sites.first().pk, "held_on": clock.today(), "version": 0, "form_key": uuid4()}
+    survey.questions.filter(pk=question.pk).update(text="Faites-vous confiance au maire ?")
+    page = staff.post(url("interview_new"), {**typed, name_answer_field(question): NOTES})
+    assert "reformulée" in page.text and NOTES in page.text
+    assert not InterviewAnswer.objects.exists()
 
 
 def test_sites_are_compared_by_interview_and_small_ones_are_not_public(staff, django_assert_num_queries):
@@ -133,7 +145,7 @@ def test_changes_that_would_lose_or_expose_something_are_refused(staff):
     interview = record()
     answer, edit = interview.answers.get(), url("interview_edit", interview.pk)
     for page, values, message in [
-        (edit, {f"answer_{answer.question_id}": "Autre chose"}, "est codé"),
+        (edit, {name_answer_field(answer.question): "Autre chose"}, "est codé"),
         (edit, {"version": 0}, "entre-temps"),
         (url("survey_grid"), {f"questions_{answer.question_id}": "Le contraire ?"}, "utilisent déjà"),
         (url("survey_grid"), {f"sites_{interview.site_id}": ""}, "utilisent déjà"),
@@ -181,7 +193,7 @@ def test_every_consenting_interview_is_counted_and_an_unread_one_is_pointed_out(
         staff.post(url("interview", each.pk), {"do": "nothing"})
     assert Interview.objects.get(has_nothing_to_code=True) == silent
     assert "encore à coder" not in staff.get(url("survey_synthesis")).text
-    submit(staff, url("interview_edit", silent.pk), **{f"answer_{silent.answers.get().question_id}": "La radio."})
+    submit(staff, url("interview_edit", silent.pk), **{name_answer_field(silent.answers.get().question): "La radio."})
     assert "encore à coder" in staff.get(url("survey_synthesis")).text
 
 
@@ -205,7 +217,7 @@ def test_a_passage_keeps_its_place_when_the_notes_are_corrected(staff, position,
     for _ in range(2):
         submit(staff, url("interview", interview.pk), **coding)
     assert Passage.objects.get().start == len(before)
-    submit(staff, url("interview_edit", interview.pk), **{f"answer_{answer.question_id}": f"Eau coupée. {notes}"})
+    submit(staff, url("interview_edit", interview.pk), **{name_answer_field(answer.question): f"Eau coupée. {notes}"})
     assert queries.split_answer(interview.answers.get())[:2] == [(f"Eau coupée. {before}", False), ("eau", True)]
 
 

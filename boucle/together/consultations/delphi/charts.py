@@ -182,7 +182,10 @@ def _format_scale_headline(feedback: Feedback) -> str:
         if line.median is not None and not feedback.q1 <= line.median <= feedback.q3
     ]
     values = {"mark": format_number(feedback.median)}
-    if feedback.median > middle:
+    is_split = feedback.q3 - feedback.q1 > (feedback.scale[1] - feedback.scale[0]) / 2
+    if is_split:  # the median may then be a score that almost nobody gave
+        first = _("The group is split between low and high scores")
+    elif feedback.median > middle:
         first = _("The group leans towards yes: half of it gives %(mark)s or more") % values
     elif feedback.median < middle:
         first = _("The group leans towards no: half of it gives %(mark)s or less") % values

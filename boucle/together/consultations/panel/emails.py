@@ -90,6 +90,14 @@ def notify_round_opened(consultation: Consultation, round_: Round) -> None:
         )
 
 
+def notify_deadline_changed(round_: Round) -> None:
+    """Email the whole panel, because a submitted ballot can still be changed. Their links remain valid."""
+    context = {**_build_round_context(round_), "is_rescheduled": True}
+    dedupe_key = f"deadline:{clock.now().timestamp()}"
+    for panellist in _select_reachable(round_.consultation):
+        _send_panel_email(panellist, "", Template.PANEL_ROUND, dedupe_key=dedupe_key, context=context)
+
+
 def notify_consent_step(consultation: Consultation) -> None:
     people = list(_select_reachable(consultation))
     access_codes = participants.issue_codes(people)

@@ -94,11 +94,11 @@ def _describe_extra_conditions(rule: Rule) -> Iterator[str]:
 def _describe_median_thresholds(rule: Rule) -> Iterator[str]:
     agreement, disagreement = rule.get("agreement"), rule.get("disagreement")
     if agreement:
-        yield _("The group supports a proposal when half of the scores are %(count)s or more.") % _format_count_params(
+        yield _("The group supports a proposal when the median score is %(count)s or more.") % _format_count_params(
             agreement["median_at_least"]
         )
     if disagreement:
-        yield _("It opposes it when half of the scores are %(count)s or less.") % _format_count_params(
+        yield _("It opposes it when the median score is %(count)s or less.") % _format_count_params(
             disagreement["median_at_most"]
         )
 

@@ -1,5 +1,6 @@
 """Forms of a field survey."""
 
+import zlib
 from collections.abc import Iterable
 from typing import Any
 from uuid import uuid4
@@ -70,6 +71,11 @@ class GridForm(SurveyForm):
         return data | {"reworded": {row: texts[name] for name, row in self.rows.items() if name in self.data}}
 
 
+def name_answer_field(question: SurveyQuestion) -> str:
+    """The name depends on the wording, so that an answer typed earlier is never filed under another question."""
+    return f"answer_{question.pk}_{zlib.crc32(question.text.encode()):x}"
+
+
 class InterviewForm(forms.Form):
     held_on = DateField(label=_("Date of the interview"), initial=clock.today)
     name = LineField(
@@ -97,18 +103,19 @@ class InterviewForm(forms.Form):
         self.fields["site"] = forms.ModelChoiceField(
             survey.sites.all(), label=_("Survey site"), widget=forms.RadioSelect
         )
-        self.questions = {f"answer_{question.pk}": question for question in survey.questions.all()}
+        self.questions = {name_answer_field(question): question for question in survey.questions.all()}
         for name, question in self.questions.items():
             self.fields[name] = TextField(
                 label=question.text, max_length=MAX_NOTES_LENGTH, required=False, widget=textarea(4)
             )
-        # The grid may have lost a question while this interview waited on a phone.
+        # The grid may have changed while this interview waited on a phone.
         self.orphans = [name for name in self.data if name.startswith("answer_") and name not in self.questions]
         for name in self.orphans:
-            self.fields[name] = TextField(label=_("Removed question"), required=False, widget=textarea(4))
+            self.fields[name] = TextField(label=_("Former question"), required=False, widget=textarea(4))
         self.order_fields(["site", "held_on", "name", "role", *self.questions, *self.orphans])
         if interview:
-            answers = {f"answer_{answer.question_id}": answer.text for answer in interview.answers.all()}
+            stored = interview.answers.select_related("question")
+            answers = {name_answer_field(answer.question): answer.text for answer in stored}
             self.initial = {**forms.model_to_dict(interview), **answers, "has_consent": bool(interview.consent_at)}
 
     def clean(self) -> dict[str, Any]:
@@ -119,7 +126,7 @@ class InterviewForm(forms.Form):
             self.add_error("consent_proof", _("Say how consent was given."))
         for name in self.orphans:
             if data.pop(name, ""):
-                self.add_error(name, _("This question was removed from the grid. Move its answer, or delete it."))
+                self.add_error(name, _("This question was reworded or removed. Move its answer, or delete it."))
         answers = {question: data.pop(name, "") for name, question in self.questions.items()}
         return data | {"answers": answers}
 

@@ -100,6 +100,7 @@ def render_overview(
         "error_message": message,
         "round": round_,
         "progress": progress,
+        "unsaved_text": _get_typed_text(request),
         "next_line": progress.next_unanswered() if progress is not None else None,
         "next_round": consultation.rounds.filter(opened_at=None).first() if round_ is None else None,
         "queue": opinions_queries.build_voting_queue(participant) if consultation.method == Method.OPINIONS else None,
@@ -114,6 +115,11 @@ def render_overview(
         "results_url": reverse("consultations:results", args=[consultation.contribution.reference]),
     }
     return render(request, "consultations/participate/overview.html", context, status=status)
+
+
+def _get_typed_text(request: HttpRequest) -> str:
+    """Return the posted reason, or the answer to an open question, whose form has no reason."""
+    return request.POST.get("reason", request.POST.get("value", ""))
 
 
 def is_late_newcomer(participant: Participant, round_: Round) -> bool:

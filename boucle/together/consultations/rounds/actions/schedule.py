@@ -12,6 +12,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
 from boucle.together.consultations import rules
 from boucle.together.consultations.models import Item, Round
+from boucle.together.consultations.panel import emails
 from boucle.together.consultations.rounds.actions import rounds
 from boucle.together.consultations.setup.actions.consultation import lock_consultation
 
@@ -41,7 +42,7 @@ def update_round(
 
 @transaction.atomic
 def extend_round(*, round: Round, user: User, closes_at: datetime | None) -> Round:  # noqa: A002  # the model's own name
-    """Change the open round's deadline. Raise NotAllowedError for a past date.
+    """Change the open round's deadline, and email it to the panel. Raise NotAllowedError for a past date.
 
     With None, the round stays open until the facilitator closes it.
     """
@@ -51,8 +52,11 @@ def extend_round(*, round: Round, user: User, closes_at: datetime | None) -> Rou
         raise NotAllowedError(_("This round is not open."))
     if closes_at is not None and closes_at <= clock.now():
         raise NotAllowedError(_("This end date has passed: choose a later one, or close the round."))
+    is_new_deadline = closes_at not in (None, round.closes_at)
     round.closes_at = consultation.closes_at = closes_at
     round.save(update_fields=["closes_at"])
     consultation.save(update_fields=["closes_at"])
+    if is_new_deadline:
+        emails.notify_deadline_changed(round)
     territories_actions.bump_revision(territory_id=consultation.contribution.territory_id)
     return round
