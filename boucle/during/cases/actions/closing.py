@@ -57,14 +57,19 @@ def _keep_links(situation: Situation, copies: dict[int, Case]) -> None:
 def _copy_cases(situation: Situation, ids: list[int], is_ordered: dict[int, bool]) -> dict[int, Case]:
     names = [field.attname for field in Case._meta.concrete_fields if field.name not in NOT_COPIED]
     copies = {}
+    # A row that stayed behind because of a twin leaves again with the next crisis.
+    copied = set(situation.held_cases.exclude(continued_as=None).values_list("key", flat=True))
     for case in Case.objects.filter(pk__in=ids):
+        key = f"{case.origin}:kept:{case.pk}"
+        if key in copied:
+            continue
         copy = copies[case.pk] = Case(**{name: getattr(case, name) for name in names})
         copy.situation, copy.continued_as_id = situation, case.root_id
-        copy.key = f"{case.origin}:kept:{case.pk}"
+        copy.key = key
         if case.zone_id and not is_ordered[case.pk]:
             copy.evacuated = 0
     bulk_insert(list(copies.values()))
-    updates = list(StatusUpdate.objects.filter(case__in=ids))
+    updates = list(StatusUpdate.objects.filter(case__in=list(copies)))
     for update in updates:
         update.pk, update.case_id, update.note = None, copies[update.case_id].pk, ""
     bulk_insert(updates)

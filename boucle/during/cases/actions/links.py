@@ -29,8 +29,9 @@ MAX_LENT_PHONES = 20
 def propose_links(situation: Situation, cases: Sequence[Case]) -> None:
     """Mark each case that has the phone number or the name of another, or comes from a site.
 
-    Only a person may confirm it.
+    Only a person may confirm it. A closed crisis's dated copy is left out: it would match its own original.
     """
+    cases = [case for case in cases if not case.continued_as_id]
     described = [case for case in cases if case.kind != CaseKind.ADDRESS and (case.name or case.phones or case.address)]
     if not described:
         return

@@ -8,7 +8,7 @@ from django.urls import reverse
 from playwright.sync_api import expect
 
 from boucle.during.cases import events, queries
-from boucle.during.cases.actions import reports
+from boucle.during.cases.actions import links, reports
 from boucle.during.cases.engine import arrivals, matching
 from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.cases.models import Case
@@ -272,6 +272,26 @@ def test_a_shelter_that_outlives_its_crisis_tells_the_next_one_who_is_in_it(crew
     assert stays.pass_on_occupants() == 0
     arrive(mayor, ask(mayor, "feraud")[0], 1, at=desk("École"))
     assert occupancies() == [0, 1]
+
+
+def start_next_crisis(crew, name):
+    Situation.objects.filter(closed_at=None).update(closed_at=clock.now(), closed_by=crew.mayor)
+    return actions.get_or_create_room(situations.situation(crew.room.situation.territory, name=name)).situation
+
+
+def test_a_dated_copy_that_the_laptop_brings_back_stays_in_its_closed_crisis(crew, mayor):
+    mayor.post(desk(), {"name": "Zimmermann", "size": 3})
+    storm = start_next_crisis(crew, "Tempête")
+    copy = Case.objects.exclude(continued_as=None).get()
+    links.propose_links(copy.situation, [copy])
+    assert queries.select_cases(storm).count() == 1
+    assert queries.select_cases(start_next_crisis(crew, "Gel")).count() == 1
+
+
+def test_a_crisis_starts_even_if_an_occupant_was_left_with_a_closed_one(crew, mayor):
+    mayor.post(desk(), {"name": "Zimmermann", "size": 3})
+    start_next_crisis(crew, "Tempête").held_cases.update(situation=crew.room.situation)
+    assert queries.select_cases(start_next_crisis(crew, "Gel")).get().name == "Zimmermann"
 
 
 def test_offline_the_desk_picks_from_its_saved_copy_and_the_queued_form_keeps_the_pick(
