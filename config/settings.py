@@ -293,6 +293,7 @@ BOUCLE = {
     "DASK": environment.get_str("BOUCLE_DASK"),  # a scheduler's address, for large domino runs
     # Nightly backup directory; empty disables backups.
     "UNCHECKED_SINCE": "",  # stored by a restore
+    "RESTORED_TO": "",  # likewise
     "BACKUP_DIR": ""
     if environment.get_bool("BOUCLE_DEMO")
     else environment.get_str("BOUCLE_COPIES", str(DATA / "copies")),

@@ -260,8 +260,8 @@ class Actor:
         status = self.random.choice(["left", "refuses", "warned"])
         report = people.Report(source=StatusSource.DOOR, status=status, place=mark, seen_at=case.status_at)
         people.record(case=case, report=report)
-        # Each other crisis that lists this person gets its own copy.
-        yield "cases.StatusUpdate", {"place": mark, "status": status, "at": self.now, "case__situation": self.room.pk}
+        # After a restore, another open crisis may hold this person. A closed one keeps a dated copy.
+        yield "cases.StatusUpdate", {"place": mark, "status": status, "at": self.now, "case__continued_as": None}
 
     def send_alert(self, mark):
         draft = replace(alert_draft(hours=6, headline=mark), begins_at=self.now - timedelta(hours=3))

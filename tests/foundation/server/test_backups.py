@@ -102,14 +102,15 @@ def test_links_in_emails_work_after_a_restore_into_another_folder(tmp_path: Path
     assert signing.loads(link) == "7Q4K2ZB"
 
 
-def test_a_new_server_that_was_deployed_first_takes_the_settings_that_it_lacks(tmp_path, settings) -> None:
+def test_a_new_server_that_was_deployed_first_takes_the_settings_that_it_lacks(tmp_path, settings, monkeypatch) -> None:
     settings.DATA = tmp_path
     file = tmp_path / "boucle.env"
     file.write_text("BOUCLE_ORIGIN=https://old.example\nBOUCLE_NAME=Esneux\nBOUCLE_COPIES=/old")
     dump.create_backup(target=tmp_path / "copy.tar.gz")
     file.write_text("BOUCLE_ORIGIN=https://new.example")
     settings.SECRET_KEY = "the key that a new folder made for itself"
-    restore.restore_backup(source=tmp_path / "copy.tar.gz")
+    monkeypatch.delenv("BOUCLE_COPIES", raising=False)
+    assert restore.restore_backup(source=tmp_path / "copy.tar.gz").unset_folders == ("BOUCLE_COPIES",)
     assert file.read_text() == "BOUCLE_ORIGIN=https://new.example\nBOUCLE_NAME=Esneux\n"
 
 

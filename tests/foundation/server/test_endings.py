@@ -133,6 +133,8 @@ def lose_the_server():
 
 def test_the_database_in_place_needs_no_journal(backup):
     assert restore.restore_backup(source=backup).unchecked_since is None
+    warning = state.diagnose_restore().what
+    assert "alerte" in warning and "STOP" not in warning
     assert not User.objects.get().is_staff
 
 

@@ -65,5 +65,5 @@ def encrypt_former_secrets() -> None:
 
 
 def confirm_restore() -> None:
-    StoredSetting.objects.filter(name=stored_settings.UNCHECKED_SINCE).delete()
+    StoredSetting.objects.filter(name__in=[stored_settings.UNCHECKED_SINCE, stored_settings.RESTORED_TO]).delete()
     stored_settings.refresh()

@@ -61,7 +61,7 @@ def read_database(made_at: datetime) -> Journal | None:
             return None
         return Journal(Ending.objects.in_bulk(field_name="uid"), clock.now())
     except DatabaseError:
-        logger.info("no endings in the replaced database", exc_info=True)
+        logger.debug("no endings in the replaced database", exc_info=True)
         return None
 
 

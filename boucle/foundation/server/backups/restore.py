@@ -26,7 +26,8 @@ from boucle.foundation.server.queries import servers, stored_settings
 from boucle.foundation.territories.basemap import sharing
 from boucle.foundation.territories.models import Territory
 
-LOCAL_SETTINGS = ("DATABASE_URL", "BOUCLE_DATA", "BOUCLE_COPIES", "BOUCLE_STATIC_COPY")
+FOLDER_SETTINGS = ("BOUCLE_COPIES", "BOUCLE_STATIC_COPY")
+LOCAL_SETTINGS = ("DATABASE_URL", "BOUCLE_DATA", *FOLDER_SETTINGS)
 
 
 @dataclass(frozen=True)
@@ -42,6 +43,7 @@ class RestoreResult:
     key: str
     safety_backup: Path | None  # the backup of the data that was replaced
     unchecked_since: datetime | None = None  # what was ended after this may have come back
+    unset_folders: tuple[str, ...] = ()  # the folder settings that the former server had, and this one lacks
 
 
 def restore_backup(
@@ -72,12 +74,13 @@ def restore_backup(
                 unchecked_since = _replay_endings(folder, ended, known_until)
         key = restore_secret_key(folder / archive.KEY_FILE)
         _restore_settings(folder / archive.SETTINGS_FILE, is_new_server=key != "same")
+        unset_folders = _list_unset_folders(folder / archive.SETTINGS_FILE)
         _restore_basemap(folder / archive.BASEMAP_FILE)
     _reset_after_restore(made_at)
     on_progress(_("5/5 Checking the histories…"))
     contributions = Contribution.objects.all()
     broken = [reference for reference, _ in lifecycle_queries.iter_broken_histories(contributions)]
-    return RestoreResult(manifest, contributions.count(), broken, key, safety_backup, unchecked_since)
+    return RestoreResult(manifest, contributions.count(), broken, key, safety_backup, unchecked_since, unset_folders)
 
 
 def rehearse(*, source: Path) -> None:
@@ -157,7 +160,7 @@ def _restore_settings(backed_up: Path, *, is_new_server: bool) -> None:
     if not backed_up.exists() or (current.exists() and not is_new_server):
         return
     current.touch(mode=0o600)
-    known = {line.partition("=")[0].strip() for line in current.read_text(encoding="utf-8").splitlines()}
+    known = _read_setting_names(current)
     with current.open("a", encoding="utf-8") as file:
         if known:
             file.write("\n")
@@ -165,6 +168,16 @@ def _restore_settings(backed_up: Path, *, is_new_server: bool) -> None:
             name = line.partition("=")[0].strip()
             if name not in known and not name.startswith(LOCAL_SETTINGS):
                 file.write(f"{line}\n")
+
+
+def _list_unset_folders(backed_up: Path) -> tuple[str, ...]:
+    lacking = _read_setting_names(backed_up) - _read_setting_names(Path(settings.DATA) / archive.SETTINGS_FILE)
+    return tuple(name for name in FOLDER_SETTINGS if name in lacking and name not in os.environ)
+
+
+def _read_setting_names(file: Path) -> set[str]:
+    lines = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
+    return {line.partition("=")[0].strip() for line in lines}
 
 
 def _restore_basemap(backed_up: Path) -> None:
@@ -175,11 +188,12 @@ def _restore_basemap(backed_up: Path) -> None:
 
 
 def _reset_after_restore(made_at: datetime) -> None:
-    """Reset the heartbeats, and invalidate the cached pages of every territory."""
+    """Reset the heartbeats, raise the staff's notice, and invalidate the cached pages of every territory."""
     ContentType.objects.clear_cache()
     now = clock.now()
     Heartbeat.objects.exclude(name="worker").exclude(name__startswith=servers.PREFIX).update(at=now)
     # A backup made during an upgrade contains the maintenance flag.
     StoredSetting.objects.filter(name=stored_settings.MAINTENANCE).delete()
+    StoredSetting.objects.update_or_create(name=stored_settings.RESTORED_TO, defaults={"value": made_at.isoformat()})
     seconds = max(0, int((now - made_at).total_seconds()))
     Territory.objects.update(revision=F("revision") + seconds + 1)

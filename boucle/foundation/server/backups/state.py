@@ -64,17 +64,18 @@ def diagnose_backups() -> Finding:
 
 
 def diagnose_restore() -> Finding:
-    if since := get_unchecked_since():
-        return Finding("advice", format_restore_warning(since), _("Then confirm it in the notice on the staff pages."))
+    if warning := format_restore_warning(_get_date(stored_settings.RESTORED_TO), get_unchecked_since()):
+        return Finding("advice", warning, _("Then confirm it in the notice on the staff pages."))
     return Finding("ok", _("No restore is waiting to be checked"))
 
 
-def format_restore_warning(since: datetime) -> str:
-    message = _(
-        "This site was restored. Repeat any erasure, end of access, revocation of a key or link, unsubscription or "
-        "STOP made since %(since)s."
+def format_restore_warning(restored_to: datetime | None, unchecked_since: datetime | None) -> str:
+    lost = _("This site was restored as it was on %(since)s. Publish again or lift any alert or order changed since.")
+    undone = _(
+        "Repeat any erasure, end of access, revocation of a key or link, unsubscription or STOP made since %(since)s."
     )
-    return message % {"since": formatting.format_numeric_datetime(since)}
+    dates = {lost: restored_to, undone: unchecked_since}
+    return " ".join(text % {"since": formatting.format_datetime(at)} for text, at in dates.items() if at)
 
 
 def _describe_failure() -> str:

@@ -27,6 +27,7 @@ TIME_ZONE = "BOUCLE_TIME_ZONE"  # stored from the open territories, not by a for
 LOGO = "logo"
 MAINTENANCE = "maintenance"  # its value says who turned it on
 UNCHECKED_SINCE = "unchecked_since"  # after a restore that may have undone erasures, until staff have checked
+RESTORED_TO = "restored_to"  # the date of the restored backup, until staff have checked
 LAPTOP = "laptop"  # set once a standby laptop has called, so that other sites' pages never look for one
 
 # Environment variable → the Django settings that it sets.
@@ -44,6 +45,7 @@ ATTRIBUTES = {
 KEYS = {
     LOGO: "LOGO",
     UNCHECKED_SINCE: "UNCHECKED_SINCE",
+    RESTORED_TO: "RESTORED_TO",
     LAPTOP: "HAS_LAPTOP",
     MAINTENANCE: "IN_MAINTENANCE",
     "BOUCLE_DATA_PROTECTION_OFFICER": "OFFICER",

@@ -59,8 +59,9 @@ def mail_outage(context: dict[str, Any], otherwise: str = "") -> dict[str, objec
 
 @register.simple_tag
 def restore_warning() -> str:
-    since = str(settings.BOUCLE["UNCHECKED_SINCE"])
-    return state.format_restore_warning(datetime.fromisoformat(since)) if since else ""
+    stored = [str(settings.BOUCLE[name]) for name in ("RESTORED_TO", "UNCHECKED_SINCE")]
+    restored_to, unchecked_since = (datetime.fromisoformat(each) if each else None for each in stored)
+    return state.format_restore_warning(restored_to, unchecked_since)
 
 
 @register.simple_tag

@@ -76,9 +76,11 @@ class Command(BaseCommand):
         if restored.broken:
             some = {"references": ", ".join(restored.broken[:10])}
             self.stdout.write(_("To check: %(references)s. For details, run boucle history.") % some)
-        if restored.unchecked_since:
-            self.stdout.write(state.format_restore_warning(restored.unchecked_since))
-        else:
+        self.stdout.write(state.diagnose_restore().what)
+        if restored.unset_folders:
+            message = _("Not set on this server: %(names)s. Run boucle deploy to choose these folders.")
+            self.stdout.write(message % {"names": ", ".join(restored.unset_folders)})
+        if not restored.unchecked_since:
             self.stdout.write(_("Erasures, ended access, revoked keys and links, and STOP are kept."))
         if KEY_MESSAGES[restored.key]:
             self.stdout.write(str(KEY_MESSAGES[restored.key]))
