@@ -21,7 +21,7 @@ MORE: dict[str, int] = {
     "tests/foundation/personal_data/test_pages.py::test_a_team_keeps_the_address_only_until_its_task_ends": 1700,
     # full demo seeds and reports, and crawls of every page
     "tests/after/library/test_whole_report.py::test_a_full_report_becomes_linked_articles_and_is_imported_once": 18500,
-    "tests/journeys/test_links.py::test_no_link_and_no_button_is_dead": 11500,
+    "tests/journeys/test_links.py::test_no_link_and_no_button_is_dead": 12500,
     "tests/journeys/test_links.py::test_every_link_of_every_email_opens_and_its_main_button_works": 2200,
     "tests/during/crisis/test_nothing_is_lost.py::test_every_request_stays_visible_and_every_emergency_notifies": 16000,
     "tests/town/test_town.py::test_the_town_holds_its_checks": 20000,

@@ -30,8 +30,8 @@ from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, select_callees
 from boucle.foundation.lifecycle.models import Contribution, Delivery
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.server.backups import archive, restore, staging, upgrade
-from boucle.foundation.server.models import Heartbeat
-from boucle.foundation.server.queries import diagnostics
+from boucle.foundation.server.models import Heartbeat, StoredSetting
+from boucle.foundation.server.queries import diagnostics, stored_settings
 from boucle.foundation.territories.models import Territory
 from tests import databases
 from tests.conftest import SHARED
@@ -52,6 +52,7 @@ MOVED_TABLES = {
     "watch_fieldmember": "watch_teammember",
 }
 ADDED = {"django_migrations", "django_content_type", "auth_permission"}  # to, by every version
+RESTORE_NOTICES = {stored_settings.RESTORED_TO, stored_settings.UNCHECKED_SINCE}  # stored by the restore itself
 MIGRATING_CODE = (*databases.MIGRATIONS, "boucle/foundation/server/backups/staging.py")
 ONCE = pytest.mark.skipif(connection.vendor != "sqlite", reason="uses its own SQLite files, whichever the engine")
 
@@ -94,6 +95,8 @@ def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
         found["plans_measure"] -= Measure.objects.exclude(card=None).count()
     if "watch_doorteam" in found:  # a migration adds the teams that only members or tasks named
         found["watch_doorteam"] -= Team.objects.filter(streets=[]).count()
+    if "running_storedsetting" in found:
+        found["running_storedsetting"] -= StoredSetting.objects.filter(name__in=RESTORE_NOTICES).count()
     if "lifecycle_delivery" in found:
         found["lifecycle_delivery"] -= len(list_queued_by_migration())
     return found
@@ -128,6 +131,9 @@ def dump_rows() -> dict[str, list[Any]]:
     content["plans_measure"] = [row[1:] if row[0] in derived else row for row in content["plans_measure"]]
     queued = list_queued_by_migration()
     content["lifecycle_delivery"] = [row for row in content["lifecycle_delivery"] if row[0] not in queued]
+    content["running_storedsetting"] = [
+        row for row in content["running_storedsetting"] if RESTORE_NOTICES.isdisjoint(row)
+    ]
     return content
 
 

@@ -20,8 +20,11 @@ RECORD_MANY = """async count => {
         form.querySelector("[name=site]").click();
         form.elements.name.value = `Personne ${number}`;
         const cleared = new Promise(done => form.addEventListener("reset", () => setTimeout(done), { once: true }));
+        // Or the tab could close while drafts are still being written and deleted.
+        const stored = new Promise(done => form.addEventListener("outbox:queued", e => done(e.detail.waitFor)));
         form.requestSubmit();
         await cleared;
+        await stored;
     } }"""
 COUNT_STORED = "async () => [(await outboxStore.list()).own.length, (await outboxStore.listDrafts()).length]"
 SELECT_LAST_WORD = (
