@@ -15,8 +15,8 @@ MORE: dict[str, int] = {
     "tests/journeys/test_import.py::test_with_javascript": 3100,
     "tests/journeys/test_import.py::test_without_javascript": 3100,
     # on PostgreSQL, several statements per table: these two grow with the schema
-    "tests/foundation/server/test_backups.py::test_a_restore_returns_the_backed_up_data_and_drops_later_data": 2000,
-    "tests/foundation/server/test_backups.py::test_the_commands_report_what_they_did": 2000,
+    "tests/foundation/server/test_backups.py::test_a_restore_returns_the_backed_up_data_and_drops_later_data": 2200,
+    "tests/foundation/server/test_backups.py::test_the_commands_report_what_they_did": 2200,
     # three searches of every table for a person: this grows with the schema too
     "tests/foundation/personal_data/test_pages.py::test_a_team_keeps_the_address_only_until_its_task_ends": 1700,
     # full demo seeds and reports, and crawls of every page
