@@ -14,7 +14,6 @@ from benchmarks import figures
 
 HEADLINE = [
     "after_alert 120",
-    "after_alert 120 --scripts",
     "sms",
     "bad_week",
     "evacuation",

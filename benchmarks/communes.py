@@ -13,7 +13,7 @@ from typing import Any
 
 import uvloop
 
-from benchmarks import after_alert, figures, ground, sms
+from benchmarks import after_alert, figures, ground, night, sms
 from benchmarks.cluster import list_descendants
 
 COMMUNES = 300
@@ -26,9 +26,9 @@ MAX_CACHE_MIB = 150
 RATE_SECONDS = 3
 
 
-async def _get(stream: after_alert.Stream, url: str, *, decodes: bool = True) -> str:
+async def _get(stream: night.Stream, url: str, *, decodes: bool = True) -> str:
     stream[1].write(f"GET {url} HTTP/1.1\r\nHost: localhost\r\nAccept: text/html\r\n\r\n".encode())
-    head, page = await after_alert.read_response(stream[0], decodes=decodes)
+    head, page = await night.read_response(stream[0], decodes=decodes)
     assert head[9:12] == "200", url
     return page
 

@@ -86,20 +86,20 @@ def list_houses() -> list[House]:
     return houses
 
 
-def load_addresses(houses: list[House]) -> None:
+def load_addresses(houses: list[House], code: str = COMMUNE) -> None:
     from tests.factories import addresses
 
-    addresses.load([(str(n), "", name, "69100", COMMUNE, "Villeurbanne", lat, lon) for n, name, lat, lon in houses])
+    addresses.load([(str(n), "", name, "69100", code, "Villeurbanne", lat, lon) for n, name, lat, lon in houses])
 
 
-def seed_people(houses: list[House], registered: int, subscribers: int) -> None:
+def seed_people(houses: list[House], registered: int, subscribers: int, code: str = COMMUNE) -> None:
     from boucle.during.crisis.models import AlertSubscriber
     from boucle.during.mutual_aid.models import RegisteredPerson
     from boucle.foundation.core import clock
     from boucle.foundation.lifecycle.models import Contact
     from boucle.foundation.territories.models import Territory
 
-    rng, now, commune = random.Random(ground.SEED), clock.now(), Territory.objects.get(code=COMMUNE)
+    rng, now, commune = random.Random(ground.SEED), clock.now(), Territory.objects.get(code=code)
     contacts = Contact.objects.bulk_create(
         Contact(
             purpose="directory",

@@ -13,7 +13,7 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def test_a_rush_is_served_and_stored_while_the_alert_is_sent(tmp_path: Path) -> None:
-    arguments = "5 6 --readers 600 --staff 4 --subscribers 100 --scripts --counts".split()
+    arguments = "5 6 --readers 600 --staff 4 --subscribers 100 --addresses 500 --counts".split()
     with servers.own_database(tmp_path) as environment:
         done = subprocess.run(
             [sys.executable, "-m", "benchmarks.after_alert", *arguments],

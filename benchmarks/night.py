@@ -1,0 +1,200 @@
+"""What browsers send during `after_alert`: readers, residents' forms and staff."""
+
+import asyncio
+import gzip
+import itertools
+import random
+import re
+import time
+import uuid
+from collections import Counter, defaultdict
+from dataclasses import dataclass, field
+from typing import Any
+from urllib.parse import urlencode
+
+from benchmarks import ground
+
+ARRIVAL_SECONDS = 30
+STAFF_PAUSE_SECONDS = 5
+READ_PAUSE_SECONDS = (20, 28)  # the server closes a connection that is idle for 30 s
+CHECK_SHARE = 0.04  # of a reader's pages: one address check in ten minutes
+EMERGENCY_EVERY = 50  # forms
+WATCHED_EVERY, WATCH_PAUSE_SECONDS = 300, 0.5  # one emergency in that many forms is awaited on a staff screen
+POLL_SECONDS, RELOAD_SECONDS = 0.5, (1, 1.5)  # as in live.js and board.js
+FULL_RELOAD_SECONDS = MENU_SECONDS = 5  # as in signals.js and live.js
+SECTION = re.compile(r"<!--section (\w+)-->")
+SPREAD_DEGREES = 0.005  # of positions, around the town's centre
+TIMEOUT_SECONDS = 60
+PROFILED = 6  # requests of each type
+CSRF_TOKEN = "b" * 32
+HIDDEN_FIELD = re.compile(r'<input type="hidden" name="(\w+)" value="([^"]*)"')
+Stream = tuple[asyncio.StreamReader, asyncio.StreamWriter]
+
+
+@dataclass
+class Night:
+    port: int
+    slug: str
+    room: int
+    end: float
+    sessions: list[str]
+    centre: tuple[float, float]
+    runs_scripts: bool
+    addresses: list[str]
+    rng: random.Random = field(default_factory=lambda: random.Random(ground.SEED))
+    seconds: dict[str, list[float]] = field(default_factory=lambda: defaultdict(list))
+    errors: Counter[str] = field(default_factory=Counter)
+    samples: dict[str, list[bytes]] = field(default_factory=lambda: defaultdict(list))  # requests, to profile
+    acknowledged: set[str] = field(default_factory=set)  # form keys
+    saved_at: dict[Stream, str] = field(default_factory=dict)  # the cookie of that name
+    memory: float = 0  # at its peak, in MiB
+    cpu: dict[str, float] = field(default_factory=dict)  # seconds, by process
+    backlog: dict[str, int] = field(default_factory=dict)  # of the worker, at the end
+    sms_count: int = 0
+
+    async def connect(self) -> Stream:
+        return await asyncio.open_connection("127.0.0.1", self.port)
+
+    async def request(
+        self, who: str, stream: Stream, url: str, form: dict[str, Any] | None = None, **more: str
+    ) -> str | None:
+        """Return the page, or None after counting an error. A form succeeds if it redirects or shows a receipt.
+
+        Only the pages that the benchmark parses are decoded; the others are returned empty.
+        """
+        body, started = urlencode(form or {}).encode(), time.monotonic()
+        headers = {"Host": "localhost", "Accept": "text/html", "Accept-Encoding": "gzip", **more}
+        if form:
+            headers |= {"Content-Type": "application/x-www-form-urlencoded", "Content-Length": str(len(body))}
+        head = [f"{'POST' if form else 'GET'} {url} HTTP/1.1", *(f"{name}: {value}" for name, value in headers.items())]
+        raw = "\r\n".join([*head, "", ""]).encode() + body
+        label = head[0].removesuffix(" HTTP/1.1")
+        if who not in ("reader", "poll") and len(samples := self.samples[label]) < PROFILED:
+            samples.append(raw)
+        try:
+            stream[1].write(raw)
+            async with asyncio.timeout(TIMEOUT_SECONDS):
+                answer, page = await read_response(stream[0], decodes=who in ("blank form", "poll") or "?part" in url)
+            status = int(answer[9:12])
+            if who == "staff" and (cookie := re.search(r"saved_at=\d+", answer)):
+                self.saved_at[stream] = cookie[0]
+        except (OSError, EOFError):
+            status, page = 0, ""
+        self.seconds[who].append(time.monotonic() - started)
+        if who == "staff":
+            self.seconds[f"staff {label}"].append(self.seconds[who][-1])
+        if not 200 <= status < 400:
+            self.errors[f"{who} {status or 'unanswered'}"] += 1
+            return None
+        return page
+
+    async def read(self) -> None:
+        if (arrival := self.rng.uniform(0, ARRIVAL_SECONDS)) > self.end - time.monotonic():
+            return
+        await asyncio.sleep(arrival)
+        stream = await self.connect()
+        while (left := self.end - time.monotonic()) > 0:
+            url = f"/t/{self.slug}/" + self.rng.choice(["", "", "alerts/", "checked/"])
+            if await self.request("reader", stream, url) is None:
+                stream = await self.connect()
+            elif self.rng.random() < CHECK_SHARE:
+                form = {"address": self.rng.choice(self.addresses)}
+                await self.request("address check", stream, f"/t/{self.slug}/alerts/address/", form)
+            await asyncio.sleep(min(left, self.rng.uniform(*READ_PAUSE_SECONDS)))
+        stream[1].close()
+
+    async def send_form(self, number: int) -> None:
+        url = f"/t/{self.slug}/" + ("neighbours/ask/" if number % 3 == 0 else "report/")
+        visitor = {"X-Forwarded-For": f"10.{number // 256 % 256}.{number % 256}.1", "Cookie": f"csrftoken={CSRF_TOKEN}"}
+        stream = await self.connect()
+        if page := await self.request("blank form", stream, url, None, **visitor):
+            await asyncio.sleep(4)
+            who = "emergency" if number % EMERGENCY_EVERY == 1 else "form"
+            form = dict(HIDDEN_FIELD.findall(page)) | {
+                "text": " ".join(self.rng.sample(ground.PHRASES, 2)),
+                "address": self.rng.choice(self.addresses),
+                "phone": f"06399{number:05}",
+                "in_danger": "yes" if who == "emergency" else "no",
+                "theme": "manger",
+            }
+            if self.runs_scripts:
+                form["lat"], form["lon"] = (each + self.rng.uniform(-1, 1) * SPREAD_DEGREES for each in self.centre)
+                visitor["Outbox-Key"] = str(uuid.uuid4())
+            if is_watched := number % WATCHED_EVERY == 1:
+                form["text"] = f"Porte w{number}w bloquée. {form['text']}"
+            sent_at = time.monotonic()
+            if await self.request(who, stream, url, form, **visitor) is not None:
+                self.acknowledged.add(form["key"])
+                if is_watched:
+                    await self.wait_on_screen(stream, f"w{number}w", sent_at)
+        stream[1].close()
+
+    async def wait_on_screen(self, stream: Stream, word: str, sent_at: float) -> None:
+        """Reload the urgent signals until one shows `word`. It is searched for, since nobody clears the first page."""
+        from boucle.during.crisis.enums import Urgency
+
+        url = f"/room/{self.room}/signals/?part&urgency={Urgency.HIGH}&q={word}"
+        cookie = f"sessionid={self.sessions[0]}"
+        while f"Porte {word}" not in (await self.request("staff search", stream, url, Cookie=cookie) or ""):
+            if time.monotonic() - sent_at > TIMEOUT_SECONDS:
+                self.errors["emergency never on screen"] += 1
+                break
+            await asyncio.sleep(WATCH_PAUSE_SECONDS)
+        self.seconds["emergency on screen"].append(time.monotonic() - sent_at)
+
+    async def poll(self) -> None:
+        from boucle.during.crisis.models import Room
+        from boucle.foundation.live.queries import sign_ticket
+
+        stream, ticket, after = await self.connect(), sign_ticket(Room(pk=self.room).channel), 0
+        while time.monotonic() < self.end:
+            events = await self.request("poll", stream, f"/live/{ticket}/?after={after}") or ""
+            after = max(map(int, re.findall(r"\nid: (\d+)", events)), default=after)
+            await asyncio.sleep(POLL_SECONDS)
+        stream[1].close()
+
+    async def reload(self, session: str, page: str) -> None:
+        stream = await self.connect()
+        html = ""
+        sections: list[str] = []
+        menu_asked_at = 0.0
+        while time.monotonic() < self.end:
+            await asyncio.sleep(FULL_RELOAD_SECONDS if " data-full>" in html else self.rng.uniform(*RELOAD_SECONDS))
+            headers = {"Cookie": f"sessionid={session}", "Live-Sections": " ".join(sections) or "none"}
+            if time.monotonic() - menu_asked_at > MENU_SECONDS:
+                menu_asked_at = time.monotonic()
+                headers["Live-Menu"] = "1"
+            html = await self.request("staff", stream, f"/room/{self.room}/{page}?part=1", None, **headers) or ""
+            sections = SECTION.findall(html)
+        stream[1].close()
+
+    async def work(self, session: str) -> None:
+        """Read the overview and the signals, write in the log, and now and then publish a closed road."""
+        room, stream = f"/room/{self.room}/", await self.connect()
+        for turn in itertools.count(self.rng.randrange(20)):
+            await asyncio.sleep(self.rng.uniform(0.5, 1.5) * STAFF_PAUSE_SECONDS)
+            if time.monotonic() > self.end:
+                break
+            token = {"csrfmiddlewaretoken": CSRF_TOKEN, "uid": uuid.uuid4(), "form_key": uuid.uuid4()}
+            url, form = [(room, None), (f"{room}signals/", None), (f"{room}log/", {**token, "text": "Point"})][turn % 3]
+            if turn % 20 == 19:
+                url, form = (
+                    f"{room}map/",
+                    {**token, "kind": "road", "streets": f"rue {uuid.uuid4().hex[:6]}", "publish": 1},
+                )
+            cookie = f"sessionid={session}; csrftoken={CSRF_TOKEN}; {self.saved_at.get(stream, '')}"
+            if await self.request("staff", stream, url, form, Cookie=cookie) is None:
+                stream = await self.connect()
+        stream[1].close()
+
+
+async def read_response(reader: asyncio.StreamReader, *, decodes: bool) -> tuple[str, str]:
+    head, body = (await reader.readuntil(b"\r\n\r\n")).decode().lower(), b""
+    if length := re.search(r"content-length: (\d+)", head):
+        body = await reader.readexactly(int(length[1]))
+    elif "chunked" in head:
+        while len(chunk := await reader.readexactly(int(await reader.readline(), 16) + 2)) > 2:
+            body += chunk[:-2]
+    if not decodes:
+        return head, ""
+    return head, (gzip.decompress(body) if "content-encoding: gzip" in head else body).decode()
