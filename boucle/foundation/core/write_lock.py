@@ -6,13 +6,15 @@ up to 0.1 s, so newer connections get the lock first. A worker that never paused
 
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import ExitStack, contextmanager
 from typing import Any
 
-from django.db import OperationalError
+from django.db import OperationalError, transaction
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.backends.signals import connection_created
 
+BEGIN = "BEGIN IMMEDIATE"
 MAX_BURST_SECONDS = 0.2
 PAUSE_SECONDS = 0.12  # long enough for every blocked writer to retry once
 ATTEMPT_MILLISECONDS = 3
@@ -23,7 +25,7 @@ def retry_begin_immediate(
     execute: Callable[..., Any], sql: str, params: Any, many: bool, context: dict[str, Any]
 ) -> Any:
     """Retry `BEGIN IMMEDIATE` every few milliseconds until the connection times out. This is an execute wrapper."""
-    if sql != "BEGIN IMMEDIATE":
+    if sql != BEGIN:
         return execute(sql, params, many, context)
     connection = context["connection"]
     timeout = connection.settings_dict["OPTIONS"].get("timeout", DEFAULT_TIMEOUT_SECONDS)
@@ -38,6 +40,42 @@ def retry_begin_immediate(
                     raise
     finally:
         connection.connection.execute(f"PRAGMA busy_timeout={int(timeout * 1000)}")
+
+
+@contextmanager
+def atomic_from_first_write() -> Iterator[None]:
+    """Like `transaction.atomic`, but leave SQLite's write lock to others until the block needs it.
+
+    Earlier reads see what others commit meanwhile, as they do on PostgreSQL. A deferred transaction would not do: it
+    fails at its first write if anybody has committed since its first read.
+    """
+    connection = transaction.get_connection()
+    # The wrapper is removed before the commit, whose callbacks may open transactions of their own.
+    with ExitStack() as stack, connection.execute_wrapper(_PostponedBegin()):
+        stack.enter_context(transaction.atomic())
+        yield
+
+
+class _PostponedBegin:
+    """An execute wrapper that holds back `BEGIN IMMEDIATE` until a write, or a statement of an inner atomic block."""
+
+    def __init__(self) -> None:
+        self.is_pending = False
+
+    def __call__(self, execute: Callable[..., Any], sql: str, params: Any, many: bool, context: dict[str, Any]) -> Any:
+        connection = context["connection"]
+        if sql == BEGIN and not self.is_pending:
+            self.is_pending = True
+            return None
+        if sql != BEGIN and self.is_pending and _needs_lock(sql, connection):
+            with connection.cursor() as cursor:
+                cursor.execute(BEGIN)
+            self.is_pending = False
+        return execute(sql, params, many, context)
+
+
+def _needs_lock(sql: str, connection: Any) -> bool:
+    return len(connection.atomic_blocks) > 1 or not sql.lstrip().startswith("SELECT")
 
 
 class WritePauses:

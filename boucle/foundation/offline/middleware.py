@@ -62,9 +62,9 @@ def _handle_submission(request: HttpRequest, get_response: GetResponse) -> HttpR
                 messages.add_message(request, message.level, message.message)
         return result
 
-    result = actions.apply_once(key=key, apply=apply)
+    result, is_repeat = actions.apply_once(key=key, apply=apply)
     response = HttpResponse()
-    if responses:
+    if not is_repeat:
         response.cookies = responses[0].cookies
     return _write_json(response, key, result)
 

@@ -1,15 +1,17 @@
 """A submission from an outbox is applied once, at its original time and in its author's name."""
 
+import threading
 import uuid
 from datetime import timedelta
 
 import pytest
-from django.db import OperationalError
+from django.db import OperationalError, connection, transaction
 from django.test import Client
 
 from boucle.during.crisis.models import LogEntry
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
+from boucle.foundation.live.models import Channel
 from boucle.foundation.offline import actions, queries
 from boucle.foundation.offline.models import Receipt
 from tests import scenes
@@ -79,3 +81,56 @@ def test_the_urls_of_earlier_service_workers_serve_the_only_one(client: Client) 
     assert {(each["Content-Type"], each["Cache-Control"]) for each in responses} == {
         ("text/javascript; charset=utf-8", "no-cache")
     }
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.skipif(connection.vendor != "sqlite", reason="only SQLite has one write lock")
+@pytest.mark.parametrize(("status", "is_kept"), [(200, True), (422, True), (503, False)])
+def test_the_write_lock_is_taken_at_the_first_write(status, is_kept):
+    def apply():
+        assert not Channel.objects.exists() and not connection.connection.in_transaction
+        connection.cursor().executemany("INSERT INTO live_channel (name, last) VALUES (%s, 0)", [["a"]])
+        assert connection.connection.in_transaction
+        return {"status": status}
+
+    actions.apply_once(key=uuid.uuid4(), apply=apply)
+    assert not connection.connection.in_transaction
+    assert (Channel.objects.exists(), Receipt.objects.exists()) == (is_kept, status == 200)
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.skipif(connection.vendor != "sqlite", reason="only SQLite has one write lock")
+def test_an_action_still_reads_under_the_lock_even_after_the_commit():
+    is_locked = []
+
+    @transaction.atomic(savepoint=False)
+    def act():
+        Channel.objects.exists()
+        is_locked.append(connection.connection.in_transaction)
+
+    def apply():
+        transaction.on_commit(act)
+        act()
+        return {"status": 200}
+
+    actions.apply_once(key=uuid.uuid4(), apply=apply)
+    assert is_locked == [True, True]
+
+
+@pytest.mark.django_db(transaction=True)
+@pytest.mark.parametrize("status", [200, 409])
+def test_of_two_copies_sent_at_once_the_slower_is_undone_and_gets_the_same_answer(status):
+    key = uuid.uuid4()
+
+    def send_faster():
+        actions.apply_once(key=key, apply=lambda: {"status": 200, "html": Channel.objects.create(name="faster").name})
+        connection.close()
+
+    def apply_slowly():
+        other = threading.Thread(target=send_faster)
+        other.start()
+        other.join()
+        return {"status": status, "html": Channel.objects.create(name="slower").name}
+
+    assert actions.apply_once(key=key, apply=apply_slowly) == ({"status": 200, "html": "faster"}, True)
+    assert Channel.objects.get().name == "faster"
