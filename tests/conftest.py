@@ -23,7 +23,8 @@ from playwright.sync_api import Browser, ConsoleMessage, Page, Request, Response
 from pytest_django import DjangoDbBlocker
 from pytest_django.live_server_helper import LiveServer
 
-from tests import call_stack, engines, scenes, statements, tiers, whitespace
+from boucle.foundation.core import call_stack
+from tests import engines, scenes, statements, tiers, whitespace
 from tests.front import front  # noqa: F401  # fixture
 from tests.outages import page_with_worker, proxy  # noqa: F401  # fixtures
 from tests.site import axe

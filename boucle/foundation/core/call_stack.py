@@ -1,4 +1,4 @@
-"""Give tests room on Python's call stack, which saves a tenth of their time.
+"""Reserve room on Python's call stack, which saves a tenth of the time of queries and templates.
 
 CPython keeps frames in chunks of 16 kB, and returns each to the system as soon as it is empty. The ORM's nested calls
 cross the end of a chunk thousands of times a second. A large frame gets a chunk of twice its size, and the calls under
