@@ -27,6 +27,7 @@ class ServerConfig(AppConfig):
             registry.PeriodicTask("journal", monitor.JOURNAL_SECONDS, monitor.start_journal_if_due)
         )
         registry.register_periodic(registry.PeriodicTask("statistics", HOUR_SECONDS, statistics.refresh_statistics))
+        registry.register_periodic(registry.PeriodicTask("growing tables", 20, statistics.follow_growth))
         registry.register_periodic(
             registry.PeriodicTask("servers", servers.POLL_SECONDS, servers.sync_with_other_servers)
         )
