@@ -9,10 +9,10 @@ from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Value, Whe
 from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine
-from boucle.during.cases.engine import matching, visits
+from boucle.during.cases.engine import matching, mentions, visits
 from boucle.during.cases.enums import LIFTED, MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case, Listing, StatusUpdate
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, fast_select
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.enums import GroupAccess
@@ -86,16 +86,6 @@ def select_held(crisis_ids: Collection[int], at: datetime) -> QuerySet[Case]:
     return _with_status_at(held, Coalesce("situation__closed_at", Value(at)))
 
 
-def _match_left_open(situation: Situation, condition: Q) -> Q:
-    """Match the cases of the territory's closed real crises that meet `condition`, and still have their name."""
-    if situation.nature not in PUBLIC_NATURES:
-        return Q(pk__in=[])
-    closed = Situation.objects.public().filter(
-        match_granting([situation.territory_id], GroupAccess.ACT), closed_at__isnull=False
-    )
-    return condition & Q(situation__in=closed, continued_as=None) & ~Q(key__contains=":purged:")
-
-
 def _match_known(situation: Situation) -> Q:
     is_ours = Q(match_granting([situation.territory_id], GroupAccess.ACT), situation__in=select_overlapping(situation))
     return match_listed(situation) | is_ours | _match_left_open(situation, IN_EMERGENCY)
@@ -122,14 +112,31 @@ def select_findable(situation: Situation) -> QuerySet[Case]:
 
 def select_current(situation: Situation) -> QuerySet[Case]:
     """Select the rows that may be the same people as this crisis's, and that it may list or link."""
-    ids = [situation.pk, *select_overlapping(situation).values_list("pk", flat=True)]
-    return Case.objects.filter(Q(situation__in=ids) | _match_left_open(situation, IN_EMERGENCY))
+    return _select_with_overlapping(situation, GroupAccess.ACT)
 
 
 def select_compared(situation: Situation) -> QuerySet[Case]:
     """Like `select_current`, with the rows of communes that keep their names, whose staff then settle any doubt."""
-    ids = [situation.pk, *select_overlapping(situation, GroupAccess.FIGURES).values_list("pk", flat=True)]
+    return _select_with_overlapping(situation, GroupAccess.FIGURES)
+
+
+def _select_with_overlapping(situation: Situation, access: GroupAccess) -> QuerySet[Case]:
+    ids = [situation.pk, *list_overlapping_ids(situation, access)]
     return Case.objects.filter(Q(situation__in=ids) | _match_left_open(situation, IN_EMERGENCY))
+
+
+def _match_left_open(situation: Situation, condition: Q) -> Q:
+    """Match the cases of the territory's closed real crises that meet `condition`, and still have their name."""
+    closed = _list_closed_crises(situation.territory_id) if situation.nature in PUBLIC_NATURES else ()
+    if not closed:
+        return Q(pk__in=[])
+    return condition & Q(situation__in=[pk for (pk,) in closed], continued_as=None) & ~Q(key__contains=":purged:")
+
+
+@fast_select.cache_values_sql
+def _list_closed_crises(territory_id: int) -> QuerySet[Any, Any]:
+    real = Situation.objects.public().filter(match_granting([territory_id], GroupAccess.ACT))
+    return real.exclude(closed_at=None).order_by().values_list("pk")
 
 
 def select_crises(case: Case) -> QuerySet[Situation]:
@@ -219,15 +226,23 @@ def search(situation: Situation, query: str) -> QuerySet[Case]:
 
 
 def select_overlapping(situation: Situation, access: GroupAccess = GroupAccess.ACT) -> QuerySet[Situation]:
-    """Select the other open real crises that may list the same people. An exercise has none.
+    return Situation.objects.filter(pk__in=list_overlapping_ids(situation, access))
+
+
+def list_overlapping_ids(situation: Situation, access: GroupAccess = GroupAccess.ACT) -> list[int]:
+    """Return the other open real crises that may list the same people. An exercise has none.
 
     A group's crisis has only those of the communes that grant it `access`.
     """
-    place = situation.territory_id
-    others = Situation.objects.public().filter(match_granting([place], access) | match_containing(place))
-    return (
-        others.filter(closed_at=None).exclude(pk=situation.pk) if situation.nature in PUBLIC_NATURES else others.none()
-    )
+    if situation.nature not in PUBLIC_NATURES:
+        return []
+    return [pk for (pk,) in _list_open_crises(situation.territory_id, access) if pk != situation.pk]
+
+
+@fast_select.cache_values_sql
+def _list_open_crises(territory_id: int, access: GroupAccess) -> QuerySet[Any, Any]:
+    is_overlapping = match_granting([territory_id], access) | match_containing(territory_id)
+    return Situation.objects.public().filter(is_overlapping, closed_at=None).order_by().values_list("pk")
 
 
 def list_streets(situation: Situation, names: list[str] | None = None) -> list[dict[str, Any]]:
@@ -262,6 +277,29 @@ def select_history(case: Case) -> QuerySet[StatusUpdate]:
 def select_roots(rows: QuerySet[Case]) -> QuerySet[Case]:
     """Select the cases of which these rows are part."""
     return Case.objects.filter(pk__in=rows.order_by().values_list(Coalesce("continued_as", "merged_into", "id")))
+
+
+def match_without_alarm(*conditions: Q) -> Q:
+    """Match the messages or requests whose `case` was never given an emergency that meets the conditions."""
+    return ~Q(Exists(StatusUpdate.objects.filter(IN_EMERGENCY, *conditions, case=OuterRef("case"))))
+
+
+def find_sure_match(row: Case) -> Case | None:
+    """Return the only other case that has the row's phone number, if its name or its address matches too."""
+    if not row.phones:
+        return None
+    users = [each for each in list_with_phone(row.situation, row.phones.splitlines()) if each != row]
+    if len(users) != 1 or users[0].pk in (row.distinct_ids or ()):
+        return None
+    if row.name and users[0].name:  # two people may share a phone and a house
+        return users[0] if mentions.has_same_name(row.name, users[0].name) else None
+    return users[0] if mentions.has_same_address(row.address, users[0].address) else None
+
+
+def list_known_numbers(situation: Situation) -> set[str]:
+    """Return the phone numbers on the lists of this crisis and of the overlapping ones."""
+    rows = select_current(situation).filter(IS_NAMED).exclude(phones="").order_by()
+    return set("\n".join(rows.values_list("phones", flat=True)).splitlines())
 
 
 def list_with_phone(situation: Situation, numbers: list[str]) -> list[Case]:

@@ -142,7 +142,7 @@ def _connect_cases() -> None:
 def _connect_mentions() -> None:
     from boucle.during.cases import events as cases_events
     from boucle.during.crisis import events
-    from boucle.during.crisis.people.actions import mentions
+    from boucle.during.crisis.people.actions import help_requests, mentions
     from boucle.during.crisis.people.views import teams
     from boucle.during.crisis.signals.actions import outcomes
     from boucle.during.mutual_aid.events import need_described, need_erasing
@@ -153,7 +153,7 @@ def _connect_mentions() -> None:
     events.sms_received.connect(mentions.list_sms)
     events.signal_moved.connect(mentions.follow_address)
     events.messages_erased.connect(mentions.forget_erased)
-    need_described.connect(mentions.list_request)
+    need_described.connect(help_requests.list_request)
     need_erasing.connect(mentions.forget_request)
     cases_events.linked.connect(mentions.apply_sms_answer)
     cases_events.reported.connect(outcomes.follow_report)

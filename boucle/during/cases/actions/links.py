@@ -1,5 +1,6 @@
 """Ask whether two cases are the same people, link them, and undo a link."""
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import permutations
 
@@ -16,7 +17,7 @@ from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 
-FEW_CASES = 20
+MAX_SIFTED = 200  # with more new cases, nearly every listed one resembles one of them
 # The words of `Case.lent`.
 ORDER, ALREADY_ORDERED, ADDRESS, FRAGILE, PHONE = "order", "ordered", "address", "fragile", "phone"
 KIND_PRECEDENCE = (CaseKind.SITE, CaseKind.PERSON, CaseKind.HOUSEHOLD)  # for the row that stands for a group
@@ -49,18 +50,24 @@ def propose_links(situation: Situation, cases: Sequence[Case]) -> None:
 def _iter_listed(situation: Situation, wanted: list[lookalikes.Entry]) -> Iterator[lookalikes.Entry]:
     named = queries.select_compared(situation).filter(queries.IS_NAMED, continued_as=None).order_by()
     columns = ("pk", "merged_into", "key", "kind", "name", "name_key", "phones", "address")
+    sieve = lookalikes.Sieve(wanted) if len(wanted) <= MAX_SIFTED else None
     for pk, root_id, key, kind, name, name_key, phones, address in named.values_list(*columns):
         is_site = kind == CaseKind.SITE
-        is_compared = is_site or len(wanted) > FEW_CASES
-        if is_compared or any(lookalikes.may_resemble(each, name_key, phones, address) for each in wanted):
+        if is_site or sieve is None or sieve.may_resemble(name_key, phones, address):
             yield lookalikes.Entry(pk, root_id or pk, key.partition(":")[0], name, phones, address, is_site)
 
 
 def _show_to_those_who_search(cases: list[Case]) -> None:
     """News of somebody also goes to each crisis that lists a lookalike, since that room may be looking for them."""
-    lookalikes = Case.objects.in_bulk([case.similar_to_id for case in cases])
+    if not cases:
+        return
+    similar = Case.objects.filter(pk__in=[case.similar_to_id for case in cases])
+    crises = defaultdict(set)
+    for pk, holder, sharer in similar.values_list("pk", "situation", "listings__situation"):
+        crises[pk].update((holder, sharer or holder))
     for case in cases:
-        for situation in queries.select_crises(lookalikes[case.similar_to_id]).exclude(pk=case.situation_id):
+        others = crises[case.similar_to_id] - {case.situation_id}
+        for situation in Situation.objects.filter(pk__in=others) if others else ():
             sharing.share_if_granted(situation=situation, case=case)
 
 

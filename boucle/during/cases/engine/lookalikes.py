@@ -32,9 +32,9 @@ class Entry:
 
     @cached_property
     def house(self) -> str:
-        """The words of its number and street, in any order. Empty without a number, as a street is not a house."""
-        words = {word for word in text.tokenize(self.address) if word not in LINK_WORDS}
-        return " ".join(sorted(words)) if any(word[0].isdecimal() for word in words) else ""
+        """Empty without a number, as a street is not a house."""
+        words = _sort_words(self.address)
+        return words if any(word[0].isdecimal() for word in words.split()) else ""
 
     @cached_property
     def tokens(self) -> set[str]:
@@ -92,13 +92,27 @@ def comes_from(entry: Entry, site: Entry) -> bool:
     return any(key and key <= words for key in keys)
 
 
-def may_resemble(entry: Entry, name_key: str, phones: str, address: str) -> bool:
-    """A quick test that no lookalike fails, which spares reading the names of a whole town."""
-    if any(number in phones for number in entry.numbers):
-        return True
-    if entry.house and all(word in address for word in entry.house.split() if word.isdecimal()):
-        return True
-    joined = "".join(entry.spelt.words)
-    if not name_key.isascii():
-        return True
-    return any(word in joined for word in name_key.split()) or any(word in name_key for word in entry.spelt.words)
+def _sort_words(address: str) -> str:
+    """Return the words of a number and a street, in an order that does not depend on how they are written."""
+    return " ".join(sorted(set(text.tokenize(address)) - LINK_WORDS))
+
+
+class Sieve:
+    """A quick test that no lookalike of some entries fails, which spares reading the names of a whole town."""
+
+    def __init__(self, entries: Collection[Entry]) -> None:
+        self.numbers = {number for entry in entries for number in entry.numbers}
+        self.houses = {entry.house for entry in entries if entry.house}
+        self.words = {word for entry in entries for word in entry.spelt.words}
+        self.joined_names = " ".join("".join(entry.spelt.words) for entry in entries)
+
+    def may_resemble(self, name_key: str, phones: str, address: str) -> bool:
+        if not self.numbers.isdisjoint(phones.splitlines()) or not name_key.isascii():
+            return True
+        if self.houses and _sort_words(address) in self.houses:
+            return True
+        return bool(name_key) and self._shares_a_word(name_key)
+
+    def _shares_a_word(self, name_key: str) -> bool:
+        is_within = any(word in self.joined_names for word in name_key.split())
+        return is_within or any(word in name_key for word in self.words)

@@ -59,7 +59,7 @@ def locate_streets(territory: Territory, names: list[str]) -> tuple[shapes.Shape
             points += list_street_points(found)
         else:
             unknown.append(name)
-    return shapely.MultiPoint(points) if points else None, unknown
+    return shapely.multipoints(points) if points else None, unknown
 
 
 def find_street(territory: Territory, name: str) -> geocoder.Address | None:

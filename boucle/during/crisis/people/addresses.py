@@ -3,10 +3,12 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterable
+from functools import cached_property
 
 from django.db.models import Q, QuerySet
 
 from boucle.during.cases import queries
+from boucle.during.cases.enums import Instruction
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import streets
@@ -55,6 +57,32 @@ class StreetIndex:
         return max(named, key=lambda name: len(set(text.tokenize(name)) & set(words)), default="")
 
 
+class EvacuatedZones:
+    """The zones that a crisis evacuates. They are slow to load, so use one instance for many addresses."""
+
+    def __init__(self, situation: Situation) -> None:
+        self.situation = situation
+
+    @cached_property
+    def impacts(self) -> list[Impact]:
+        return [Impact(zone) for zone in select_evacuated_zones(self.situation)]
+
+    @cached_property
+    def _streets(self) -> StreetIndex:
+        return StreetIndex.load(self.situation)
+
+    def find(self, address: str) -> Zone | None:
+        impacts = self.impacts if address else ()
+        return next((each.zone for each in impacts if each.contains_address(address, self.situation.territory)), None)
+
+    def place(self, case: Case) -> None:
+        """Put a case under the order that covers its address, if there is one. It is not saved."""
+        if zone := self.find(case.address):
+            case.zone = zone
+            case.instruction = Instruction.LEAVE
+            self._streets.place(case)
+
+
 def parse_house_number(address: str) -> int:
     match = HOUSE_NUMBER.search(address)
     return int(match[1] or match[2]) if match else 0
@@ -75,8 +103,7 @@ def select_orders_in_force(situation: Situation, kind: ZoneKind = ZoneKind.EVACU
 
 
 def find_evacuated_zone(situation: Situation, address: str) -> Zone | None:
-    zones = select_evacuated_zones(situation) if address else ()
-    return next((zone for zone in zones if Impact(zone).contains_address(address, situation.territory)), None)
+    return EvacuatedZones(situation).find(address)
 
 
 def find_evacuating_situation(place: Territory, address: str) -> Situation | None:

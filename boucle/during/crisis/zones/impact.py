@@ -233,7 +233,7 @@ class Impact:
         if position is None:
             return True if self._is_named(address) else None
         houses, is_complete = self._named_houses
-        if houses is not None and shapely.contains_xy(houses, position.lon, position.lat):
+        if houses and houses.distance(shapely.Point(position.lon, position.lat)) <= shapes.METRE:
             return True
         # A name that the base lacks, or has twice, is compared as it is written.
         return not is_complete and self._is_named(address)
@@ -250,7 +250,7 @@ class Impact:
     def _named_houses(self) -> tuple[shapes.Shape | None, bool]:
         """The houses of the named streets, and whether the address base knows all those streets."""
         houses, unknown = address_base.locate_streets(self.territory, self.zone.streets)
-        return shapes.add_margin(houses, metres=1) if houses else None, not unknown
+        return houses, not unknown
 
 
 def _select_inside(places: list[Territory]) -> QuerySet[Within, int]:

@@ -28,7 +28,7 @@ def entry(pk, name="", address="", phones="", origin="self", is_site=False):
 def test_who_is_a_lookalike(listed, new, is_asked):
     assert lookalikes.Index([listed, new]).find(new, distinct=(), new={2}) == (1 if is_asked else None)
     if is_asked and not listed.is_site:
-        assert lookalikes.may_resemble(new, build_name_key(listed.name), listed.phones, listed.address)
+        assert lookalikes.Sieve([new]).may_resemble(build_name_key(listed.name), listed.phones, listed.address)
 
 
 def test_of_two_namesakes_the_one_at_the_same_address_comes_first():

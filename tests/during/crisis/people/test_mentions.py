@@ -14,7 +14,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import Message, Signal, Team, Transfer
 from boucle.during.crisis.open_items.queries import count_emergencies, list_open_items, list_unattended
-from boucle.during.crisis.people.actions import mentions
+from boucle.during.crisis.people.actions import help_requests, mentions
 from boucle.during.crisis.signals.actions import calls
 from boucle.during.crisis.signals.reporting.actions import finish_withdrawals
 from boucle.during.crisis.team.actions import members
@@ -31,6 +31,7 @@ from tests.during.crisis.people.town import evacuate, find, tally, url
 from tests.during.crisis.test_observations import find_link, send
 from tests.during.mutual_aid.test_emergencies import ask
 from tests.factories import accounts, initiatives, situations
+from tests.factories.contributions import theme
 from tests.factories.lesson_pages import client_for
 from tests.factories.mutual_aid import staff_path
 from tests.foundation.sms.helpers import reply
@@ -303,3 +304,52 @@ def test_an_urgent_request_ends_when_a_member_confirms_what_a_team_found(crew, m
     assert count_urgent(crew) == 1
     say(mayor, find(crew, "Ana Roy"), "left")
     assert count_urgent(crew) == 0 and not Need.objects.get().is_open
+
+
+def test_a_rush_of_requests_is_listed_together_and_a_repeated_phone_still_counts_once(
+    crew, django_assert_max_num_queries
+):
+    evacuate(crew, STREET)
+    place = crew.room.situation.territory
+    for number in range(8):
+        ask(
+            place,
+            text="Des courses",
+            theme=theme().slug,
+            in_danger="no",
+            name="",
+            phone=f"063998006{number}",
+            address=f"{number + 1} {STREET}",
+        )
+    with django_assert_max_num_queries(50):  # one by one, each takes about 25
+        assert mentions.catch_up() == 8
+    assert [need.case.is_evacuating for need in Need.objects.all()] == [True] * 8
+    for words in ("Du pain", "Des piles"):
+        ask(
+            place,
+            text=words,
+            theme=theme().slug,
+            in_danger="no",
+            name="Ana Roy",
+            phone="0639980052",
+            address="7 rue Haute",
+        )
+    assert (mentions.catch_up(), mentions.catch_up()) == (2, 0)
+    assert queries.select_cases(crew.room.situation).filter(name="Ana Roy").count() == 1
+
+
+def test_an_urgent_request_is_listed_before_those_that_wait(crew, monkeypatch):
+    monkeypatch.setattr(help_requests, "MAX_TOGETHER", 1)
+    place = crew.room.situation.territory
+    ask(
+        place,
+        text="Des courses",
+        theme=theme().slug,
+        in_danger="no",
+        name="Luc Petit",
+        phone="0639980060",
+        address=DOOR,
+    )
+    ask(place, text="Au secours, l’eau monte", name="Ana Roy", phone="0639980052", address="7 rue Haute")
+    mentions.catch_up()
+    assert list(Case.objects.values_list("name", "status")) == [("Ana Roy", "help")]

@@ -1,4 +1,4 @@
-"""List whoever a call, an SMS, a report or a request for help is about.
+"""List whoever a call, an SMS or a report is about.
 
 Each gets a row of its own, which holds no words. The row is linked to a listed case when that is sure, and otherwise
 carries the question.
@@ -20,16 +20,14 @@ from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis import actions
 from boucle.during.crisis.enums import MessageCategory, Origin
-from boucle.during.crisis.models import Message, Signal
-from boucle.during.crisis.people.actions import new_cases
-from boucle.during.crisis.people.actions.new_cases import CaseDraft
+from boucle.during.crisis.models import Message, Room, Signal
+from boucle.during.crisis.people.actions import help_requests, new_cases
+from boucle.during.crisis.people.actions.new_cases import UNNAMED, CaseDraft
 from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions import attention, membership
-from boucle.during.mutual_aid import actions as mutual_aid_actions
 from boucle.during.mutual_aid.matching.identity import find_author_contact
 from boucle.during.mutual_aid.models import Need
-from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.core import clock, phones
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import enums as lifecycle_enums
@@ -38,9 +36,9 @@ from boucle.foundation.personal_data.engine import MASK
 from boucle.foundation.situations.models import Situation
 
 BATCH_SIZE = 20  # of each kind, which bounds the CPU taken from the web processes
+TRANSACTION_SIZE = 5  # messages, which bounds how long forms wait for the lock
 LINK_WINDOW = timedelta(minutes=10)  # after which an evacuation form's question is left to staff
 NEW = "new"  # the call form's choice for somebody who is not listed yet
-UNNAMED = CaseDraft(kind=CaseKind.HOUSEHOLD, name="")
 
 
 def list_call(*, message: Message, choice: int | str | None, **kwargs: Any) -> None:
@@ -90,22 +88,15 @@ def apply_sms_answer(*, case: Case, **kwargs: Any) -> None:
             _record(message.case, StatusSource.SMS, answer, message.said_at)
 
 
-def list_request(*, need: Need, **kwargs: Any) -> None:
-    """List the person of a request made during a crisis, or follow its new address and its new alarm."""
-    for found in _select_requests().filter(pk=need.pk):
-        _list_request(found)
-
-
 def catch_up() -> int:
-    """List what residents' forms and a standby laptop have left waiting, and return how much."""
-    is_new_alarm = Q(urgent_since__isnull=False) & _lacks_alarm(Q(at__gte=OuterRef("urgent_since")))
-    requests = list(_select_requests().filter(Q(case=None) | is_new_alarm)[:BATCH_SIZE])
-    messages = list(_select_alarms().select_related("room").defer("photo")[:BATCH_SIZE])
-    for message in messages:
-        _catch_up_message(message)
-    for need in requests:
-        _catch_up_request(need)
-    return len(messages) + len(requests) + _link_declarations() + _link_subscribers()
+    """List what residents' forms and a standby laptop have left waiting, emergencies first, and return how much."""
+    alarms = _select_alarms()
+    waiting = list(alarms.values_list("room", "pk")[:BATCH_SIZE])
+    for room in Room.objects.filter(pk__in={room_id for room_id, _pk in waiting}):
+        ids = [pk for room_id, pk in waiting if room_id == room.pk]
+        for start in range(0, len(ids), TRANSACTION_SIZE):
+            _list_alarms(room, alarms.filter(room=room, pk__in=ids[start : start + TRANSACTION_SIZE]))
+    return len(waiting) + help_requests.catch_up() + _link_declarations() + _link_subscribers()
 
 
 def _select_alarms() -> QuerySet[Message]:
@@ -113,42 +104,30 @@ def _select_alarms() -> QuerySet[Message]:
     has_phone = Exists(Contact.objects.filter(contribution=OuterRef("contribution")).exclude(phone=""))
     return (
         Message.objects.filter(signal__in=signals, origin__in=(Origin.RESIDENT, Origin.PHONE, Origin.SMS))
-        .filter(Q(is_urgent=True) | Q(signal__messages_count=1), _lacks_alarm(Q()))
+        .filter(Q(is_urgent=True) | Q(signal__messages_count=1), queries.match_without_alarm())
         .filter(~Q(place="") | ~Q(signal__place="") | Q(contact__isnull=False) | Q(has_phone))
         .exclude(text=MASK)
         .order_by("pk")
     )
 
 
-def _select_requests() -> QuerySet[Need]:
-    during = select_open_needs().filter(contribution__situation__isnull=False, contribution__situation__closed_at=None)
-    has_author = Exists(Contact.objects.authors().filter(contribution=OuterRef("pk")))
-    return during.filter(has_author, Q(needs_review=False) | Q(urgent_since__isnull=False), declaration=None)
-
-
-def _lacks_alarm(condition: Q) -> Q:
-    alarms = StatusUpdate.objects.filter(condition, case=OuterRef("case"), status__in=engine.EMERGENCIES)
-    return ~Q(Exists(alarms))
-
-
 @transaction.atomic
-def _catch_up_message(found: Message) -> None:
-    actions.lock_room(found.room)
-    message = _select_alarms().filter(pk=found.pk).select_related("room__situation__territory").defer("photo").first()
-    if message is None:
-        return
-    message.is_urgent = True  # its signal is, and may have been made so by a member
-    if message.case is not None:
-        _record(message.case, _get_source(message), CaseStatus.HELP, clock.now())
-    else:
-        _list_message(message, _describe(message, is_sender=_is_sender_concerned(message)))
-
-
-@transaction.atomic
-def _catch_up_request(need: Need) -> None:
-    assert need.contribution.situation is not None
-    actions.lock_room(actions.get_or_create_room(need.contribution.situation))
-    list_request(need=need)
+def _list_alarms(room: Room, alarms: QuerySet[Message]) -> None:
+    """Witnesses' rows are added together. One with a phone is compared with the list as it stands before it."""
+    room = actions.lock_room(room)
+    witnessed: dict[Message, Case] = {}
+    for message in list(alarms.select_related("signal", "contribution__territory").defer("photo")):
+        message.room = room
+        message.is_urgent = True  # its signal is, and may have been made so by a member
+        if message.case is not None:
+            _record(message.case, _get_source(message), CaseStatus.HELP, clock.now())
+        elif _is_sender_concerned(message):
+            _list_message(message, _describe(message, is_sender=True))
+        else:
+            witnessed[message] = _build_row(message, _describe(message, is_sender=False))
+    rows = new_cases.add_rows(situation=room.situation, rows=list(witnessed.values()))
+    for message, row in zip(witnessed, rows, strict=True):
+        _attach(message, row)
 
 
 def _asks_for_help(message: Message) -> bool:
@@ -198,12 +177,20 @@ def _get_source(message: Message) -> StatusSource:
 
 
 def _list_message(message: Message, draft: CaseDraft, picked: Case | None = None, *, may_link: bool = True) -> Case:
+    [row] = new_cases.add_rows(situation=message.room.situation, rows=[_build_row(message, draft)])
+    return _attach(message, row, picked, may_link=may_link)
+
+
+def _build_row(message: Message, draft: CaseDraft) -> Case:
     place = message.contribution.territory if message.contribution else None
     key = f"{mentions.MESSAGE}:{message.origin}:{message.external_id or message.pk}"
-    row, _is_new = new_cases.add_row(situation=message.room.situation, draft=draft, key=key, place=place)
+    return new_cases.build_row(message.room.situation, draft, key, place)
+
+
+def _attach(message: Message, row: Case, picked: Case | None = None, *, may_link: bool = True) -> Case:
     case = row
     if picked is None and may_link:
-        picked = _find_sure(row) or _find_in_signal(row, message)
+        picked = queries.find_sure_match(row) or _find_in_signal(row, message)
     if picked is not None and picked.kind == CaseKind.SITE:
         Case.objects.filter(pk=row.pk).update(similar_to=picked)  # one camper in danger is not the whole campsite
     elif picked is not None:
@@ -241,16 +228,6 @@ def _record(row: Case, source: StatusSource, new: str, at: datetime) -> None:
     status.add_updates([StatusUpdate(case=row, source=source, status=new, at=at)])
 
 
-def _find_sure(row: Case) -> Case | None:
-    """Return the only other case that has the row's phone number, if its name or its address matches too."""
-    users = [each for each in queries.list_with_phone(row.situation, row.phones.splitlines()) if each != row]
-    if len(users) != 1 or users[0].pk in (row.distinct_ids or ()):
-        return None
-    if row.name and users[0].name:  # two people may share a phone and a house
-        return users[0] if mentions.has_same_name(row.name, users[0].name) else None
-    return users[0] if mentions.has_same_address(row.address, users[0].address) else None
-
-
 def _find_in_signal(row: Case, message: Message) -> Case | None:
     """Ten witnesses of one event, at one place, do not make ten people."""
     if row.name or row.phones:
@@ -262,49 +239,12 @@ def _find_in_signal(row: Case, message: Message) -> Case | None:
     return None
 
 
-def _list_request(need: Need) -> None:
-    row, draft = need.case, _describe_request(need)
-    if row is None:
-        row = _add_request_row(need, draft)
-    elif row.origin == mentions.REQUEST and row.address != draft.address:
-        new_cases.change_address(row=row, address=draft.address)
-    new = CaseStatus.HELP
-    is_unjudged = need.urgency_lowered_at is None and not need.is_urgent
-    is_evacuating = Case.objects.get(pk=row.root_id).is_evacuating
-    if is_unjudged and is_evacuating and mentions.asks_for_transport(need.contribution.text):
-        mutual_aid_actions.flag_need_as_urgent(need=need, text=need.contribution.text)
-        new = CaseStatus.TRANSPORT
-    if need.urgent_since and not row.updates.filter(status__in=engine.EMERGENCIES, at__gte=need.urgent_since).exists():
-        _record(row, StatusSource.REQUEST, new, need.urgent_since)
-
-
-def _describe_request(need: Need) -> CaseDraft:
-    request = need.contribution
-    author = find_author_contact(request) or Contact()
-    draft = replace(UNNAMED, address=author.street)
-    is_typed_for_them = request.origin == lifecycle_enums.Origin.STAFF
-    if need.is_urgent and not is_typed_for_them and mentions.is_about_somebody_else(request.text, author.name):
-        return draft
-    return replace(draft, name=author.name.strip("—"), phone=author.phone)
-
-
-def _add_request_row(need: Need, draft: CaseDraft) -> Case:
-    request = need.contribution
-    assert request.situation is not None
-    key = f"{mentions.REQUEST}:{request.uid}"
-    row, _is_new = new_cases.add_row(situation=request.situation, draft=draft, key=key, place=request.territory)
-    Need.objects.filter(pk=need.pk).update(case=row)
-    if sure := _find_sure(row):
-        links.link(case=sure, other=row)
-    return Case.objects.get(pk=row.pk)
-
-
 def _link_declarations() -> int:
     recent = Case.objects.filter(similar_to__phones__contains=F("phones"), key__startswith="self:", merged_into=None)
     recent = recent.filter(status_at__gt=clock.now() - LINK_WINDOW).exclude(phones="")
     count = 0
     for row in recent.order_by("-pk")[:BATCH_SIZE]:
-        sure = _find_sure(row)
+        sure = queries.find_sure_match(row)
         if sure is not None and (mentions.may_join_unchecked(row.status, sure.status) or _has_every_detail(row, sure)):
             links.link(case=sure, other=row)
             count += 1

@@ -10,9 +10,9 @@ from boucle.during.cases import queries
 from boucle.during.cases.actions import links, listing, reports, sharing, status
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.engine import lookalikes
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Declaration, Zone
+from boucle.during.crisis.models import Declaration
 from boucle.during.crisis.people import addresses
 from boucle.during.mutual_aid.enums import Stage
 from boucle.during.mutual_aid.matching.actions import workflow
@@ -25,7 +25,7 @@ from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import find_commune_in_address, is_within, match_containing
+from boucle.foundation.territories.queries import find_commune_in_address, is_within
 
 RECORDS = (*lookalikes.LISTS, "stay")  # origins whose name and address are those of another record
 
@@ -37,6 +37,9 @@ class CaseDraft:
     size: int = 1
     phone: str = ""
     address: str = ""
+
+
+UNNAMED = CaseDraft(kind=CaseKind.HOUSEHOLD, name="")
 
 
 @transaction.atomic
@@ -55,19 +58,36 @@ def add_case(
 
 def add_row(*, situation: Situation, draft: CaseDraft, key: str, place: Territory | None = None) -> tuple[Case, bool]:
     """List a row under the orders in force, unless its key is known. Return it, and whether it is new."""
-    new = _build_case(situation, draft, key)
-    new.territory = place or find_commune(situation, draft.address)
-    [case] = listing.add_cases(situation=situation, drafts=[new])
-    if case is new:
-        _share_with_other_crises(case, is_self_declared=case.origin == "self")
+    new = build_row(situation, draft, key, place)
+    [case] = add_rows(situation=situation, rows=[new])
     return case, case is new
+
+
+def build_row(situation: Situation, draft: CaseDraft, key: str, place: Territory | None) -> Case:
+    identity = listing.describe(situation, draft.name, [draft.phone], draft.address, "")
+    territory = place or find_commune(situation, draft.address)
+    return Case(key=key, kind=draft.kind, size=draft.size, territory=territory, **identity)
+
+
+def add_rows(*, situation: Situation, rows: list[Case]) -> list[Case]:
+    """Like `add_row`, for the unsaved rows of `build_row`. Return the stored row of each, in order."""
+    zones = addresses.EvacuatedZones(situation)
+    for row in rows:
+        zones.place(row)
+    stored = listing.add_cases(situation=situation, drafts=rows)
+    new = [row for row, case in zip(rows, stored, strict=True) if case is row]
+    for other in queries.select_overlapping(situation).order_by("pk"):
+        other_zones = addresses.EvacuatedZones(other)
+        for row in new:
+            if is_within(row.territory_id, other.territory_id):
+                _share_if_evacuated(row, other_zones)
+    return stored
 
 
 def change_address(*, row: Case, address: str) -> None:
     """Correct a row's address, and so its door. Only a member takes somebody out of a zone."""
     row.address, row.street, row.number = address[:200], "", 0
-    if zone := addresses.find_evacuated_zone(row.situation, address):
-        _place_in_zone(row, zone)
+    addresses.EvacuatedZones(row.situation).place(row)
     row.save(update_fields=["address", "zone", "instruction", "street", "number"])
     status.refresh([row.pk])
 
@@ -100,24 +120,17 @@ def find_commune(situation: Situation, address: str) -> Territory:
     return find_commune_in_address(address, inside=situation.territory) or situation.territory
 
 
-def _share_with_other_crises(case: Case, *, is_self_declared: bool) -> None:
-    """List a new case in each crisis that evacuates its address. Residents choose no crisis: tell those that may."""
-    others = queries.select_overlapping(case.situation).filter(match_containing(case.territory_id))
-    for other in others.order_by("pk"):
-        zone = addresses.find_evacuated_zone(other, case.address)
-        may_be_inside = is_self_declared and not case.zone_id and addresses.select_evacuated_zones(other).exists()
-        if not ((zone or may_be_inside) and sharing.share_if_granted(situation=other, case=case)):
-            continue
-        if zone:
-            sharing.mark_ordered(situation=other, case_ids=[case.pk])
-        if zone and not case.zone_id:
-            _place_in_zone(case, zone)
-            case.save(update_fields=["zone", "instruction", "street", "number"])
-
-
-def _place_in_zone(case: Case, zone: Zone) -> None:
-    case.zone, case.instruction = zone, Instruction.LEAVE
-    addresses.StreetIndex.load(zone.room.situation).place(case)
+def _share_if_evacuated(case: Case, zones: addresses.EvacuatedZones) -> None:
+    """List a new case in another crisis that evacuates its address. Residents choose no crisis: tell one that may."""
+    zone = zones.find(case.address)
+    may_be_inside = case.origin == "self" and not case.zone_id and bool(zones.impacts)
+    if not ((zone or may_be_inside) and sharing.share_if_granted(situation=zones.situation, case=case)):
+        return
+    if zone:
+        sharing.mark_ordered(situation=zones.situation, case_ids=[case.pk])
+    if zone and not case.zone_id:
+        zones.place(case)
+        case.save(update_fields=["zone", "instruction", "street", "number"])
 
 
 def save_declaration(need: Need, *, draft: CaseDraft, report: Report) -> None:
@@ -155,8 +168,7 @@ def move_case(*, case: Case, situation: Situation) -> None:
     case.street = case.instruction = ""
     case.zone_id = case.similar_to_id = case.taken_by_id = None
     case.taken_until = None
-    if zone := addresses.find_evacuated_zone(situation, case.address):
-        _place_in_zone(case, zone)
+    addresses.EvacuatedZones(situation).place(case)
     case.save()
     if twin:
         links.link(case=case, other=twin)
@@ -164,14 +176,6 @@ def move_case(*, case: Case, situation: Situation) -> None:
         links.propose_links(situation, [case])
     status.refresh([case.pk])
     status.announce(*former_ids)
-
-
-def _build_case(situation: Situation, draft: CaseDraft, key: str) -> Case:
-    identity = listing.describe(situation, draft.name, [draft.phone], draft.address, "")
-    case = Case(key=key, kind=draft.kind, size=draft.size, **identity)
-    if zone := addresses.find_evacuated_zone(situation, draft.address):
-        _place_in_zone(case, zone)
-    return case
 
 
 def link_request(*, case: Case, need: Need, user: User) -> Case:

@@ -1,0 +1,129 @@
+"""List the person of each request for help made during a crisis. `mentions` does the same for messages."""
+
+from dataclasses import replace
+from typing import Any
+
+from django.db import transaction
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+
+from boucle.during.cases import queries
+from boucle.during.cases.actions import links, status
+from boucle.during.cases.engine import mentions
+from boucle.during.cases.enums import CaseStatus, StatusSource
+from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.crisis.people.actions import new_cases, room
+from boucle.during.mutual_aid import actions as mutual_aid_actions
+from boucle.during.mutual_aid.matching.identity import find_author_contact
+from boucle.during.mutual_aid.models import Need
+from boucle.during.mutual_aid.queries.needs import select_open_needs
+from boucle.foundation.core.actions import bulk_update
+from boucle.foundation.lifecycle.enums import Origin
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.situations.models import Situation
+
+# For one run. They bound the CPU taken from the web processes, and how long forms wait for the lock.
+MAX_ONE_BY_ONE = 20
+MAX_TOGETHER = 100
+
+
+def list_request(*, need: Need, **kwargs: Any) -> None:
+    """List the person of a request, or follow its new address and its new alarm."""
+    for found in _select_requests().filter(pk=need.pk):
+        row = _save_row(found)
+        _record_alarm(found, row)
+
+
+def catch_up() -> int:
+    """List the requests that wait, emergencies first, and return how many."""
+    requests = _select_requests()
+    unlisted = requests.filter(case=None).order_by(F("urgent_since").asc(nulls_last=True), "pk")
+    waiting = dict(unlisted.values_list("pk", "contribution__situation")[:MAX_TOGETHER])
+    others = []
+    for situation in Situation.objects.filter(pk__in=set(waiting.values())):
+        others += _list_together(situation, unlisted.filter(pk__in=waiting))
+    is_new_alarm = queries.match_without_alarm(Q(at__gte=OuterRef("urgent_since")))
+    alarms = list(requests.filter(is_new_alarm, urgent_since__isnull=False)[:MAX_ONE_BY_ONE])
+    for need in list(dict.fromkeys([*alarms, *others]))[:MAX_ONE_BY_ONE]:
+        _list_alone(need)
+    return len({*waiting, *(need.pk for need in alarms)})
+
+
+def _select_requests() -> QuerySet[Need]:
+    during = select_open_needs().filter(contribution__situation__isnull=False, contribution__situation__closed_at=None)
+    has_author = Exists(Contact.objects.authors().filter(contribution=OuterRef("pk")))
+    is_trusted = Q(needs_review=False) | Q(urgent_since__isnull=False)
+    return during.filter(has_author, is_trusted, declaration=None).select_related("contribution")
+
+
+@transaction.atomic
+def _list_alone(need: Need) -> None:
+    assert need.contribution.situation is not None
+    room.lock_list(situation=need.contribution.situation)
+    list_request(need=need)
+
+
+@transaction.atomic
+def _list_together(situation: Situation, needs: QuerySet[Need]) -> list[Need]:
+    """List the requests that only need a row. Return the others, which may join a case or become urgent."""
+    room.lock_list(situation=situation)
+    known_numbers = queries.list_known_numbers(situation)
+    rows: dict[Need, Case] = {}
+    others = []
+    for need in needs.filter(contribution__situation=situation).prefetch_related("contribution__territory"):
+        row = _build_row(need, situation)
+        if mentions.asks_for_transport(need.contribution.text) or known_numbers.intersection(row.phones.splitlines()):
+            others.append(need)
+        else:
+            rows[need] = row
+        known_numbers.update(row.phones.splitlines())
+    _add_rows(situation, rows)
+    return others
+
+
+def _add_rows(situation: Situation, rows: dict[Need, Case]) -> list[Case]:
+    stored = new_cases.add_rows(situation=situation, rows=list(rows.values()))
+    for need, row in zip(rows, stored, strict=True):
+        need.case = row
+    bulk_update(list(rows), ["case"])
+    return stored
+
+
+def _build_row(need: Need, situation: Situation) -> Case:
+    request = need.contribution
+    author = find_author_contact(request) or Contact()
+    draft = replace(new_cases.UNNAMED, address=author.street)
+    may_be_witness = need.is_urgent and request.origin != Origin.STAFF
+    if not (may_be_witness and mentions.is_about_somebody_else(request.text, author.name)):
+        draft = replace(draft, name=author.name.strip("—"), phone=author.phone)
+    return new_cases.build_row(situation, draft, f"{mentions.REQUEST}:{request.uid}", request.territory)
+
+
+def _save_row(need: Need) -> Case:
+    situation = need.contribution.situation
+    assert situation is not None
+    described = _build_row(need, situation)
+    if need.case is not None:
+        if need.case.origin == mentions.REQUEST and need.case.address != described.address:
+            new_cases.change_address(row=need.case, address=described.address)
+        return need.case
+    [row] = _add_rows(situation, {need: described})
+    if sure := queries.find_sure_match(row):
+        links.link(case=sure, other=row)
+        row.refresh_from_db()
+    return row
+
+
+def _record_alarm(need: Need, row: Case) -> None:
+    alarm = CaseStatus.HELP
+    if _needs_transport(need, row):
+        mutual_aid_actions.flag_need_as_urgent(need=need, text=need.contribution.text)
+        alarm = CaseStatus.TRANSPORT
+    if need.urgent_since and not row.updates.filter(queries.IN_EMERGENCY, at__gte=need.urgent_since).exists():
+        status.add_updates([StatusUpdate(case=row, source=StatusSource.REQUEST, status=alarm, at=need.urgent_since)])
+
+
+def _needs_transport(need: Need, row: Case) -> bool:
+    """Asking for a lift is an emergency under an order to leave, unless somebody has already judged the request."""
+    if need.is_urgent or need.urgency_lowered_at is not None:
+        return False
+    return mentions.asks_for_transport(need.contribution.text) and Case.objects.get(pk=row.root_id).is_evacuating
