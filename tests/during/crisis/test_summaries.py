@@ -222,3 +222,25 @@ def test_the_latest_urgent_request_shows_behind_older_emergencies(crew, read, re
     request.getfixturevalue("rush")
     mutual_aid.need(crew.room.situation.territory, "Ma mère est inconsciente, elle ne respire plus")
     assert "elle ne respire plus" in read().partition("Dernières urgences")[2]
+
+
+@pytest.mark.parametrize("route", PAGES)
+def test_a_reload_sends_the_rows_only_when_they_have_changed(crew, client, route):
+    def reload(page):
+        kept = " ".join(re.findall(r"<!--section (\w+)-->", page))
+        return client.get(reverse(route, args=[crew.room.pk]), {"part": 1}, headers={"Live-Sections": kept}).text
+
+    client.force_login(crew.phone)
+    rooms.signal(crew.room, "Cave inondée")
+    first = reload("")
+    assert "Cave inondée" in first and "Cave inondée" not in reload(first)
+    rooms.signal(crew.room, "Une personne est coincée, elle ne respire plus")
+    assert "elle ne respire plus" in reload(first)
+
+
+@pytest.mark.parametrize("waiting", [4, 5, 6])
+def test_a_new_emergency_shows_whether_or_not_the_overview_has_room(crew, read, request, waiting):
+    add_signals(crew, waiting, urgency=2)
+    request.getfixturevalue("rush")
+    rooms.signal(crew.room, "Une personne est coincée, elle ne respire plus")
+    assert "elle ne respire plus" in read(part=1)

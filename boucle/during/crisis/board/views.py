@@ -37,7 +37,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
             return redirect("crisis:group_board", number)
         raise
     room, reader = ctx.room, Reader(request, ctx.room.channel, ctx.last_event_id)
-    groups, rows, latest = summary.load_summary(reader, room.situation)
+    groups, rows, rows_version, latest = summary.load_summary(reader, room.situation)
     changes = reader.get("changes", lambda: overview.list_changes(room))
     context = {
         "room": room,
@@ -46,6 +46,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
         "open_count": sum((group.scoped for group in groups), ScopedCount()),
         "urgent_count": count_emergencies(groups),
         "rows": rows,
+        "rows_version": rows_version,
         "latest_emergencies": latest,
         "picture": reader.get("picture", lambda: _render_picture(ctx), can_lag=True),
         "state": reader.get("state", lambda: _render_state(room, changes), version=(room.last_line, *changes)),

@@ -77,6 +77,10 @@ def rank_items(groups: Iterable[ItemGroup]) -> list[RankedItem]:
         for group in groups
         for item, escalation in (*group.urgent_rows, *group.other_rows)
     ]
+    return sort_rows(rows)
+
+
+def sort_rows(rows: Iterable[RankedItem]) -> list[RankedItem]:
     return sorted(rows, key=_build_sort_key)
 
 

@@ -119,7 +119,9 @@ def build_order() -> tuple[Any, ...]:
 @fast_select.cache_values_sql
 def get_emergency_version() -> QuerySet[Any, Any]:
     """Return a value that changes when an emergency of the site opens, ends or gets a message."""
-    urgent = Signal.objects.filter(URGENT, ended_at=None, merged_into=None).order_by("room_id")
+    # The index starts with the room. Without that filter, every open signal would be read.
+    urgent = Signal.objects.filter(URGENT, room__in=Room.objects.all(), ended_at=None, merged_into=None)
+    urgent = urgent.order_by("room_id")
     return urgent.values_list("room").annotate(Count("pk"), Max("pk"), Sum("messages_count"))
 
 

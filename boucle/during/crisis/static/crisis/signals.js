@@ -3,6 +3,7 @@
 (() => {
   const queue = document.querySelector("#waiting");
   const PAUSE = 1000; // milliseconds
+  const FULL_PAUSE = 5000; // when unread emergencies fill the page, whatever arrives goes on a later one
   let hasNews = false, dueAt = -Infinity;
 
   queue.addEventListener("live", ({ detail }) => {
@@ -15,7 +16,7 @@
   function refreshSoon() {
     const now = performance.now();
     if (dueAt > now) return;
-    dueAt = Math.max(now, dueAt + PAUSE) + Math.random() * PAUSE / 4; // screens do not all ask at once
+    dueAt = Math.max(now, dueAt + (queue.querySelector("[data-full]") ? FULL_PAUSE : PAUSE)) + Math.random() * PAUSE / 4; // screens do not all ask at once
     setTimeout(livePage.refresh, dueAt - now);
   }
 

@@ -142,15 +142,17 @@ window.livePage = (() => {
 
   // Fragments
 
+  const MAX_SECTIONS = 12;
   const fragments = new Map();
   let menuAskedAt = -Infinity;
 
   function followFragment(element) {
     let previous = "", touchedAt = -Infinity;
+    const sections = new Map(); // HTML by digest, the last used last
     for (const name of ["pointerdown", "pointermove", "keydown"]) element.addEventListener(name, () => { touchedAt = performance.now(); });
     element.addEventListener("submit", () => { touchedAt = -Infinity; });
     const poller = createPoller(async onResponse => {
-      const html = await fetchFragment(element);
+      const html = await fetchFragment(element, sections);
       onResponse();
       const content = html.replace(/name="csrfmiddlewaretoken" value="\w*"/g, ""); // the token differs in each response
       if (content === previous) return REFRESH;
@@ -166,17 +168,29 @@ window.livePage = (() => {
     poller.runIn(REFRESH);
   }
 
-  async function fetchFragment(element) {
+  // The server leaves empty the sections that the page has. Older ones are kept too: each web process has its version.
+  function fillSections(html, sections) {
+    const filled = html.replace(/<!--section (\w+)-->([^]*?)<!--\/section-->/g, (_all, digest, sent) => {
+      const content = sections.get(digest) ?? sent;
+      sections.delete(digest);
+      sections.set(digest, content);
+      return content;
+    });
+    for (const digest of [...sections.keys()].slice(0, -MAX_SECTIONS)) sections.delete(digest);
+    return filled;
+  }
+
+  async function fetchFragment(element, sections) {
     if (!element.dataset.refresh) {
       const fresh = (await fetchPage()).getElementById(element.id);
       if (!fresh) throw new Problem("denied");
       return fresh.innerHTML;
     }
-    const headers = { "HX-Request": "true" };
+    const headers = { "HX-Request": "true", "Live-Sections": [...sections.keys()].join(" ") || "none" };
     if (performance.now() - menuAskedAt > MENU_REFRESH) [headers["Live-Menu"], menuAskedAt] = ["1", performance.now()];
     const html = await get(element.dataset.refresh, { headers });
     if (!html.trim() || /<(!doctype|html|body|meta)\b/i.test(html)) throw new Problem("network"); // a captive portal
-    return html.replace(/<template data-menu>([^]*?)<\/template>/, (_all, links) => {
+    return fillSections(html, sections).replace(/<template data-menu>([^]*?)<\/template>/, (_all, links) => {
       parse(links).querySelectorAll("a").forEach(copyCount);
       return "";
     });
