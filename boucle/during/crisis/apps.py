@@ -264,9 +264,7 @@ def _register_alert_sending() -> None:
     from boucle.foundation.sms.events import opt_out_removed
 
     opt_out_removed.connect(dispatch.resume_alerts)
-    register_periodic(
-        PeriodicTask("alert recipients", 3, dispatch.queue_next_chunks, threads=1, is_urgent=True, rest_factor=1)
-    )
+    register_periodic(PeriodicTask("alert recipients", 3, dispatch.queue_next_chunks, threads=1, is_urgent=True))
     register_periodic(
         PeriodicTask("alert notifications", 3, push.send_due_pushes, threads=1, next_in=queries.seconds_until_next_push)
     )

@@ -3,7 +3,8 @@
 from datetime import timedelta
 
 from django.db import models
-from django.db.models import Q
+from django.db.models import F, Q
+from django.db.models.functions import Coalesce
 
 from boucle.foundation.core import clock
 from boucle.foundation.sms.enums import ErrorType, Priority, Status
@@ -35,6 +36,15 @@ class OutgoingSms(models.Model):
         indexes = [
             models.Index(fields=["priority", "id"], condition=Q(next_at__isnull=False), name="sms_queue"),
             models.Index(fields=["gateway_id"], name="sms_gateway_id"),
+            # With these three, the worker's frequent checks do not read an alert's whole queue.
+            models.Index(
+                Coalesce("territory", 0, output_field=models.BigIntegerField()),
+                F("id"),
+                condition=Q(next_at__isnull=False),
+                name="sms_turns",
+            ),
+            models.Index(fields=["expires_at"], condition=Q(status="queued"), name="sms_expiry"),
+            models.Index(fields=["batch", "number"], condition=Q(status="failed"), name="sms_failed"),
         ]
 
     def __str__(self) -> str:

@@ -21,6 +21,23 @@ from boucle.foundation.territories.models import Territory
 
 WARNING_SHARE = 0.8  # of the daily limit
 MAX_SEGMENTS = 255  # of one message: its header counts them in one byte
+IS_DUE_SQL = "next_at IS NOT NULL AND next_at <= %s AND expires_at > %s"
+# The oldest due message of each territory, found by jumping from one to the next in the index `sms_turns`.
+# The unary plus removes the column's type affinity, with which SQLite would scan that index.
+HEADS_SQL = f"""
+    WITH RECURSIVE senders (territory) AS (
+        SELECT CAST(-1 AS bigint)
+        UNION ALL
+        SELECT (
+            SELECT COALESCE(territory_id, 0) FROM sms_outgoingsms
+            WHERE {IS_DUE_SQL} AND COALESCE(territory_id, 0) > +territory ORDER BY COALESCE(territory_id, 0) LIMIT 1
+        ) FROM senders WHERE territory IS NOT NULL
+    )
+    SELECT territory, (
+        SELECT id FROM sms_outgoingsms
+        WHERE {IS_DUE_SQL} AND COALESCE(territory_id, 0) >= +territory ORDER BY COALESCE(territory_id, 0), id LIMIT 1
+    ) FROM senders WHERE territory >= 0
+"""
 
 TerritoryIds = Collection[int | None]  # None stands for the messages that have no territory
 
@@ -173,13 +190,32 @@ def list_due(limit: int, *, skipped: TerritoryIds, from_priority: Priority = Pri
 
     The sender asks several times a second, partly under the write lock.
     """
+    if not skipped:
+        return _list_due_where(limit, "priority >= %s", from_priority.value)
+    # With an equality on the priority, SQLite would scan the table.
+    call_outs = _list_due_where(limit, f"priority < {Priority.SINGLE}") if from_priority == Priority.CALL_OUT else []
+    heads = {pk: head for pk, head in _map_heads().items() if (pk or None) not in skipped}
+    if not heads:
+        return call_outs
+    priorities = ", ".join(str(each) for each in Priority.values if each >= max(from_priority, Priority.SINGLE))
+    marks = ", ".join(["%s"] * len(skipped))
+    condition = f"priority IN ({priorities}) AND id >= %s AND COALESCE(territory_id, 0) NOT IN ({marks})"
+    others = _list_due_where(limit - len(call_outs), condition, min(heads.values()), *(pk or 0 for pk in skipped))
+    return call_outs + others
+
+
+def _list_due_where(limit: int, condition: str, *parameters: int) -> list[OutgoingSms]:
     now = connection.ops.adapt_datetimefield_value(clock.now())
-    condition = "next_at IS NOT NULL AND priority >= %s AND next_at <= %s AND expires_at > %s"
-    if skipped:
-        marks = ", ".join(["%s"] * len(skipped))
-        condition = f"(priority = {Priority.CALL_OUT} OR COALESCE(territory_id, 0) NOT IN ({marks})) AND {condition}"
-    parameters = [*(pk or 0 for pk in skipped), from_priority.value, now, now, limit]
-    return fast_select.select(OutgoingSms, f"WHERE {condition} ORDER BY priority, id LIMIT %s", *parameters)
+    suffix = f"WHERE {IS_DUE_SQL} AND {condition} ORDER BY priority, id LIMIT %s"
+    return fast_select.select(OutgoingSms, suffix, now, now, *parameters, limit)
+
+
+def _map_heads() -> dict[int, int]:
+    """Return the id of each territory's oldest due message. The key 0 stands for no territory."""
+    now = connection.ops.adapt_datetimefield_value(clock.now())
+    with connection.cursor() as cursor:
+        cursor.execute(HEADS_SQL, [now] * 4)
+        return dict(cursor.fetchall())
 
 
 def seconds_until_next_send() -> float:

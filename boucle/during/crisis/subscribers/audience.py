@@ -30,7 +30,7 @@ from boucle.foundation.territories.addresses import coverage, tokens
 from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory, Within
 
-CHUNK_SIZE = 1000
+CHUNK_SIZE = 4000
 MARGIN_METRES = 50  # a street without house numbers has a single point
 
 
@@ -119,7 +119,7 @@ class Area:
         return coverage.Area(shape, coverage.Gazetteer(self._territory))
 
     def leaves_out(self, recipient: Recipient) -> bool:
-        return any(area.includes(recipient) for area in self.excluded)
+        return bool(self.excluded) and any(area.includes(recipient) for area in self.excluded)
 
     def can_locate(self, recipient: Recipient) -> bool:
         """Return whether the subscriber's address is precise enough to compare with the alert's area."""

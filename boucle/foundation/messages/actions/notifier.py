@@ -19,7 +19,7 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue as sms_enqueue
-from boucle.foundation.sms.enums import ErrorType, Priority, Status
+from boucle.foundation.sms.enums import ErrorType, Priority
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories.models import Territory
 
@@ -100,7 +100,7 @@ def notify(
 def cancel_notifications(*, prefix: str) -> None:
     """Cancel the emails and SMS that are still queued under a key that starts with `prefix`."""
     cancel_unsent(prefix=prefix)
-    queued = OutgoingSms.objects.filter(next_at__isnull=False, status=Status.QUEUED, batch__startswith=prefix)
+    queued = OutgoingSms.objects.filter(next_at__isnull=False, priority__lt=Priority.BULK, batch__startswith=prefix)
     sms_enqueue.fail_queued(queued, ErrorType.EXPIRED)
 
 

@@ -1034,6 +1034,9 @@ CREATE INDEX "alert_hit_waiting" ON "search_alerthit" ("alert_id") WHERE "told_a
 CREATE INDEX "search_alertkey_alert_id_2eaf3be5" ON "search_alertkey" ("alert_id");
 CREATE INDEX "search_searcher_territory_id_dde66b85" ON "search_searcher" ("territory_id");
 CREATE INDEX "django_session_expire_date_a5c62663" ON "django_session" ("expire_date");
+CREATE INDEX "sms_turns" ON "sms_outgoingsms" ((COALESCE("territory_id", 0)), "id") WHERE "next_at" IS NOT NULL;
+CREATE INDEX "sms_expiry" ON "sms_outgoingsms" ("expires_at") WHERE "status" = 'queued';
+CREATE INDEX "sms_failed" ON "sms_outgoingsms" ("batch", "number") WHERE "status" = 'failed';
 CREATE UNIQUE INDEX "socialaccount_socialtoken_app_id_account_id_fca4e0ac_uniq" ON "socialaccount_socialtoken" ("app_id", "account_id");
 CREATE INDEX "socialaccount_socialtoken_account_id_951f210e" ON "socialaccount_socialtoken" ("account_id");
 CREATE INDEX "socialaccount_socialtoken_app_id_636a42d7" ON "socialaccount_socialtoken" ("app_id");
@@ -1360,6 +1363,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('search', '0005_searc
 INSERT INTO django_migrations (app, name, applied) VALUES ('search', '0006_rename_models', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('search', '0007_standard_field_names', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('sessions', '0001_initial', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('sms', '0004_queue_indexes', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('socialaccount', '0001_initial', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('socialaccount', '0002_token_max_lengths', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('socialaccount', '0003_extra_data_default_dict', CURRENT_TIMESTAMP);

@@ -1,5 +1,6 @@
 """Queue SMS in the caller's transaction, for the worker to send. Also cancel, expire and purge them."""
 
+import json
 from collections.abc import Collection
 from datetime import datetime, timedelta
 
@@ -14,6 +15,8 @@ from boucle.foundation.territories.models import Territory
 
 DEFAULT_VALIDITY = timedelta(days=1)
 RETENTION = timedelta(days=30)
+# Numbers are passed as one JSON array: a statement with thousands of parameters is slow to parse, and stays in memory.
+NUMBERS_SQL = {"sqlite": "json_each(%s)", "postgresql": "json_array_elements_text(%s::json)"}
 
 
 def prepare_text(text: str, territory: Territory | None) -> str:
@@ -37,7 +40,7 @@ def enqueue_many(
     expires_at: datetime | None = None,
     ignores_opt_out: bool = False,
 ) -> None:
-    """Queue the same text for up to 1,000 mobile numbers, in E.164.
+    """Queue the same text for a few thousand mobile numbers, in E.164.
 
     `batch` is a name for this group of messages, such as "alert:12". Each number gets at most one SMS per batch. If a
     number has replied STOP, its SMS is saved as failed instead of being sent. Set `ignores_opt_out` to send a code that
@@ -65,8 +68,8 @@ def replace_text(*, messages: QuerySet[OutgoingSms], text: str, territory: Terri
 
 
 def _find_opted_out(numbers: Collection[str]) -> set[str]:
-    condition = f"WHERE number IN ({', '.join(['%s'] * len(numbers))})"
-    return {each.number for each in fast_select.select(OptOut, condition, *numbers)}
+    condition = f"WHERE number IN (SELECT value FROM {NUMBERS_SQL[connection.vendor]})"
+    return {each.number for each in fast_select.select(OptOut, condition, json.dumps(list(numbers)))}
 
 
 def _insert_copies(template: OutgoingSms, numbers: Collection[str]) -> None:
@@ -79,11 +82,11 @@ def _insert_copies(template: OutgoingSms, numbers: Collection[str]) -> None:
     fields = [field for field in OutgoingSms._meta.concrete_fields if field.name not in ("id", "number")]
     values = [field.get_db_prep_save(getattr(template, field.attname), connection) for field in fields]
     columns = ", ".join(connection.ops.quote_name(name) for name in ["number", *(str(each.column) for each in fields)])
-    shared, rows = ", ".join(["%s"] * len(fields)), ", ".join(["(%s)"] * len(numbers))
-    select = f"SELECT column1, {shared} FROM (VALUES {rows}) AS numbers WHERE true"  # SQLite's parser needs the WHERE
+    shared = ", ".join(["%s"] * len(fields))
+    select = f"SELECT value, {shared} FROM {NUMBERS_SQL[connection.vendor]} WHERE true"  # SQLite needs the WHERE
     sql = f"INSERT INTO {OutgoingSms._meta.db_table} ({columns}) {select} ON CONFLICT DO NOTHING"
     with connection.cursor() as cursor:
-        cursor.execute(sql, [*values, *numbers])
+        cursor.execute(sql, [*values, json.dumps(list(numbers))])
 
 
 def enqueue_sms(
@@ -124,7 +127,7 @@ def cancel_batch(*, batch: str) -> int:
 def expire_queued() -> int:
     if backends.get_capabilities().late_errors:
         _clear_expired_texts()
-    expired = OutgoingSms.objects.filter(next_at__isnull=False, expires_at__lte=clock.now())
+    expired = OutgoingSms.objects.filter(status=Status.QUEUED, expires_at__lte=clock.now())
     return fail_queued(expired, ErrorType.EXPIRED) if expired.exists() else 0
 
 

@@ -25,7 +25,6 @@ logger = logging.getLogger(__name__)
 RUN_SECONDS = 5.0  # then the worker checks whether it must stop
 TICK_SECONDS = 0.25  # each tick writes in one transaction
 LOOKAHEAD_SECONDS = 0.6  # messages are claimed this early, so that sending goes on while the database is busy
-ALONE_SECONDS = 1.0  # between two searches for other territories, while only one is sending
 MAX_IN_FLIGHT = 2 * MAX_CONNECTIONS  # a claim must outlast the wait for a connection, and then the request
 RATE_SHARE = 0.97  # requests arrive less evenly than they leave, and must still be within the gateway's rate
 
@@ -53,15 +52,10 @@ class RoundRobin:
 
     def __init__(self) -> None:
         self.served: set[int | None] = set()
-        self.alone_until = -math.inf
 
     def start_turn(self) -> None:
-        """Start a new round if nobody else waits. This may read the whole queue: call it without the write lock."""
-        if time.monotonic() < self.alone_until:
-            self.served.clear()
-        elif self.served and not outcome.can_send_now(skipped=self.served):
-            if len(self.served) == 1:
-                self.alone_until = time.monotonic() + ALONE_SECONDS
+        """Start a new round if nobody else waits."""
+        if self.served and not outcome.can_send_now(skipped=self.served):
             self.served.clear()
 
     def claim(self, limit: int) -> list[OutgoingSms]:

@@ -6,6 +6,7 @@ from uuid import uuid4
 import pytest
 from django.conf import settings
 from django.core import mail
+from django.db import connection
 
 from boucle.during.crisis.alerts import exports, initial_data
 from boucle.during.crisis.alerts import queries as alerts_queries
@@ -23,7 +24,7 @@ from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.actions import deliver
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.sms import jobs as sms_jobs
-from boucle.foundation.sms.actions import receive
+from boucle.foundation.sms.actions import enqueue, outcome, receive
 from boucle.foundation.sms.backends.base import Receipt
 from boucle.foundation.sms.models import OptOut, OutgoingSms
 from boucle.foundation.territories.addresses import geocoder
@@ -152,6 +153,37 @@ def test_queueing_resumes_after_a_failure_and_skips_nobody(crew, residents, gate
         dispatch.queue_next_chunks()
     work()
     assert list_numbers(gateway) == [NEAR, FAR, UNKNOWN]
+
+
+def test_one_transaction_queues_thousands_of_sms_but_few_calls(crew, gateway, monkeypatch):
+    monkeypatch.setattr(dispatch, "MAX_SLOW_ROWS", 2)
+    shared = {"territory": crew.room.situation.territory, "created_at": clock.now(), "confirmed_at": clock.now()}
+    AlertSubscriber.objects.bulk_create(
+        AlertSubscriber(destination=f"+3363998{number:04}", channel=channel, language="fr", **shared)
+        for number, channel in enumerate(["sms"] * 2000 + ["call"] * 3 + ["sms"])
+    )
+    alert = send(crew)
+    dispatch.queue_next_chunks()
+    assert (OutgoingSms.objects.count(), alert.calls.count()) == (2000, 2)
+    dispatch.queue_next_chunks()
+    assert (OutgoingSms.objects.count(), alert.calls.count(), dispatch.queue_next_chunks()) == (2001, 3, 0)
+
+
+@pytest.mark.skipif(connection.vendor != "sqlite", reason="counts SQLite's instructions")
+def test_the_workers_checks_do_not_read_a_long_queue(crew, gateway):
+    town, numbers = crew.room.situation.territory, [f"+3363998{number:04}" for number in range(5000)]
+    enqueue.enqueue_many(batch=queries.get_batch(send(crew).pk), numbers=numbers, text="Montez", territory=town)
+    enqueue.enqueue_many(batch="next", numbers=numbers[:2], text="Montez", territory=contributions.commune("Oullins"))
+    connection.cursor().execute("ANALYZE sms_outgoingsms")
+    instructions = []
+    connection.connection.set_progress_handler(lambda: instructions.append(1), 1)
+    try:
+        assert [each.batch for each in outcome.claim_messages(5, skipped=[town.pk])] == ["next", "next"]
+        assert not outcome.can_send_now(skipped=[town.pk])
+        assert sms_jobs.expire_and_report_problems() + dispatch.update_call_lists() == 0
+    finally:
+        connection.connection.set_progress_handler(None, 1)
+    assert len(instructions) < len(numbers)
 
 
 def test_the_end_of_an_alert_replaces_what_has_not_left(crew, residents, gateway, client):

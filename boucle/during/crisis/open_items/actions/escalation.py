@@ -28,8 +28,7 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue as sms_enqueue
-from boucle.foundation.sms.enums import ErrorType
-from boucle.foundation.sms.models import OutgoingSms
+from boucle.foundation.sms.enums import ErrorType, Priority
 from boucle.foundation.territories.models import Territory
 
 # The gap after a member's first, second and later digests of a shift.
@@ -176,7 +175,7 @@ def _cancel_replaced_messages() -> None:
     """Cancel the queued reminders that are now outdated, so that they do not all arrive after an outage."""
     current = Escalation.emails.through.objects.values("outgoingemail")
     messages_actions.cancel_emails(OutgoingEmail.objects.filter(template=Template.OPEN_ITEMS).exclude(pk__in=current))
-    queued = OutgoingSms.objects.filter(next_at__isnull=False, batch__startswith=DANGER_KEY)
+    queued = sms_queries.select_queued().filter(priority__lt=Priority.BULK, batch__startswith=DANGER_KEY)
     sms_enqueue.fail_queued(
         queued.exclude(pk__in=Escalation.sms.through.objects.values("outgoingsms")), ErrorType.EXPIRED
     )

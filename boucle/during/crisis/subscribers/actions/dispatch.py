@@ -6,7 +6,7 @@ from typing import Any
 
 from django.conf import settings
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 
 from boucle.during.crisis import events
 from boucle.during.crisis.alerts import queries as alerts_queries
@@ -15,7 +15,6 @@ from boucle.during.crisis.enums import AlertChannel, CapMessageType, CapStatus
 from boucle.during.crisis.models import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, PublicAlert
 from boucle.during.crisis.subscribers import queries
 from boucle.during.crisis.subscribers.audience import (
-    CHUNK_SIZE,
     Audience,
     Callees,
     Recipient,
@@ -30,6 +29,8 @@ from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.enums import ErrorType, Status
 from boucle.foundation.sms.models import MAX_PENDING, OutgoingSms
+
+MAX_SLOW_ROWS = 500  # in one transaction: an email, a call or a push is far slower to queue than an SMS
 
 Group = tuple[str, AlertText, list[Recipient]]  # a channel, a text, and those who get it that way
 
@@ -70,8 +71,8 @@ def queue_next_chunks() -> int:
     )
     for dispatch in dispatches:
         audience = Audience(dispatch.alert)
-        subscribers, next_id = load_subscribers(dispatch.last_subscriber_id)
-        groups = _group_recipients(audience, list(filter(audience.includes, subscribers)))
+        recipients, next_id = _load_recipients(audience, after=dispatch.last_subscriber_id)
+        groups = _group_recipients(audience, recipients)
         with transaction.atomic():
             unchanged = AlertDispatch.objects.filter(
                 pk=dispatch.pk, last_subscriber_id=dispatch.last_subscriber_id, finished_at=None
@@ -80,6 +81,20 @@ def queue_next_chunks() -> int:
             if unchanged.update(last_subscriber_id=next_id or 0, finished_at=None if next_id else clock.now()):
                 _queue_recipients(dispatch.alert, groups)
     return len(dispatches)
+
+
+def _load_recipients(audience: Audience, *, after: int) -> tuple[list[Recipient], int | None]:
+    """Return as many recipients as one short transaction can queue, and the id to resume from, if any."""
+    subscribers, next_id = load_subscribers(after)
+    prefix = sms_queries.get_reachable_prefix()
+    recipients = []
+    slow_count = 0
+    for recipient in filter(audience.includes, subscribers):
+        recipients.append(recipient)
+        slow_count += get_channel(recipient, prefix) != AlertChannel.SMS
+        if slow_count == MAX_SLOW_ROWS:
+            return recipients, recipient.id
+    return recipients, next_id
 
 
 def queue_current_alerts(subscriber_id: int) -> None:
@@ -136,8 +151,8 @@ def _queue_recipients(alert: PublicAlert, groups: list[Group]) -> None:
 def _add_calls(alert: PublicAlert, recipients: list[Recipient]) -> int:
     """Put people on the alert's call list, each once, and return how many were added."""
     count = 0
-    for start in range(0, len(recipients), CHUNK_SIZE):
-        chunk = recipients[start : start + CHUNK_SIZE]
+    for start in range(0, len(recipients), MAX_SLOW_ROWS):
+        chunk = recipients[start : start + MAX_SLOW_ROWS]
         listed = AlertSubscriber.objects.filter(
             destination__in=[each.destination for each in chunk], calls__alert=alert
         )
@@ -224,8 +239,8 @@ def _update_call_list(alert: PublicAlert) -> int:
     unlisted = subscribers.exclude(pk__in=alert.calls.values("subscriber"))
     rows = list(map(Recipient._make, unlisted.values_list(*Recipient._fields)))
     added = _add_calls(alert, list(filter(Audience(alert).includes, rows))) if rows else 0
-    reached = messages.filter(status__in=(Status.SENT, Status.DELIVERED)).values("number")
-    needless = queries.select_waiting_calls().filter(alert=alert, subscriber__destination__in=reached)
+    reached = messages.filter(status__in=(Status.SENT, Status.DELIVERED), number=OuterRef("subscriber__destination"))
+    needless = queries.select_waiting_calls().filter(Exists(reached), alert=alert)
     if dropped := list(needless.values_list("subscriber", flat=True)):
         needless.delete()
         events.alert_calls_dropped.send(AlertCall, situation=alert.room.situation, subscriber_ids=dropped)
