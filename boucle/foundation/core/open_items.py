@@ -67,8 +67,6 @@ class ItemSource:
     shared: Q | None = None
     # Must match at least every row whose `unattended_since` has passed. If it is None, staff are never notified.
     unattended: Q | None = None
-    # The time of a row's latest news, if keys are "<kind>:<pk>". It lets the frequent pass skip notified emergencies.
-    attention_field: str = ""
     # For rows that repeat an item: the path to the territory that holds it. Whoever sees the original is spared them.
     holder_field: str = ""
     is_routine: bool = False  # work of ordinary times, which a crisis's own pages leave out

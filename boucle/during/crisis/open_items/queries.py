@@ -8,8 +8,7 @@ from itertools import compress
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import CharField, Count, Exists, OuterRef, Prefetch, Q, QuerySet, Value, prefetch_related_objects
-from django.db.models.functions import Cast, Concat
+from django.db.models import Count, Prefetch, Q, QuerySet, prefetch_related_objects
 from django.urls import reverse
 
 from boucle.before.plans.activation import open_items
@@ -42,6 +41,7 @@ CHUNK_SIZE = 500  # rows in memory; thousands are late after a rush
 RESPONSES = ("task", "log_entry", "alert")  # they answer an emergency, so counting them would count it twice
 NO_ROWS = Q(pk=None)
 Provider = Callable[[], list[ItemSource]]
+RowFilter = Callable[[ItemSource, QuerySet[Any]], QuerySet[Any]]
 SOURCE_PROVIDERS: list[Provider] = []  # registered by the packages above this one
 
 
@@ -266,7 +266,7 @@ def list_visible_territory_ids(user: accounts_queries.AnyUser) -> list[int]:
 
 
 def list_unattended(
-    *, urgent_only: bool = False, territory_ids: Collection[int] = ()
+    *, urgent_only: bool = False, territory_ids: Collection[int] = (), narrow: RowFilter | None = None
 ) -> Iterator[tuple[ItemSource, OpenItem]]:
     """Yield the unattended items of these territories, or else of the whole site, except those of exercises."""
     now = clock.now()
@@ -275,10 +275,8 @@ def list_unattended(
         rows = _select_rows(source, None, None).filter(source.unattended)
         if territory_ids:
             rows = rows.filter(**{f"{source.territory_field}__in": territory_ids})
-        if urgent_only and source.attention_field:
-            key = Concat(Value(f"{source.kind}:"), Cast(OuterRef("pk"), CharField()))
-            notified = Escalation.objects.filter(key=key, is_urgent=True)
-            rows = rows.exclude(Exists(notified.filter(unattended_since__gte=OuterRef(source.attention_field))))
+        if narrow:
+            rows = narrow(source, rows)
         for row in rows.filter(source.urgent) if urgent_only else rows.iterator(CHUNK_SIZE):
             item = source.build(row)
             if item.unattended_since is not None and item.unattended_since <= now:

@@ -66,7 +66,6 @@ def build_signal_source() -> ItemSource:
         urgent=queue.URGENT,
         shared=queue.UNREAD,
         unattended=Q(attention_at__lte=clock.now()) & (queue.UNREAD | is_unanswered),
-        attention_field="attention_at",
     )
 
 

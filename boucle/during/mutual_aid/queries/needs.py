@@ -1,10 +1,10 @@
 """Select the open needs, and work out which of them require attention from staff."""
 
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from typing import Any
 
-from django.db.models import Case, Count, Exists, Max, OuterRef, Q, QuerySet, When
-from django.db.models.functions import Coalesce
+from django.db.models import Case, Count, Exists, F, Func, Max, OuterRef, Q, QuerySet, Value, When
+from django.db.models.functions import Coalesce, Greatest, NullIf
 
 from boucle.during.mutual_aid.enums import (
     OPEN_STAGES,
@@ -76,3 +76,26 @@ def get_unattended_since(need: Need) -> datetime | None:
     if need.attention_at:
         triggers.append(need.attention_at)
     return max((timestamp for timestamp in triggers if timestamp <= clock.now()), default=None)
+
+
+def build_unattended_since() -> Func:
+    """Return `get_unattended_since` as an SQL expression."""
+    now = clock.now()
+    read_at = F("acknowledged_at")
+    seen_at = Coalesce(read_at, "contribution__created_at")
+    warnings = [
+        When(Q(due_at__lte=now + lead) & Q(due_at__gt=seen_at + lead), then=F("due_at") - lead)
+        for lead in (DEADLINE_WARNING, EARLY_WARNING)
+    ]
+    deadline = Case(
+        When(due_at__lte=read_at, acknowledged_at__lte=now - SNOOZE, then=read_at + SNOOZE),
+        When(due_at__lte=read_at, then=None),
+        When(due_at__lte=now, then="due_at"),
+        When(stage=Stage.GOING, then=None),
+        *warnings,
+    )
+    is_snooze_over = Q(urgent_since__isnull=False, acknowledged_at__lte=now - URGENT_SNOOZE)
+    emergency = Case(When(is_snooze_over, then=read_at + URGENT_SNOOZE))
+    news = Case(When(attention_at__lte=now, then="attention_at"))
+    never = Value(datetime.fromtimestamp(0, UTC))  # on SQLite, one NULL would make the greatest NULL
+    return NullIf(Greatest(*(Coalesce(each, never) for each in (deadline, emergency, news))), never)

@@ -95,7 +95,6 @@ def build_need_source() -> ItemSource:
         urgent=is_urgent,
         shared=ALL_ROWS,
         unattended=is_urgent | Q(attention_at__isnull=False) | Q(due_at__lte=clock.now() + EARLY_WARNING),
-        attention_field="attention_at",
     )
 
 

@@ -18,7 +18,9 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis.models import Escalation
 from boucle.during.crisis.open_items import duty, queries, ringing
+from boucle.during.crisis.open_items.due import keep_due, keep_new_dangers
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, sms
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.messages import actions as messages_actions
@@ -37,6 +39,7 @@ DANGER_KEY, DIGEST_KEY = "urgent:", "late:"
 RETENTION = timedelta(days=30)
 MAX_SMS_SENTENCES = 4
 MAX_LINKS = 10
+RECORDED_AT_ONCE = 200  # items per transaction: thousands fall due together after a rush, and forms wait meanwhile
 
 
 class DueItem(NamedTuple):
@@ -69,7 +72,9 @@ def purge_escalations() -> int:
 
 
 def _list_due(*, urgent_only: bool) -> list[DueItem]:
-    unattended = list(queries.list_unattended(urgent_only=urgent_only))
+    is_ready = cache(partial(_is_ready_for_digest, is_urgent=False))
+    narrow: queries.RowFilter = keep_new_dangers if urgent_only else partial(keep_due, is_ready=is_ready)
+    unattended = list(queries.list_unattended(urgent_only=urgent_only, narrow=narrow))
     if not unattended:
         return []
     now = clock.now()
@@ -134,11 +139,23 @@ def _can_be_texted(user: User, territory_id: int) -> bool:
     return any(each.startswith(prefix) for each in list_mobiles(user.phone, Territory.objects.get(pk=territory_id)))
 
 
-@transaction.atomic
 def _send_and_record(
     by_user: dict[User, list[DueItem]], handled: list[tuple[DueItem, ringing.Audience]], *, wakes: bool
 ) -> None:
-    sent, now = {user: _notify_member(user, items, wakes=wakes) for user, items in by_user.items()}, clock.now()
+    """If the worker is killed between two transactions, the items that are not recorded yet stay due."""
+    now = clock.now()
+    with transaction.atomic():
+        sent = {user: _notify_member(user, items, wakes=wakes) for user, items in by_user.items()}
+        _record(handled[:RECORDED_AT_ONCE], sent, now)
+    for start in range(RECORDED_AT_ONCE, len(handled), RECORDED_AT_ONCE):
+        _record(handled[start : start + RECORDED_AT_ONCE], sent, now)
+    _cancel_replaced_messages()
+
+
+@transaction.atomic(savepoint=False)
+def _record(
+    handled: list[tuple[DueItem, ringing.Audience]], sent: dict[User, messages_actions.Notified], now: datetime
+) -> None:
     told = {each.item.key: audience.users for each, audience in handled}
     escalations = {
         item.key: Escalation(
@@ -153,7 +170,6 @@ def _send_and_record(
         )
         for (_label, item, round_), audience in handled
     }
-    # In bulk, because thousands of items fall due together after a rush, and forms wait for this transaction.
     fields = ["territory", "unattended_since", "is_urgent", "is_guessed", "is_with_author", "rounds", "notified_at"]
     saved = Escalation.objects.bulk_create(
         escalations.values(), update_conflicts=True, unique_fields=["key"], update_fields=fields
@@ -163,14 +179,14 @@ def _send_and_record(
     texts = {(pk, text.pk) for pk, notice in notices for text in notice.sms}
     _replace_links(Escalation.emails.through, "outgoingemail_id", saved, emails)
     _replace_links(Escalation.sms.through, "outgoingsms_id", saved, texts)
-    _cancel_replaced_messages()
 
 
 def _replace_links(link: Any, column: str, escalations: list[Escalation], pairs: set[tuple[int, int]]) -> None:
     link.objects.filter(escalation__in=escalations).delete()
-    link.objects.bulk_create(link(escalation_id=pk, **{column: message}) for pk, message in sorted(pairs))
+    core_actions.insert_rows(link, ["escalation_id", column], sorted(pairs))
 
 
+@transaction.atomic
 def _cancel_replaced_messages() -> None:
     """Cancel the queued reminders that are now outdated, so that they do not all arrive after an outage."""
     current = Escalation.emails.through.objects.values("outgoingemail")
