@@ -28,7 +28,7 @@ from boucle.during.mutual_aid.queries import open_items as mutual_aid_open_items
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import clock, fast_select
-from boucle.foundation.core.counts import exist_together
+from boucle.foundation.core.counts import exist_together, list_filled_tables
 from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -118,14 +118,18 @@ def _list_providers() -> list[Provider]:
     ]
 
 
-def _list_sources() -> list[ItemSource]:
-    return [source for provider in _list_providers() for source in provider()]
+def _list_sources(*skipped_kinds: str) -> list[ItemSource]:
+    """Building a provider's queries is slow, so those whose tables are empty are left out."""
+    tables = {provider: _map_kinds_to_tables(provider) for provider in _list_providers()}
+    filled = list_filled_tables(table for each in tables.values() for table in each.values())
+    wanted = {kind for each in tables.values() for kind, table in each.items() if table in filled} - {*skipped_kinds}
+    providers = [provider for provider, kinds in tables.items() if wanted.intersection(kinds)]
+    return [source for provider in providers for source in provider() if source.kind in wanted]
 
 
 @cache
-def _list_kinds(provider: Provider) -> frozenset[str]:
-    """Building a provider's queries is slow, so whoever wants one kind builds only its provider's."""
-    return frozenset(source.kind for source in provider())
+def _map_kinds_to_tables(provider: Provider) -> dict[str, str]:
+    return {source.kind: source.rows.model._meta.db_table for source in provider()}
 
 
 def list_open_items(
@@ -210,7 +214,7 @@ def select_in_event(group_id: int, crises: Sequence[Situation], kind: str) -> Qu
 def count_event_emergencies(group_id: int, crises: Sequence[Situation]) -> Counter[int]:
     """Count the emergencies of a group's event, by the id of the territory that holds them."""
     skipped = (*RESPONSES, "resource_request")  # a loan has its own card
-    watched = [each for each in _list_sources() if each.urgent and not each.holder_field and each.kind not in skipped]
+    watched = [each for each in _list_sources(*skipped) if each.urgent and not each.holder_field]
     counts: Counter[int] = Counter()
     for source in compress(watched, exist_together([each.rows for each in watched])):
         urgent = _select_in_event(source, group_id, crises).filter(source.urgent)
@@ -240,12 +244,12 @@ def prepare_urgent_count(source: ItemSource, situation: Situation) -> Callable[[
 
 
 def _find_sources(kind: str) -> list[ItemSource]:
-    providers = [each for each in _list_providers() if kind in _list_kinds(each)]
+    providers = [each for each in _list_providers() if kind in _map_kinds_to_tables(each)]
     return [source for provider in providers for source in provider() if source.kind == kind]
 
 
 def list_sources_with_items(*skipped_kinds: str) -> list[ItemSource]:
-    candidates = [source for source in _list_sources() if source.kind not in skipped_kinds]
+    candidates = _list_sources(*skipped_kinds)
     return list(compress(candidates, exist_together([source.rows for source in candidates])))
 
 
