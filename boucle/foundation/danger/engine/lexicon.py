@@ -15,6 +15,8 @@ _TOKEN = re.compile(r"[a-z]{1,30}|[0-9]{1,10}|[.,;:!?]+")
 _REPEATED_LETTER = re.compile(r"([b-np-tv-z])\1+")
 # "ne" is dropped: it is often omitted, and "pas" or "plus" carries the negation.
 _FRENCH_NE = re.compile(r"(?<! nouveau) ne?(?= )")
+_LEADING_CHOICE = re.compile(r"\((?!\?)([^()]*)\)(?![?*+{])")
+_CAPTURE = re.compile(r"\((?!\?)")
 _SMS_SPELLINGS = {
     "pa": "pas", "pu": "plus", "plu": "plus", "ds": "dans", "dan": "dans", "ya": "y a", "jai": "j ai",
     "g": "j ai", "chui": "je suis", "chuis": "je suis", "jsuis": "je suis", "jsui": "je suis", "sui": "suis",
@@ -31,7 +33,8 @@ _SMS_SPELLINGS = {
 def normalize(text: str) -> str:
     """Return lower-case words without accents, with common misspellings and abbreviations replaced."""
     tokens = [token if token.isalnum() else "." for token in _TOKEN.findall(core_text.fold(text))]
-    words = (_REPEATED_LETTER.sub(r"\1", _SMS_SPELLINGS.get(token, token)) for token in tokens)
+    spelt = "\n".join(_SMS_SPELLINGS.get(token, token) for token in tokens)
+    words = _REPEATED_LETTER.sub(r"\1", spelt).splitlines()
     return _FRENCH_NE.sub("", f" {' '.join(_SMS_SPELLINGS.get(word, word) for word in words)} ")
 
 
@@ -56,8 +59,15 @@ def _load_patterns() -> dict[str, re.Pattern[str]]:
         if line.startswith("["):
             patterns = sections[line.strip("[]")] = []
         elif line and not line.startswith("#"):
-            patterns += map(_expand, line.split(", "))
+            patterns += (_speed_up(_expand(each)) for each in line.split(", "))
     return {name: re.compile(f" (?:{'|'.join(patterns)})(?= )") for name, patterns in sections.items()}
+
+
+def _speed_up(pattern: str) -> str:
+    """Rewrite `(a|b) c` as `a c|b c`, without captures: `re` quickly skips the branches that start with a letter."""
+    if choice := _LEADING_CHOICE.match(pattern):
+        pattern = "|".join(word + pattern[choice.end() :] for word in choice[1].split("|"))
+    return _CAPTURE.sub("(?:", pattern)
 
 
 def _expand(pattern: str) -> str:
