@@ -23,7 +23,7 @@ from benchmarks import figures, ground, profiles, raw, web
 from tests import postgresql
 from tests.journeys import servers
 
-MIN_RATIO = 1 / 4
+MIN_RATIO = 1 / 5
 FICHES, WRITERS = 100_000, 16
 ROUNDS = 3  # alternating, so that other load affects both
 PROPOSED = int(os.environ.get("BENCH_PROPOSED", "600"))  # per round

@@ -148,7 +148,7 @@ def list_assignees(
 
 
 def list_escalation_chain(territory_id: int, theme_id: int | None, *, on: date | None = None) -> list[Assignment]:
-    """Return the assignments that an item escalates through, in order. This takes two queries.
+    """Return the assignments that an item escalates through, in order. This takes at most two queries.
 
     Each assignment has a member who may decide and is not absent. Referents come first, starting with the closest
     territory. Within a territory, the item's theme comes first, then its parent themes, then "every theme".
@@ -160,10 +160,11 @@ def list_escalation_chain(territory_id: int, theme_id: int | None, *, on: date |
 def map_escalation_chains(
     territory_id: int, theme_ids: set[int | None], *, on: date | None = None
 ) -> dict[int | None, list[Assignment]]:
-    """Return the escalation chain of each of these themes, with the same two queries."""
-    parents = situations_queries.map_theme_parents() if any(theme_ids) else {}
-    lineages = {each: [*_list_theme_ancestors(each, parents), None] for each in theme_ids}
+    """Return the escalation chain of each of these themes, with the same queries."""
     scopes = _list_deciding_scopes(territory_id, on or clock.today())
+    has_themed_scope = any(theme for *_rest, theme in scopes)
+    parents = situations_queries.map_theme_parents() if has_themed_scope and any(theme_ids) else {}
+    lineages = {each: [*_list_theme_ancestors(each, parents), None] for each in theme_ids}
     chains = {}
     for theme_id, themes in lineages.items():
         steps = sorted(

@@ -146,6 +146,18 @@ def test_a_key_over_its_rate_limit_is_throttled(bron: Territory, client: Client,
     assert 0 < int(answer["Retry-After"]) <= 3600
 
 
+def test_invalid_and_repeated_calls_count_against_the_limit(client: Client, key: str) -> None:
+    answers = [post(client, key, each, **{"idempotency-key": "a"}) for each in (SOUP, SOUP, {}, {}, SOUP, SOUP)]
+    assert [each.status_code for each in answers] == [201, 200, 422, 422, 200, 429]
+
+
+def test_a_call_that_loses_the_race_for_the_limit_stores_nothing(client: Client, key: str, monkeypatch: Any) -> None:
+    ApiKey.objects.update(per_hour=1)
+    monkeypatch.setattr(keys, "check_limit", lambda key: None)
+    assert [post(client, key, SOUP).status_code for _ in range(2)] == [201, 429]
+    assert Contribution.objects.count() == 1
+
+
 def test_an_author_follows_edits_and_withdraws(bron: Territory, client: Client) -> None:
     made = contributions.proposed(bron)
     headers = bearer(made.secret)

@@ -63,7 +63,10 @@ def test_an_api_proposal_runs_few_statements(place, client):
     with CaptureQueriesContext(connection) as run:
         response = client.post("/api/v1/fiches", fiche, "application/json", headers=headers)
     assert response.status_code == 201, response.text
-    assert len(list_statements(run)) <= 18
+    statements = list_statements(run)
+    assert len(statements) <= 18
+    assert sum("situations_theme" in each for each in statements) <= 2
+    assert sum(each["sql"].startswith("SAVEPOINT") for each in run) == 1  # one transaction
 
 
 @pytest.mark.parametrize("page", [REPORT, ASK])

@@ -1,6 +1,6 @@
 """Create and revoke API keys, and enforce their hourly rate limit."""
 
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from django.db import IntegrityError, connection, transaction
 from django.utils.translation import gettext as _
@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 from boucle.commons.opendata import rules
 from boucle.commons.opendata.models import ApiCall, ApiKey
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, ids, text
+from boucle.foundation.core import clock, fast_select, ids, text
 from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.territories.models import Territory
 
@@ -47,16 +47,28 @@ def revoke_key(*, name: str) -> None:
         raise rules.ImportRefusedError(_("No key is called “%(name)s”.") % {"name": name})
 
 
-@transaction.atomic
+def check_limit(*, key: ApiKey) -> None:
+    """Raise RateLimitError if the key has no call left this hour. It only reads, so a refusal costs little."""
+    hour = connection.ops.adapt_datetimefield_value(_get_current_hour())
+    if fast_select.fetch_rows(ApiCall, "WHERE key_id = %s AND hour = %s AND count >= %s", key.pk, hour, key.per_hour):
+        raise _build_limit_error()
+
+
 def record_call(*, key: ApiKey) -> None:
     """Count one write attempt against the key's hourly limit. Raises RateLimitError if the limit is exceeded."""
-    now = clock.now()
-    hour = now.replace(minute=0, second=0, microsecond=0)
     with connection.cursor() as cursor:
-        cursor.execute(INCREMENT_CALLS_SQL, [key.pk, connection.ops.adapt_datetimefield_value(hour)])
-        [call_count] = cursor.fetchone()
+        cursor.execute(INCREMENT_CALLS_SQL, [key.pk, connection.ops.adapt_datetimefield_value(_get_current_hour())])
+        [[call_count]] = cursor.fetchall()
     if call_count > key.per_hour:
-        raise rules.RateLimitError(max(1, round(((hour + HOUR) - now).total_seconds())))
+        raise _build_limit_error()
+
+
+def _get_current_hour() -> datetime:
+    return clock.now().replace(minute=0, second=0, microsecond=0)
+
+
+def _build_limit_error() -> rules.RateLimitError:
+    return rules.RateLimitError(max(1, round((_get_current_hour() + HOUR - clock.now()).total_seconds())))
 
 
 def purge_old_calls() -> int:

@@ -1,10 +1,11 @@
-"""Submit a contribution through the API and queue its receipt, in one transaction."""
+"""Submit a contribution through the API, queue its receipt and count the call, in one transaction."""
 
 import uuid
 from typing import Any
 
 from django.urls import reverse
 
+from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.models import ApiKey
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -30,8 +31,9 @@ def propose_via_api(
     """Submit a contribution. Repeating a call with the same API key and `idempotency_key` creates nothing."""
     is_urgent = kind == "initiative" and detector.may_be_in_danger(f"{content['title']}\n{content['text']}")
 
-    def send_receipt(proposed: lifecycle_actions.ProposalResult) -> None:
+    def complete(proposed: lifecycle_actions.ProposalResult) -> None:
         messages_actions.send_receipt(contribution=proposed.contribution, path=build_follow_path(kind, proposed.secret))
+        keys.record_call(key=key)  # last, since on PostgreSQL the key's other calls then wait for the commit
 
     return lifecycle_actions.propose(
         kind=kind,
@@ -40,7 +42,7 @@ def propose_via_api(
         by=rules.ANONYMOUS,
         situation=situation,
         contact=contact,
-        on_created=send_receipt,
+        on_created=complete,
         is_urgent=is_urgent,
         origin=Origin.API,
         form_key=uuid.uuid5(IDEMPOTENCY_NAMESPACE, f"{key.pk}:{idempotency_key}") if idempotency_key else None,

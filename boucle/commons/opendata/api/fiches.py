@@ -17,12 +17,14 @@ from boucle.commons.opendata.actions import propose as opendata_propose
 from boucle.commons.opendata.api import inputs
 from boucle.commons.opendata.api.problems import InvalidInputError
 from boucle.commons.opendata.exports import columns, json_page
+from boucle.commons.opendata.models import ApiKey
 from boucle.commons.opendata.queries import records
 from boucle.commons.search.lists import parser
 from boucle.foundation.core import ids
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
+from boucle.foundation.lifecycle.actions import ProposalResult
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories import queries as territories_queries
 
@@ -97,7 +99,18 @@ def _find_by_identifier(value: str) -> Contribution | None:
 )
 def propose(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> HttpResponse:  # type: ignore[type-arg]  # noqa: B008
     key = request.auth  # type: ignore[attr-defined]  # set by the bearer
-    keys.record_call(key=key)
+    keys.check_limit(key=key)
+    is_new = False
+    try:
+        proposed = _submit(request, key, sent)
+        is_new = proposed.is_new
+    finally:
+        if not is_new:  # a new fiche is counted in its own transaction, which saves a wait for the disk
+            keys.record_call(key=key)
+    return _build_proposal_response(request, proposed.contribution, proposed.secret, is_new=is_new)
+
+
+def _submit(request: HttpRequest, key: ApiKey, sent: dict[str, Any]) -> ProposalResult:
     territory = inputs.resolve_territory(str(sent.get("territory", "")))
     if key.territory is not None and not territories_queries.is_within(territory.pk, key.territory.pk):
         raise InvalidInputError({"territory": [_("This key writes in %(name)s only.") % {"name": key.territory.name}]})
@@ -105,7 +118,7 @@ def propose(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> HttpRespo
     situation = inputs.resolve_situation(territory, str(sent.get("situation", "")))
     content = {name: value for name, value in sent.items() if name not in ENVELOPE_FIELDS}
     form = inputs.parse_with_form(kind, content, territory, situation)
-    proposed = opendata_propose.propose_via_api(
+    return opendata_propose.propose_via_api(
         key=key,
         kind=kind,
         territory=form.place,
@@ -114,7 +127,6 @@ def propose(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> HttpRespo
         contact=inputs.parse_contact(sent.get("contact") or {}),
         idempotency_key=inputs.get_idempotency_key(request),
     )
-    return _build_proposal_response(request, proposed.contribution, proposed.secret, is_new=proposed.is_new)
 
 
 def _build_proposal_response(

@@ -1,6 +1,5 @@
 """The theme tree: a few dozen rows, loaded whole in one query."""
 
-import copy
 import functools
 from collections import defaultdict
 from collections.abc import Iterable
@@ -47,10 +46,10 @@ def _build_branch(theme: Theme, below: dict[int | None, list[Theme]]) -> Branch:
 
 def get_theme(slug: str) -> Theme:
     """Return an instance that is not shared with other requests, or raise `Theme.DoesNotExist`."""
-    for theme in _build_themes(_fetch_theme_rows()):
-        if theme.slug == slug:
-            return copy.copy(theme)
-    raise Theme.DoesNotExist(slug)
+    theme = fast_select.get_by_unique_field(Theme, "slug", slug)
+    if theme is None:
+        raise Theme.DoesNotExist(slug)
+    return theme
 
 
 def list_root_themes() -> list[Theme]:

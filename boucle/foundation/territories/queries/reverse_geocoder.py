@@ -50,8 +50,14 @@ def contains_point(territory: Territory, lat: float, lon: float) -> bool:
 
     if found := _find_by_border(near, lat, lon):
         return is_inside(found)
+
+    def is_within_reach(y: float, x: float, radius: int | None) -> bool:
+        return tiles.distance_metres(lat, lon, y, x) <= estimate_reach(radius)
+
+    if any(commune == territory.pk and is_within_reach(y, x, radius) for commune, y, x, radius in near.centres):
+        return True
     return is_inside(_find_by_centre(near, lat, lon)) or any(
-        tiles.distance_metres(lat, lon, y, x) <= estimate_reach(radius)
+        is_within_reach(y, x, radius)
         and is_inside(commune)
         and get_by_unique_field(Outline, "territory", commune) is None
         for commune, y, x, radius in near.centres
