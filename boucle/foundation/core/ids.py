@@ -18,6 +18,11 @@ uuid7 = compat.uuid7
 generate_reference = partial(get_random_string, REFERENCE_LENGTH, ALPHABET)
 
 
+def draw_reference() -> str:
+    """Like `generate_reference`, with one system call instead of about fourteen. 32 divides 256, so it has no bias."""
+    return "".join(ALPHABET[byte % len(ALPHABET)] for byte in secrets.token_bytes(REFERENCE_LENGTH))
+
+
 def generate_secret() -> str:
     return secrets.token_urlsafe(32)
 

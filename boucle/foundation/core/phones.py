@@ -215,7 +215,9 @@ def _parse(text: str, country: str) -> PhoneNumber | None:
     if country == "BE" and re.fullmatch(r"0[67]\d{8}", digits):  # a French mobile: no Belgian number looks like this
         candidates = [_parse_complete(text, "FR")]
     found = [number for number in candidates if number is not None]
-    return next(filter(phonenumbers.is_valid_number, found), found[0] if found else None)
+    if len(found) > 1:
+        found = list(filter(phonenumbers.is_valid_number, found)) or found
+    return found[0] if found else None
 
 
 def _parse_complete(text: str, country: str) -> PhoneNumber | None:

@@ -12,14 +12,16 @@ from boucle.foundation.privacy.given_names import starts_with_given_name
 MASK = "[…]"
 
 _GAP = r"(?>[^\S\n]?[./()\-\u2010-\u2015]?[^\S\n]?)"
+# A leading lookahead only saves time: it rejects most positions in one step.
 _PHONE = re.compile(
+    r"(?=[\d+])"
     rf"(?<!\d)(?:(?:\+|00) ?(?:3[23](?: ?\(0\)| 0)?(?:{_GAP}\d){{8,9}}|[1-9]\d{{0,2}}(?: ?\(0\))?(?:{_GAP}\d){{6,11}})"
     rf"|0{_GAP}[1-9](?:{_GAP}\d){{7,8}}"
     r"|[1-9](?:[\s.]?\d\d){4})(?!\d)"  # a spreadsheet drops the leading zero
 )
 # Dates, opening hours and decimals, whose digits would join into a phone number.
 _OTHER_NUMBER = re.compile(
-    r"(?<![\d+])(?<!\d[./-])(?:[0-3]?\d[./-][01]?\d[./-](?:19|20)\d\d|(?:19|20)\d\d-\d\d-\d\d"
+    r"(?=\d)(?<![\d+])(?<!\d[./-])(?:[0-3]?\d[./-][01]?\d[./-](?:19|20)\d\d|(?:19|20)\d\d-\d\d-\d\d"
     r"|[0-2]\d\.[0-5]\d ?- ?[0-2]\d\.[0-5]\d|(?<!\d )(?:0|[1-9]\d{0,2})[.,]\d{5,})(?!\d)"
 )
 _EMAIL = re.compile(r"[\w.+-]{1,64}@[\w-]+(?:\.[\w-]+)*")
@@ -27,7 +29,7 @@ _CAPITAL, _SMALL = "[A-ZÀ-ÖØ-Þ]", "[a-zß-öø-ÿ]"
 _WORD = rf"{_CAPITAL}[\w’'-]{{0,40}}"
 _SURNAME = rf"(?:{_CAPITAL}\.\s?)?{_WORD}(?:[^\S\n]{_WORD})?"
 _TITLED_NAME = re.compile(
-    rf"(?P<place>\b(?i:{addresses.STREET}|salle|[ée]cole)\s(?:du\s)?)?"
+    rf"\b(?=\w)(?P<place>\b(?i:{addresses.STREET}|salle|[ée]cole)\s(?:du\s)?)?"
     rf"(?<![\w’'])(?<!\b{_CAPITAL}\.)(?:(?:MM?|Mrs?|Ms|Dr|Mme|Dhr|Mevr)\.\s*|(?<!\d\s)M\s+"
     rf"|{honorifics.build_pattern(honorifics.ALL - {'m', 'mm', 'ms'})}\s+|Ms\s+){_SURNAME}"
 )

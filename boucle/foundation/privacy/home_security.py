@@ -24,4 +24,5 @@ PATTERNS = (
     r"\bporte (?:est |reste )?(?:jamais ferm[ée]e|(?:non|pas) verrouill[ée]e)",
     r"\b(?:keys? (?:is |are )?(?:under|behind|hidden)|key ?(?:box|safe)|(?:house|home|flat) is empty|sleutel onder)\b",
 )
-DISCLOSURE = re.compile("|".join(PATTERNS), re.IGNORECASE)
+# Trying the patterns only at the start of a word is several times faster.
+DISCLOSURE = re.compile(rf"\b(?=\w)(?:{'|'.join(PATTERNS)})", re.IGNORECASE)

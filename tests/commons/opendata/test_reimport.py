@@ -145,6 +145,13 @@ def test_what_is_already_there_is_found_without_reading_every_fiche(bron: Territ
     assert len(captured) == 2
 
 
+def test_a_batch_runs_no_statement_per_row(bron: Territory) -> None:
+    run = read(bron, "\n".join([HEADER, *(f"Soupe {number};Une soupe.;manger;1 rue Haute" for number in range(100))]))
+    with CaptureQueriesContext(connection) as captured:
+        assert run_import(run) == {"taken": 100}
+    assert len(captured) < 60
+
+
 def test_a_corrected_list_updates_the_private_contact_unless_the_fiche_was_claimed(bron: Territory) -> None:
     user, header = accounts.coordinator(bron), "Nom de la structure;Thème;Président;Portable;Courriel\nSoupe;manger;"
     run_import(read(bron, f"{header}Jean Roux;06 39 98 00 01;jean@example.org", user=user))

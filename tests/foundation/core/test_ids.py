@@ -10,9 +10,9 @@ def test_uuids_sort_by_creation_time() -> None:
 
 
 def test_a_reference_has_seven_unambiguous_characters() -> None:
-    reference = ids.generate_reference()
-    assert len(reference) == 7
-    assert not set(reference) & set("ILOU")
+    for reference in (ids.generate_reference(), ids.draw_reference()):
+        assert len(reference) == 7
+        assert not set(reference) & set("ILOU")
 
 
 def test_the_stored_digest_does_not_reveal_the_secret() -> None:

@@ -16,6 +16,7 @@ from boucle.commons.opendata.engine.drafts import Draft
 from boucle.commons.opendata.enums import Outcome, Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports
+from boucle.foundation.core import ids
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import registry
@@ -107,8 +108,9 @@ class FicheWriter:
         }
         contact = contacts.build_details(draft.contact)
         if self.is_bulk:
-            self.pending.append(lifecycle_actions.Proposal(Contribution(**fields), content, contact, publishes))
-            return self.pending[-1].contribution
+            fiche = Contribution(reference=ids.draw_reference(), **fields)
+            self.pending.append(lifecycle_actions.Proposal(fiche, content, contact, publishes))
+            return fiche
         with transaction.atomic():
             new = lifecycle_actions.propose(content=content, by=lifecycle_rules.SYSTEM, contact=contact, **fields)
             return (

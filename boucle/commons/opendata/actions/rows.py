@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import Any
 from uuid import UUID
@@ -38,6 +38,14 @@ POINT_FIELDS = ("lat", "lon", "point")
 EMAILS = re.compile(r"([^\s@,;]+@[\w-]+(\.[\w-]+)+[\s,;/]*)+")
 
 
+@dataclass(frozen=True)
+class Validation:
+    error: str
+    content: dict[str, Any]
+    place: Territory
+    notes: list[str]
+
+
 class RowImporter:
     """Import a batch of one run's rows; a dry run writes no contribution.
 
@@ -51,7 +59,6 @@ class RowImporter:
         for name, field in self.form.fields.items():  # cache the validation, because most values are empty or repeated
             field.clean = field.clean if self.is_multiple_choice(name) else lru_cache(field.clean)
         self.find_request = lru_cache(confidentiality.find_request)
-        self.is_about_publication = lru_cache(cells.is_about_publication)
         self.labels = imports.get_column_targets(run.kind)
         headers = (files.normalize_header(column) for column, target in run.mapping.items() if target == "commune")
         is_official = run.territory.country == "FR" and any(map(checks.OFFICIAL_CODE_HEADER.search, headers))
@@ -75,33 +82,44 @@ class RowImporter:
         earlier = run.rows.filter(key__in=keys, number__lt=rows[0].number) if rows else run.rows.none()
         for row in earlier.select_related("contribution").order_by("-number"):
             self.first_by_key[row.key] = row
+        self._check_rows([row for row in rows if row.pk in self.drafts])
 
-    def import_row(self, row: ImportRow) -> RowResult:
-        if row.pk not in self.drafts:
-            return RowResult(
-                Outcome.SKIPPED, sheets.describe_problem(files.Row(line=row.number, cells={}, problem=row.problem))
-            )
+    def _check_rows(self, rows: list[ImportRow]) -> None:
+        """Run each check on the whole batch. Row by row, the checks evict each other from the processor's caches."""
+        self.firsts = {row.pk: self._find_first(row) for row in rows}
+        self.bans = {row.pk: self._find_publication_ban(row) for row in rows}
+        rows = [row for row in rows if self.firsts[row.pk] is row and not self.bans[row.pk]]
+        self.closures = {row.pk: self._find_closure(row) for row in rows}
+        rows = [row for row in rows if not self.closures[row.pk] and not self._find_commune_error(row)]
+        self.personal_details = {row.pk: self._find_personal_details(row) for row in rows}
+        self.hours_notes = {row.pk: self._describe_hours(row) for row in rows}
+        self.validations = {row.pk: self._validate(row) for row in rows}
+
+    def _find_first(self, row: ImportRow) -> ImportRow:
+        """Return the file's first row with the same key."""
         draft = self.drafts[row.pk]
-        row.key = draft.key
-        first = self.first_by_key.setdefault(draft.key, row) if draft.has_identifier or draft.data["title"] else row
-        if ban := self._find_publication_ban(row):
-            return self._skip_and_withdraw(row, first, ban)
-        if first is not row:
-            return RowResult(
-                Outcome.KNOWN,
-                _format_duplicate_note(first, draft.has_identifier),
-                draft.data["title"],
-                first.contribution,
-            )
-        if closure_message := self._find_closure(row):
-            return self._skip_closed(draft, closure_message)
-        if error := self.communes.resolve(draft.postal_code, draft.commune).error:
-            return self._skip_invalid(draft, error)
-        if self._is_erased(draft):
-            if self.run.lists_people:
-                return RowResult(Outcome.SKIPPED, _("This person was erased or removed. Add them by hand if they ask."))
-            draft.contact, draft.has_erased_contact = {}, True
-        notes = self._list_notes(row, draft)
+        return self.first_by_key.setdefault(draft.key, row) if draft.has_identifier or draft.data["title"] else row
+
+    def _find_commune_error(self, row: ImportRow) -> str:
+        draft = self.drafts[row.pk]
+        return self.communes.resolve(draft.postal_code, draft.commune).error
+
+    def _find_personal_details(self, row: ImportRow) -> list[str]:
+        draft = self.drafts[row.pk]
+        details = privacy.find_personal_details(
+            draft.data | {"source": draft.source}, is_person=self.run.lists_people, country=self.run.territory.country
+        )
+        if any(map(statuses.mentions_death, (row.cells.get(column, "") for column in self.remark_columns))):
+            details.append(_("the mention of a death"))
+        return details
+
+    def _describe_hours(self, row: ImportRow) -> list[str]:
+        written = [row.cells.get(each, "") for each in self.hours_columns]
+        return _list_hours_notes(self.drafts[row.pk].data.get("hours", ""), written)
+
+    def _validate(self, row: ImportRow) -> Validation:
+        draft = self.drafts[row.pk]
+        notes: list[str] = []
         data = self.build_form_data(draft, notes)
         if any(cells.FULL_STATUS.fullmatch(row.cells.get(column, "")) for column in self.status_columns):
             data["is_full"] = "true"
@@ -110,16 +128,45 @@ class RowImporter:
         if self.form.errors:
             notes += self.drop_invalid_optional(data)
         if self.form.errors:
-            return self._skip_invalid(draft, self.format_errors(self.form, draft))
-        return self._save_row(row, draft, notes)
+            return Validation(self.format_errors(self.form, draft), {}, self.run.territory, notes)
+        return Validation("", self.form.content(), self.form.place, notes)
+
+    def import_row(self, row: ImportRow) -> RowResult:
+        if row.pk not in self.drafts:
+            return RowResult(
+                Outcome.SKIPPED, sheets.describe_problem(files.Row(line=row.number, cells={}, problem=row.problem))
+            )
+        draft = self.drafts[row.pk]
+        row.key = draft.key
+        first = self.firsts[row.pk]
+        if ban := self.bans[row.pk]:
+            return self._skip_and_withdraw(row, first, ban)
+        if first is not row:
+            return RowResult(
+                Outcome.KNOWN,
+                _format_duplicate_note(first, draft.has_identifier),
+                draft.data["title"],
+                first.contribution,
+            )
+        if closure_message := self.closures[row.pk]:
+            return self._skip_closed(draft, closure_message)
+        if error := self._find_commune_error(row):
+            return self._skip_invalid(draft, error)
+        if self._is_erased(draft):
+            if self.run.lists_people:
+                return RowResult(Outcome.SKIPPED, _("This person was erased or removed. Add them by hand if they ask."))
+            draft.contact, draft.has_erased_contact = {}, True
+        validation = self.validations[row.pk]
+        if validation.error:
+            return self._skip_invalid(draft, validation.error)
+        return self._save_row(row, draft, validation)
 
     def _list_notes(self, row: ImportRow, draft: drafts.Draft) -> list[str]:
         notes = [*map(_format_fix_note, draft.fixes), *map(files_queries.format_cell_note, draft.parser_notes)]
         if draft.has_erased_contact:
             note = _("Somebody in this row was erased, so their details are left out. Add them by hand if they ask.")
             notes.append(note)
-        written = [row.cells.get(each, "") for each in self.hours_columns]
-        return notes + _list_contact_warnings(draft.contact) + _list_hours_notes(draft.data.get("hours", ""), written)
+        return notes + _list_contact_warnings(draft.contact) + self.hours_notes[row.pk]
 
     def _is_erased(self, draft: drafts.Draft) -> bool:
         details = contacts.build_details(draft.contact)
@@ -138,8 +185,10 @@ class RowImporter:
         """Return an error message if the file says that this row must not be published, or else ""."""
         if words := next(filter(None, map(self.find_request, row.cells.values())), ""):
             return _("Not imported, because the row says “%(words)s”.") % {"words": words}
+        if not cells.is_about_publication(" ".join(f"{column} {cell}" for column, cell in row.cells.items())):
+            return ""
         about_publication = {
-            column: cell for column, cell in row.cells.items() if self.is_about_publication(f"{column} {cell}")
+            column: cell for column, cell in row.cells.items() if cells.is_about_publication(f"{column} {cell}")
         }
         if column := cells.find_excluding_column(about_publication, self.flag_columns):
             # The cell is not quoted: it may be personal, and the report is stored.
@@ -176,9 +225,8 @@ class RowImporter:
 
     def _find_closure(self, row: ImportRow) -> str:
         """Return an error message if the file marks this row as closed, cancelled or inactive, or else ""."""
-        closed = _("Its status is “%(status)s”, so it is not imported. If it was published earlier, archive it.")
         if status := cells.find_closed_status(row.cells, self.status_columns):
-            return closed % {"status": status[:60]}
+            return _format_closed_note(status[:60])
         if column := cells.find_excluding_column(row.cells, self.flag_columns):
             message = _("Not imported, because of its column “%(column)s”. If it was imported earlier, remove it.")
             # Only the deciding words are quoted: the rest of the cell may be personal, and the report is stored.
@@ -186,7 +234,7 @@ class RowImporter:
             quote = " " + _("The cell says “%(words)s”.") % {"words": words} if words else ""
             return message % {"column": column[:60]} + quote
         if closure := cells.find_closure(row.cells, self.run.mapping, self.remark_columns):
-            return closed % {"status": closure}
+            return _format_closed_note(closure)
         return ""
 
     def _handle_possibly_confidential(self, row: ImportRow, result: RowResult) -> RowResult:
@@ -205,17 +253,14 @@ class RowImporter:
             effect = _("Its listing stays online: check it.") if is_kept else self.writer.withdraw(fiche)
         return replace(result, message=f"{warning} {effect} {result.message}".strip())
 
-    def _save_row(self, row: ImportRow, draft: drafts.Draft, notes: list[str]) -> RowResult:
-        details = privacy.find_personal_details(
-            draft.data | {"source": draft.source}, is_person=self.run.lists_people, country=self.run.territory.country
-        )
-        if any(map(statuses.mentions_death, (row.cells.get(column, "") for column in self.remark_columns))):
-            details.append(_("the mention of a death"))
+    def _save_row(self, row: ImportRow, draft: drafts.Draft, validation: Validation) -> RowResult:
+        notes = self._list_notes(row, draft) + validation.notes
+        details = self.personal_details[row.pk]
         row.has_personal_data = bool(details)
         publishes = self.run.publishes and (self.run.publishes_personal_data or not details) and not row.problem
         if row.problem == ImportRow.WITHDRAWN:
             notes.insert(0, _("This row is hidden or struck through in the file, so the import does not publish it."))
-        content, place = self.form.content(), self.form.place
+        content, place = validation.content, validation.place
         if content.get("address") and place == self.run.territory and place.level != Level.COMMUNE:
             notes.append(_("No commune was found: the listing is listed for all of %(name)s.") % {"name": place})
         row.doubt = " ".join(self.checker.iter_doubts(row.cells, draft, place))[:MAX_DOUBT_LENGTH]
@@ -363,10 +408,11 @@ def _list_hours_notes(expression: str, written: Sequence[str]) -> list[str]:
     """
     if not expression or expression.startswith('"') or expression in written:
         return []
-    warning = _("“%(days)s” is read as a range of days. If it means these two days only, write “and”.")
-    ambiguous = filter(None, map(schedules.find_ambiguous_days, written))
-    reading = _("Opening hours read as: %(hours)s.") % {"hours": _format_hours(expression)}
-    return [reading, *(warning % {"days": days} for days in ambiguous)]
+    notes = [_("Opening hours read as: %(hours)s.") % {"hours": _format_hours(expression)}]
+    for days in filter(None, map(schedules.find_ambiguous_days, written)):
+        warning = _("“%(days)s” is read as a range of days. If it means these two days only, write “and”.")
+        notes.append(warning % {"days": days})
+    return notes
 
 
 def _format_hours(expression: str) -> str:
@@ -378,6 +424,11 @@ def _translate_hours(expression: str, _language: str) -> str:
     words = {name: str(WEEKDAYS_ABBR[day]) for day, name in enumerate(weekly_hours.DAYS)}
     words |= {"unknown": _("not given"), "off": _("closed all day"), "PH": _("public holidays")}
     return re.sub(r"[A-Za-z]+", lambda found: words.get(found[0], found[0]), expression)
+
+
+def _format_closed_note(status: str) -> str:
+    note = _("Its status is “%(status)s”, so it is not imported. If it was published earlier, archive it.")
+    return note % {"status": status}
 
 
 def _format_duplicate_note(first: ImportRow, has_identifier: bool) -> str:

@@ -28,8 +28,7 @@ TRAILING_HOURS = re.compile(r"(?: [-–à]|,| de)? \d\d? ?h(?:\d\d)?(?: ?[-–à
 OPEN_PERIOD = re.compile(r"[àa] partir|d[èe]s |depuis|from |since ", re.IGNORECASE)
 NEITHER_NOTE = _("“%(cell)s” is neither yes nor no: the place is not marked as full.")
 PUBLICATION = re.compile(
-    r"publi|diffus|affich|communiquer|divulg|masqu|visible|figurer|appara|liste rouge|confidenti|secr|vertrouw|geheim",
-    re.IGNORECASE,
+    r"publi|diffus|affich|communiquer|divulg|masqu|visible|figurer|appara|liste rouge|confidenti|secr|vertrouw|geheim"
 )
 
 
@@ -148,7 +147,7 @@ def list_flag_columns(columns: Iterable[str]) -> dict[str, tuple[bool | None, ..
 
 
 def is_about_publication(words: str) -> bool:
-    return PUBLICATION.search(words) is not None
+    return PUBLICATION.search(words.casefold()) is not None
 
 
 def find_excluding_column(cells: Mapping[str, str], flags: Mapping[str, tuple[bool | None, ...]]) -> str:

@@ -181,12 +181,13 @@ def _find_name_columns(mapping: Mapping[str, str], rows: Sequence[Mapping[str, s
 
 def is_person_name(value: str) -> bool:
     """Return True for a personal name such as "Mme Roux" or "ROUX Anne", but not for "Salle Jean Moulin"."""
-    parts = [files.normalize_header(part).partition(" ")[0] for part in value.split()]
-    if not 2 <= len(parts) <= 4:
+    words = value.split()
+    if not 2 <= len(words) <= 4:
         return False
+    parts = [files.normalize_header(word).partition(" ")[0] for word in words]
     is_surname_first = len(parts) == 2 and parts[1] in GIVEN_NAMES and parts[0] not in PLACE_WORDS
     # Matches “KOWALSKI Bogdan”. A short word in capitals is usually an acronym.
-    capitals, other = sorted(value.split()[:2], key=str.istitle)
+    capitals, other = sorted(words[:2], key=str.istitle)
     is_styled = len(parts) == 2 and len(capitals) > MAX_ACRONYM_LENGTH and capitals.isupper() and other.istitle()
     if is_styled and capitals.isalpha() and not PLACE_WORDS.intersection(parts):
         return True

@@ -15,7 +15,7 @@ from boucle.foundation.lifecycle.actions import content as lifecycle_content
 from boucle.foundation.lifecycle.actions import decide, record, routing
 from boucle.foundation.lifecycle.actions.contact import ContactDetails
 from boucle.foundation.lifecycle.enums import Purpose, Role, State, Verb
-from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
+from boucle.foundation.lifecycle.models import Contact, Contribution, Revision, Transition
 from boucle.foundation.situations.enums import Nature
 
 
@@ -39,17 +39,20 @@ def propose_many(*, proposals: Sequence[Proposal], publisher: rules.Principal) -
     for each in proposals:
         _set_contribution_fields(each, themes)
     routing.set_first_assignees([each.contribution for each in proposals if not each.is_published])
-    histories = [_build_history(each, publisher) for each in proposals]
+    transitions = [transition for each in proposals for transition in _build_history(each, publisher)]
     contributions = [each.contribution for each in proposals]
     _replace_taken_references(contributions)
     core_actions.bulk_insert(contributions)
     by_model: dict[type[models.Model], list[models.Model]] = defaultdict(list)
-    for proposal, history in zip(proposals, histories, strict=True):
-        for row in (*_build_dependents(proposal), *history):
+    for proposal in proposals:
+        for row in _build_kind_rows(proposal):
             by_model[type(row)].append(row)
     for rows in by_model.values():
         core_actions.bulk_insert(rows)
-    record.enqueue_jobs(transition for history in histories for transition in history)
+    core_actions.bulk_insert([_build_revision(each) for each in contributions])
+    core_actions.bulk_insert([_build_contact(each) for each in proposals if each.contact])
+    core_actions.bulk_insert(transitions)
+    record.enqueue_jobs(transitions)
 
 
 def _set_contribution_fields(proposal: Proposal, themes: dict[str, Any]) -> None:
@@ -89,16 +92,18 @@ def _replace_taken_references(contributions: Sequence[Contribution]) -> None:
             each.reference = ids.generate_reference() if (each.reference,) in taken else each.reference
 
 
-def _build_dependents(proposal: Proposal) -> list[models.Model]:
+def _build_kind_rows(proposal: Proposal) -> list[models.Model]:
     contribution = proposal.contribution
     build = registry.get_kind(contribution.kind).build
     assert build is not None, "only a kind with `build` is created in bulk"
-    rows = build(contribution, proposal.content)
+    return build(contribution, proposal.content)
+
+
+def _build_revision(contribution: Contribution) -> Revision:
     content = queries.get_content(contribution)
-    rows.append(
-        Revision(contribution=contribution, number=1, content=content, role=Role.SYSTEM, created_at=clock.now())
-    )
-    if proposal.contact:
-        contact = lifecycle_contact.build_contact(contribution, Purpose.AUTHOR)
-        rows.append(lifecycle_contact.set_details(contact, proposal.contact))
-    return rows
+    return Revision(contribution=contribution, number=1, content=content, role=Role.SYSTEM, created_at=clock.now())
+
+
+def _build_contact(proposal: Proposal) -> Contact:
+    contact = lifecycle_contact.build_contact(proposal.contribution, Purpose.AUTHOR)
+    return lifecycle_contact.set_details(contact, proposal.contact)
