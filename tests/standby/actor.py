@@ -11,12 +11,14 @@ from pathlib import Path
 from django.apps import apps
 from django.conf import settings
 from django.db import connection, transaction
-from django.db.models import Value
+from django.db.models import Count, Value
 from django.db.models.functions import Concat
 from django.test import Client
 
 from boucle.during.cases.actions import reports as people
 from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.models import StatusUpdate
+from boucle.during.cases.queries import match_listed
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.enums import Origin, ZoneKind
 from boucle.during.crisis.log.actions import annotations, entries
@@ -60,6 +62,13 @@ from tests.during.crisis.test_alerts import draft as alert_draft
 from tests.factories import contributions, mutual_aid, rooms
 
 SUBSCRIBERS = ("+33639980001", "+33639980002")
+
+
+def select_fact(label, filters):
+    """The filter `listed_by` names a crisis that has the row's case on its list, whichever room is in charge of it."""
+    filters = dict(filters)
+    listed = [match_listed(filters.pop("listed_by"), "case__")] if "listed_by" in filters else []
+    return apps.get_model(label).objects.filter(*listed, **filters)
 
 
 class Actor:
@@ -114,7 +123,7 @@ class Actor:
         restore.restore_backup(source=Path(settings.DATA) / "nightly.tar.gz")
 
     def keep_present(self, facts):
-        return [fact for fact in facts if apps.get_model(fact[1]).objects.filter(**fact[2]).exists()]
+        return [fact for fact in facts if select_fact(*fact[1:]).exists()]
 
     def operate(self, name, room, mark, minutes):
         """Run an operation with a clock that is wrong by `minutes`; no fact is returned if it is refused."""
@@ -260,8 +269,7 @@ class Actor:
         status = self.random.choice(["left", "refuses", "warned"])
         report = people.Report(source=StatusSource.DOOR, status=status, place=mark, seen_at=case.status_at)
         people.record(case=case, report=report)
-        # After a restore, another open crisis may hold this person. A closed one keeps a dated copy.
-        yield "cases.StatusUpdate", {"place": mark, "status": status, "at": self.now, "case__continued_as": None}
+        yield "cases.StatusUpdate", {"place": mark, "status": status, "at": self.now, "listed_by": self.room.pk}
 
     def send_alert(self, mark):
         draft = replace(alert_draft(hours=6, headline=mark), begins_at=self.now - timedelta(hours=3))
@@ -326,14 +334,13 @@ class Actor:
     def list_violations(self, facts, first_room):
         """Return what is neither on the site exactly once nor in a conflict, and every broken invariant."""
         held = str(list(Conflict.objects.filter(settled_at=None).values_list("changes", flat=True)))
-        counts = [
-            (mark, label, apps.get_model(label).objects.filter(**filters).count()) for mark, label, filters in facts
-        ]
+        counts = [(mark, label, select_fact(label, filters).count()) for mark, label, filters in facts]
         wrong = [each for each in counts if each[2] != 1 and not (each[2] == 0 and each[0] in held)]
         wrong += lifecycle_queries.iter_broken_histories(Contribution.objects.filter(situation__gte=first_room))
         for room in Room.objects.filter(pk__gte=first_room):
             wrong += self.list_room_violations(room)
-        return wrong
+        lines = StatusUpdate.objects.filter(place__contains="repère").values_list("case", "place", "status", "at")
+        return wrong + [("doubled", *each) for each in lines.annotate(count=Count("pk")).filter(count__gt=1)]
 
     def list_room_violations(self, room):
         if sorted(room.entries.values_list("number", flat=True)) != list(range(1, room.last_line + 1)):

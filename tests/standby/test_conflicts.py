@@ -4,6 +4,7 @@ from uuid import uuid4
 
 import pytest
 
+from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.models import Message, Signal
 from boucle.foundation.core import clock
 from boucle.foundation.tasks.models import Task
@@ -67,3 +68,20 @@ def test_a_signal_does_not_count_a_message_whose_move_is_in_conflict(db):
     target.refresh_from_db()
     assert Conflict.objects.count() == 1
     assert target.messages_count == target.messages.count() == 1
+
+
+def test_a_dated_copy_that_both_sides_made_has_its_history_once(db):
+    situation = rooms.crew().room.situation
+    fields = {"territory": situation.territory, "kind": "person"}
+    case = situation.held_cases.create(key="register:1", **fields)
+    copy = situation.held_cases.create(key=f"register:kept:{case.pk}", continued_as=case, **fields)
+    update = copy.updates.create(status="warned", source="door", at=clock.now())
+    line = changes.load_row(StatusUpdate, update.pk) | {"id": 10**6, "case_id": 10**6}
+    on_laptop = [
+        changes.Change(Case, None, changes.load_row(Case, copy.pk) | {"id": 10**6}),
+        changes.Change(StatusUpdate, None, line),
+        changes.Change(StatusUpdate, None, line | {"id": 10**6 + 1, "status": "left"}),
+    ]
+    journal = {"takeover": str(uuid4()), "number": 1, "migrations": tables.list_migrations()}
+    receive._receive_journal(journal | {"changes": list(map(changes.format_change, on_laptop))}, "digest")
+    assert [each.status for each in copy.updates.all()] == ["warned", "left"]

@@ -192,17 +192,28 @@ def _repair_shelter(shelter: Shelter, *, is_contested: bool) -> None:
 def _repair_cases(merge: Merge) -> None:
     """Compute statuses from the updates of both sides, and propose links between what each side listed."""
     cases = list(_load_affected(merge, Case, {Case: "id", StatusUpdate: "case_id"}))
+    received = {change.pk for change in merge.applied if change.model is StatusUpdate and change.old is None}
     for case in cases:
         # Each side may have linked it in another direction.
         target = Case.objects.filter(pk=case.merged_into_id or 0).first()
         if target is not None and target.merged_into_id is not None:
             root_id = None if target.merged_into_id == case.pk else target.merged_into_id
             Case.objects.filter(pk=case.pk).update(merged_into=root_id)
+    for case in cases:
+        if case.continued_as_id:
+            _delete_recopied_updates(case, received)
     cases_status.refresh(case.pk for case in cases)
     new = {change.pk for change in merge.applied if change.model is Case and change.old is None}
     unlinked = [each for each in cases if each.pk in new and not (each.similar_to_id or each.merged_into_id)]
     for situation in Situation.objects.filter(pk__in={case.situation_id for case in unlinked}):
         links.propose_links(situation, [case for case in unlinked if case.situation_id == situation.pk])
+
+
+def _delete_recopied_updates(copy: Case, received: set[int]) -> None:
+    """Each side may have made a closed crisis's dated copy. The two became one row, with its history twice."""
+    updates = {row.pop("id"): row for row in map(dict[str, Any], copy.updates.values())}
+    own = [row for pk, row in updates.items() if pk not in received]
+    copy.updates.filter(pk__in=[pk for pk, row in updates.items() if pk in received and row in own]).delete()
 
 
 def _archive_duplicate_shelter(site_shelter: Shelter, duplicate: Shelter) -> None:
