@@ -3,6 +3,7 @@
 from typing import Any
 
 from boucle.during.crisis.subscribers.actions import subscriptions
+from boucle.during.mutual_aid.circles import actions as circles_actions
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.core import phones
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -16,6 +17,7 @@ from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.events import group_access_changed
 from boucle.foundation.territories.models import Territory
 from boucle.site.departures import actions as departures_actions
+from boucle.together.consultations.panel import actions as panel_actions
 
 
 def register() -> None:
@@ -31,6 +33,8 @@ def register() -> None:
         "departure": departures_actions.replay_departure,
         "account": _erase_accounts,
         "contribution": _erase_contributions,
+        "panel": _leave_panels,
+        "circle": _leave_circles,
         "opt-out": _set_opt_out,
         "group access": _limit_group_access,
     }
@@ -52,10 +56,22 @@ def _erase_contributions(rows: Rows) -> None:
         lifecycle_actions.erase(contribution=row, by=Principal(author_of=row.uid))
 
 
-def _set_opt_out(digest: str, is_on: bool) -> None:
+def _leave_panels(contacts: Rows, is_struck: bool) -> None:
+    for contact in contacts:
+        panel_actions.opt_out(panellist=contact.panellist, is_struck=is_struck)
+
+
+def _leave_circles(members: Rows) -> None:
+    for member in members:
+        circles_actions.leave_circle(member=member)
+
+
+def _set_opt_out(digest: str, is_on: bool, import_digest: str = "") -> None:
     if number := endings.scan_once("numbers", _hash_known_numbers).get(digest):
         change = receive.add_opt_out if is_on else receive.remove_opt_out
         change(number=number)
+    elif import_digest:  # the number came after the backup, in a list that staff will import again
+        suppression.suppress([import_digest])
 
 
 def _hash_known_numbers() -> dict[str, str]:

@@ -8,6 +8,7 @@ from allauth.account.models import EmailAddress
 from allauth.mfa.models import Authenticator
 from allauth.socialaccount.models import SocialAccount
 from django.conf import settings
+from django.contrib.auth.hashers import make_password
 from django.core.exceptions import ValidationError
 from django.core.mail import get_connection, send_mail
 from django.db import transaction
@@ -41,6 +42,8 @@ def create_member(*, email: str, name: str = "", password: str | None = None, ph
 @transaction.atomic
 def set_password(*, user: User, password: str) -> None:
     """Change the password, which ends the user's existing sessions."""
+    if user.has_usable_password():  # it may have leaked, so a restore must not bring it back
+        endings.record_rows("update", user, password=make_password(None))
     user.set_password(password)
     user.save(update_fields=["password"])
 
@@ -57,8 +60,8 @@ def redeem_sign_in_link(*, secret: str, name: str, password: str | None, phone: 
     user.name, user.last_login = text.clean_line(name), clock.now()
     user.phone = phone or user.phone
     if password:
-        user.set_password(password)
-    user.save(update_fields=["name", "phone", "last_login", "password"])
+        set_password(user=user, password=password)
+    user.save(update_fields=["name", "phone", "last_login"])
     return user
 
 

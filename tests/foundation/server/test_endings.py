@@ -3,6 +3,7 @@
 from io import StringIO
 
 import pytest
+from allauth.account.adapter import get_adapter
 from django.core.management import call_command
 from django.db import transaction
 
@@ -10,7 +11,9 @@ from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.models import ApiKey
 from boucle.during.crisis.models import AlertSubscriber, LogEntry, Team
 from boucle.during.crisis.subscribers.actions import subscriptions
+from boucle.during.crisis.subscribers.queries import has_unsubscribed
 from boucle.during.crisis.team.actions import teams
+from boucle.during.mutual_aid.circles import actions as circles_actions
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
@@ -29,8 +32,10 @@ from boucle.foundation.sms.models import OptOut
 from boucle.foundation.territories.actions import set_group_access
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.site.departures.actions import end_access
+from boucle.together.consultations.enums import Access
+from boucle.together.consultations.panel import actions as panel_actions
 from tests import scenes
-from tests.factories import contributions, groups, rooms
+from tests.factories import consultations, contributions, groups, rooms
 from tests.foundation.personal_data import canary
 
 STOPPED, RESUMED, LEFT = (f"+3363998000{each}" for each in "123")
@@ -88,6 +93,40 @@ def test_a_stop_holds_unless_a_start_followed(crew):
     assert not AlertSubscriber.objects.filter(destination=LEFT).exists()
 
 
+def test_a_stop_from_a_number_that_the_backup_lacks_keeps_it_out_of_imports(crew):
+    assert "39980009" not in undo_and_replay(lambda: receive.add_opt_out(number="+33639980009"))
+    assert has_unsubscribed("+33639980009")
+
+
+def test_a_replaced_password_does_not_come_back(db):
+    user = User.objects.create_user("ana@example.org", "one that has leaked")
+    written = undo_and_replay(lambda: get_adapter().set_password(user, "a new password"))
+    assert user.password not in written
+    assert not User.objects.get(pk=user.pk).has_usable_password()
+
+
+@pytest.mark.parametrize(("is_anonymous", "struck"), [(False, [False, True]), (True, [True])])
+def test_leaving_a_panel_holds_unless_its_date_is_secret(db, is_anonymous, struck):
+    row = consultations.consultation(access=Access.PANEL, is_anonymous=is_anonymous)
+    leaving, removed = consultations.invited(row)
+
+    def act():
+        panel_actions.opt_out(panellist=leaving.panellist)
+        panel_actions.remove_panellist(panellist=removed.panellist, user=consultations.facilitator(row))
+
+    undo_and_replay(act)
+    assert [each.is_struck for each in row.panel.exclude(left_on=None)] == struck
+
+
+def test_somebody_removed_from_a_circle_stays_out(crew):
+    circle, _secret = circles_actions.create_circle(territory=crew.room.situation.territory, name="Rue", nickname="Lou")
+    moderator = circle.members.get()
+    member = circle.members.create(nickname="Max", secret_hash="x", joined_at=clock.now())
+    undo_and_replay(lambda: circles_actions.remove_member(member=member, by=moderator))
+    circle.refresh_from_db()
+    assert (circle.members.get(), circle.needs_approval) == (moderator, True)
+
+
 def test_ended_access_keys_and_links_stay_ended(crew):
     team = teams.assign_streets(room=crew.room, user=crew.mayor, name="Voirie", streets=[])
     ApiKey.objects.create(name="Portail", territory=team.situation.territory, secret_hash="x", created_at=clock.now())
@@ -132,7 +171,8 @@ def lose_the_server():
 
 
 def test_the_database_in_place_needs_no_journal(backup):
-    assert restore.restore_backup(source=backup).unchecked_since is None
+    restored = restore.restore_backup(source=backup)
+    assert (restored.unchecked_since, restored.replayed) == (None, 1)
     warning = state.diagnose_restore().what
     assert "alerte" in warning and "STOP" not in warning
     assert not User.objects.get().is_staff

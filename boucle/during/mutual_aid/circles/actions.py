@@ -14,6 +14,7 @@ from boucle.foundation.core import clock, ids
 from boucle.foundation.core import text as core_text
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.territories.models import Territory
 
 CODE_LENGTH = 6  # characters: a billion codes, too many to guess
@@ -89,6 +90,7 @@ def resolve_or_delete_note(*, note: CircleNote, member: Member) -> None:
 def leave_circle(*, member: Member) -> None:
     """Delete the member and their notes. If they moderated the circle, the longest-standing member takes over."""
     circle = member.circle
+    endings.record_rows("circle", member)
     member.delete()
     successor = circle.members.order_by("-keeps", "is_pending", "pk").first()
     if successor is None:
@@ -102,7 +104,8 @@ def remove_member(*, member: Member, by: Member) -> None:
     """Remove a member. Joining the circle then needs approval, because the removed member still knows the code."""
     _check_moderator(member, by)
     Circle.objects.filter(pk=member.circle_id).update(needs_approval=True)
-    member.delete()
+    endings.record_rows("update", member.circle, needs_approval=True)
+    leave_circle(member=member)
 
 
 def approve_member(*, member: Member, by: Member) -> None:

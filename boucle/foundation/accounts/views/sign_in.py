@@ -20,7 +20,8 @@ from django.shortcuts import render
 from django.urls import reverse
 from django.utils.crypto import get_random_string
 
-from boucle.foundation.accounts import queries
+from boucle.foundation.accounts import actions, queries
+from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import proconnect
 from boucle.foundation.guard import rules as guard_rules
 
@@ -36,6 +37,9 @@ class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth ha
 
     def get_login_redirect_url(self, request: HttpRequest) -> str:
         return reverse("moderation:queue" if queries.list_scopes(request.user).exists() else "accounts:account")
+
+    def set_password(self, user: User, password: str) -> None:
+        actions.set_password(user=user, password=password)
 
     def get_client_ip(self, request: HttpRequest) -> str:
         # Use the same IP address as the spam guard.

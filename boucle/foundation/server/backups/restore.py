@@ -44,6 +44,7 @@ class RestoreResult:
     safety_backup: Path | None  # the backup of the data that was replaced
     unchecked_since: datetime | None = None  # what was ended after this may have come back
     unset_folders: tuple[str, ...] = ()  # the folder settings that the former server had, and this one lacks
+    replayed: int = 0  # how many endings were applied again
 
 
 def restore_backup(
@@ -80,7 +81,10 @@ def restore_backup(
     on_progress(_("5/5 Checking the histories…"))
     contributions = Contribution.objects.all()
     broken = [reference for reference, _ in lifecycle_queries.iter_broken_histories(contributions)]
-    return RestoreResult(manifest, contributions.count(), broken, key, safety_backup, unchecked_since, unset_folders)
+    replayed = Ending.objects.count() - manifest["rows"].get(Ending._meta.db_table, 0)
+    return RestoreResult(
+        manifest, contributions.count(), broken, key, safety_backup, unchecked_since, unset_folders, replayed
+    )
 
 
 def rehearse(*, source: Path) -> None:

@@ -8,6 +8,7 @@ from datetime import timedelta
 from django.db import transaction
 
 from boucle.foundation.core import clock, phones, text, wakeup
+from boucle.foundation.personal_data import suppressions
 from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.sms import backends, events, queries
 from boucle.foundation.sms.actions import enqueue, outcome, rehearse
@@ -187,7 +188,8 @@ def _apply_keyword(message: IncomingSms) -> bool:
 def add_opt_out(*, number: str) -> None:
     _opt_out, is_new = OptOut.objects.get_or_create(number=number, defaults={"created_at": clock.now()})
     if is_new:
-        endings.record("opt-out", digest=endings.compute_digest(number), is_on=True)
+        import_digest = suppressions.compute_digest(number)
+        endings.record("opt-out", digest=endings.compute_digest(number), is_on=True, import_digest=import_digest)
     enqueue.fail_queued(OutgoingSms.objects.filter(number=number), ErrorType.OPTED_OUT)
 
 

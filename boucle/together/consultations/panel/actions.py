@@ -15,6 +15,7 @@ from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
+from boucle.foundation.personal_data.actions import endings
 from boucle.together.consultations import rules
 from boucle.together.consultations.ballots import codes, validators
 from boucle.together.consultations.ballots.actions import attendance, participants
@@ -155,19 +156,21 @@ def issue_extra_code(*, panellist: Panellist, user: User) -> Invitation:
 
 
 @transaction.atomic
-def opt_out(*, panellist: Panellist) -> None:
+def opt_out(*, panellist: Panellist, is_struck: bool = False) -> None:
     """Stop emailing a panellist. Their answers remain, anonymously."""
     panellist.left_on = panellist.left_on or attendance.get_privacy_safe_date(panellist)
-    panellist.save(update_fields=["left_on"])
+    panellist.is_struck |= is_struck
+    panellist.save(update_fields=["left_on", "is_struck"])
+    is_date_secret = panellist.consultation.is_anonymous and not is_struck  # an ending is dated
+    if panellist.contact and not is_date_secret:
+        endings.record_rows("panel", panellist.contact, is_struck=is_struck)
 
 
 @transaction.atomic
 def remove_panellist(*, panellist: Panellist, user: User) -> None:
     """Remove a panellist on the facilitator's behalf. Unlike an opt-out, a removal always shows in the panel list."""
     rules.check_facilitate(panellist.consultation, user)
-    opt_out(panellist=panellist)
-    panellist.is_struck = True
-    panellist.save(update_fields=["is_struck"])
+    opt_out(panellist=panellist, is_struck=True)
 
 
 @transaction.atomic

@@ -14,6 +14,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
 from boucle.foundation.lifecycle.actions import contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.privacy import detector
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
@@ -108,16 +109,19 @@ def save_interview(
     return interview
 
 
+@transaction.atomic
 def withdraw_consent(*, interview: Interview, user: User) -> None:
     """This and deletion are the only changes that reach a published synthesis."""
     accounts_rules.check_coordinate(user, interview.site.survey.territory_id)
-    Interview.objects.filter(pk=interview.pk).update(
-        consent_at=None, consent_proof="", may_quote=False, version=F("version") + 1
-    )
+    withdrawn = {"consent_at": None, "consent_proof": "", "may_quote": False}
+    endings.record_rows("update", interview, **withdrawn)
+    Interview.objects.filter(pk=interview.pk).update(**withdrawn, version=F("version") + 1)
 
 
+@transaction.atomic
 def delete_interview(*, interview: Interview, user: User) -> None:
     accounts_rules.check_coordinate(user, interview.site.survey.territory_id)
+    endings.record_rows("delete", interview)
     interview.delete()
 
 

@@ -80,8 +80,11 @@ class Command(BaseCommand):
         if restored.unset_folders:
             message = _("Not set on this server: %(names)s. Run boucle deploy to choose these folders.")
             self.stdout.write(message % {"names": ", ".join(restored.unset_folders)})
-        if not restored.unchecked_since:
-            self.stdout.write(_("Erasures, ended access, revoked keys and links, and STOP are kept."))
+        if restored.replayed or not restored.unchecked_since:
+            message = _("Erasures, ended access, revoked keys and links, and STOP applied again: %(count)d.")
+            self.stdout.write(message % {"count": restored.replayed})
+        if restored.replayed:
+            self.stdout.write(_("Any password changed since is disabled: sign in by emailed code or with boucle link."))
         if KEY_MESSAGES[restored.key]:
             self.stdout.write(str(KEY_MESSAGES[restored.key]))
 
