@@ -12,6 +12,7 @@ SEARCH_PAGE, CALL_PAGE = "/saved-search/", "/saved-call/"
 # Keeping the other filters would give an endless number of pages.
 KEPT_PARAMETERS = ("apres", "page", "situation", "theme")
 LEGAL_PAGES = ("/about/", "/rights/")  # each commune has its own, named by a parameter
+PADDED_CLASSES = {"composer", "card__body"}  # a form that has one is in a card without padding
 URL_ATTRIBUTES = ("href", "src", "data-script", "data-styles", "data-tiles")
 # Controls and links that need a script or a server.
 DEAD_ELEMENTS = (
@@ -71,7 +72,10 @@ def replace_forms(page: Any, search_form: str, whom_to_call: str) -> None:
     replacements = {"search": search_form, "post": whom_to_call}
     for form in page.xpath("//form"):
         if markup := replacements.pop(form.get("role") or form.get("method", "").lower(), ""):
-            form.addprevious(html.fragment_fromstring(markup))
+            is_padded = not PADDED_CLASSES.isdisjoint(form.classes)
+            form.addprevious(
+                html.fragment_fromstring(f'<div class="card__body">{markup}</div>' if is_padded else markup)
+            )
         form.drop_tree()
 
 
