@@ -1,6 +1,8 @@
 """`boucle deploy`. tests/journeys/test_production.py runs what it writes."""
 
+import os
 import re
+from types import SimpleNamespace
 
 import pytest
 from django.core.management import CommandError, call_command
@@ -59,3 +61,9 @@ def test_the_cluster_unit_allows_the_folders_of_its_settings():
     values = environment.read_env_file(environment.ROOT / "deploy/cluster.env")
     (allowed,) = re.findall(r"^ReadWritePaths=(.*)", deployment.read_shipped_file("boucle-cluster@.service"), re.M)
     assert allowed.split() == [f"-{values['BOUCLE_COPIES']}", f"-{values['BOUCLE_STATIC_COPY']}"]
+
+
+def test_a_read_only_disk_is_not_blamed_on_permissions(data, monkeypatch):
+    monkeypatch.setattr(os, "statvfs", lambda path: SimpleNamespace(f_flag=os.ST_RDONLY))
+    with pytest.raises(CommandError, match="lecture seule"):
+        deploy("mairie.example", "--backups=missing")

@@ -74,10 +74,18 @@ def _validate(deployment: Deployment) -> None:
             message = _("The static copy is public: keep %(public)s apart from %(private)s.")
             raise DeploymentError(message % {"public": public, "private": private})
     for folder, mode in ((deployment.backups, "0700"), (public, "0755")):
+        if _is_on_read_only_disk(folder):
+            message = _("%(path)s is on a read-only disk: mount it for writing, or choose another folder.")
+            raise DeploymentError(message % {"path": folder})
         if not (folder.is_dir() and os.access(folder, os.W_OK)):
             command = f"install -d -o boucle -g boucle -m {mode} {folder}"
             message = _("Boucle cannot write to %(path)s. As root, run: %(command)s")
             raise DeploymentError(message % {"path": folder, "command": command})
+
+
+def _is_on_read_only_disk(folder: Path) -> bool:
+    existing = next(each for each in (folder, *folder.parents) if os.access(each, os.F_OK))
+    return bool(os.statvfs(existing).f_flag & os.ST_RDONLY)
 
 
 def _validate_path(path: Path) -> None:

@@ -1,17 +1,19 @@
 """Nightly backups made by the worker."""
 
+import errno
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
 import pytest
+from django.urls import reverse
 from pytest_django import Settings
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import background, clock, formatting
 from boucle.foundation.lifecycle import registry
-from boucle.foundation.server.backups import dump, retention, state
+from boucle.foundation.server.backups import dump, failures, retention, state
 from tests.factories import territories
 
 PARIS = ZoneInfo("Europe/Paris")
@@ -117,3 +119,13 @@ def test_a_failure_shows_its_cause_everywhere_until_a_backup_succeeds(folder, cl
     copy.path.write_bytes(copy.path.read_bytes()[:500])
     check_backups()
     assert "restauration d’essai" in state.find_problem().what
+
+
+def test_the_backups_page_says_in_the_readers_language_why_the_journal_is_not_written(folder, client):
+    def write():
+        raise OSError(errno.EROFS, "", str(folder))
+
+    failures.attempt(failures.JOURNAL, write)
+    client.force_login(User.objects.create_superuser("ana@example.org"))
+    for language, cause in (("en", "this disk is read-only"), ("fr", "lecture seule")):
+        assert cause in client.get(reverse("site:backups"), headers={"Accept-Language": language}).text

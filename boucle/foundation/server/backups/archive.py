@@ -42,6 +42,9 @@ def format_filesystem_error(error: OSError) -> str:
     params = {"path": path, "error": os_errors.describe_error(error)}
     if error.errno in DISK_FULL_ERRNOS:
         return _("The disk containing %(path)s is full: free up space.") % params
+    is_only_readable = os.access(path, os.R_OK) and not os.access(path, os.W_OK)
+    if isinstance(error, PermissionError) and is_only_readable:
+        return _("This account cannot write to %(path)s: check its owner and its permissions.") % params
     if isinstance(error, PermissionError):
         return (
             _("This account cannot access %(path)s: choose another location, or the account that runs the site.")

@@ -3,7 +3,9 @@
 import logging
 from collections.abc import Callable
 
+from django.conf import settings
 from django.db import DatabaseError
+from django.utils import translation
 
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.server.backups.archive import BackupError, format_filesystem_error
@@ -21,33 +23,45 @@ def attempt(job: str, work: Callable[[], object]) -> bool:
         work()
     except Exception as error:
         logger.warning("backup job failed", exc_info=True)
-        _store(job, _describe(error))
+        _store(job, error)
         return False
     clear(job)
     return True
 
 
 def clear(job: str) -> None:
-    _store(job, "")
+    _store(job, None)
 
 
 def load() -> dict[str, str]:
-    """Return the causes, by job. The database may be the one that is failing."""
+    """Return the causes, by job, in the reader's language. The database may be the one that is failing."""
+    jobs = {_build_name(job): job for job in (BACKUP, JOURNAL, REHEARSAL)}
     try:
-        return dict(StoredSetting.objects.filter(name__in=(BACKUP, JOURNAL, REHEARSAL)).values_list("name", "value"))
+        return {jobs[each.name]: each.value for each in StoredSetting.objects.filter(name__in=jobs)}
     except DatabaseError:
         logger.info("backup failures not read", exc_info=True)
         return {}
 
 
-def _store(job: str, cause: str) -> None:
+def _build_name(job: str) -> str:
+    language = translation.get_supported_language_variant(translation.get_language() or settings.LANGUAGE_CODE)
+    return f"{job}_{language}"
+
+
+def _store(job: str, error: Exception | None) -> None:
+    for language, _name in settings.LANGUAGES:
+        with translation.override(language):
+            _store_cause(job, _describe(error) if error else "")
+
+
+def _store_cause(job: str, cause: str) -> None:
     if load().get(job, "") == cause:
         return
     try:
         if cause:
-            StoredSetting.objects.update_or_create(name=job, defaults={"value": cause})
+            StoredSetting.objects.update_or_create(name=_build_name(job), defaults={"value": cause})
         else:
-            StoredSetting.objects.filter(name=job).delete()
+            StoredSetting.objects.filter(name=_build_name(job)).delete()
     except DatabaseError:  # its own disk may be full, which is reported too
         logger.warning("backup failure not stored", exc_info=True)
 

@@ -299,7 +299,7 @@ def diagnose_territories() -> Finding:
         return Finding(
             "problem", _("No territory is open"), _("Run: boucle territories load, then boucle territories open CODE")
         )
-    return Finding("ok", _("%(count)d territories are open") % {"count": Territory.objects.open().count()})
+    return Finding("ok", _("Open territories: %(count)d") % {"count": Territory.objects.open().count()})
 
 
 def diagnose_addresses() -> Finding:

@@ -12,7 +12,7 @@ from boucle.foundation.accounts.views.administrator import administrator_require
 from boucle.foundation.core.fields import FlagField, IdField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.shortcuts import or_404
-from boucle.foundation.server.backups import archive, dump, retention
+from boucle.foundation.server.backups import archive, dump, retention, state
 
 
 class RoleForm(ButtonForm):
@@ -36,7 +36,8 @@ def backup_list(request: HttpRequest) -> HttpResponse:
             messages.success(request, _("Backup created and verified."))
         return redirect("site:backups")
     backups = [(backup, archive.format_file_size(backup.path)) for backup in retention.list_backups()]
-    return render(request, "site/setup/backups.html", {"backups": backups, "is_enabled": is_enabled})
+    context = {"backups": backups, "is_enabled": is_enabled, "problem": state.find_problem()}
+    return render(request, "site/setup/backups.html", context)
 
 
 @require_safe
