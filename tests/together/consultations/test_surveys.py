@@ -19,6 +19,7 @@ from boucle.together.consultations.surveys.forms import name_answer_field
 from boucle.together.workshops.lineage import queries as lineage_queries
 from tests import import_pages
 from tests.factories import accounts, contributions, mutual_aid, workshops
+from tests.foundation.server.test_endings import undo_and_replay
 from tests.together.visits import read, signed_in, submit
 
 NOTES = "Le réseau est tombé. Les voisins sont venus."
@@ -239,3 +240,17 @@ def test_a_grid_is_imported_once_and_can_be_undone(staff, content):
     assert [each.text for each in questions.all()] == texts and import_pages.count(upload()) == {"known": 2}
     import_pages.undo(staff, report)
     assert not questions.exists()
+
+
+def test_a_restore_brings_back_neither_a_consent_nor_a_deleted_interview(staff):
+    withdrawn, unticked, deleted = (record() for _ in range(3))
+    user = User.objects.latest("pk")
+
+    def act():
+        actions.withdraw_consent(interview=withdrawn, user=user)
+        form = {"form_key": unticked.form_key, "version": unticked.version, "has_consent": False, "may_quote": False}
+        actions.save_interview(survey=Survey.objects.get(), user=user, answers={}, **form)
+        actions.delete_interview(interview=deleted, user=user)
+
+    undo_and_replay(act)
+    assert list(Interview.objects.values_list("consent_at", "may_quote")) == [(None, False)] * 2

@@ -96,6 +96,10 @@ def save_interview(
         raise NotAllowedError(
             _("This interview was saved in the meantime. Open it in another tab, and copy your changes there.")
         )
+    if interview.consent_at and not has_consent:
+        withdraw_consent(interview=interview, user=user)
+    if interview.may_quote and not fields.get("may_quote", True):
+        endings.record_rows("update", interview, may_quote=False)
     for name, value in fields.items():
         setattr(interview, name, value)
     interview.consent_at = (interview.consent_at or clock.acted_at()) if has_consent else None
