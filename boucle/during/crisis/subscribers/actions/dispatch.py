@@ -66,9 +66,8 @@ def cancel_messages(alert_id: int) -> None:
 
 def queue_next_chunks() -> int:
     """Queue the next chunk of subscribers for each unfinished alert, and return the number of chunks."""
-    dispatches = list(
-        AlertDispatch.objects.filter(finished_at=None).select_related("alert__room__situation__territory")
-    )
+    # No join: nearly every commit wakes this task for nothing, and the join is slow to build.
+    dispatches = list(AlertDispatch.objects.filter(finished_at=None))
     for dispatch in dispatches:
         audience = Audience(dispatch.alert)
         recipients, next_id = _load_recipients(audience, after=dispatch.last_subscriber_id)
