@@ -268,7 +268,7 @@ class RowImporter:
             notes.insert(0, f"{row.doubt} " + _("A referent decides whether to publish it."))
         result = self.writer.save(row, draft, content, place, " ".join(notes), publishes=publishes and not row.doubt)
         if self.writer.is_dry_run:
-            shown = {"place": place, "theme": self.theme_labels.get(content.get("theme"))}
+            shown = {"place": place, "theme": self.theme_labels.get(content.get("theme", ""))}
             result = replace(result, fields=content | shown | {"hours": _format_hours(content.get("hours", ""))})
         result = self._handle_possibly_confidential(row, result) if row.problem == ImportRow.SECRET else result
         return self._add_privacy_warning(result, details, publishes=publishes) if details else result

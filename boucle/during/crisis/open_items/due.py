@@ -37,8 +37,8 @@ def _describe_signals() -> Timing:
     messages = Message.objects.filter(signal=OuterRef("pk"))
     return Timing(
         unattended_since=F("attention_at"),
-        is_quiet=~queue.URGENT & (Q(is_borderline=False) | ~Exists(messages.filter(is_unread=True))),
-        has_no_author=Q(logged_by=None) & ~Exists(messages.filter(entered_by__isnull=False)),
+        is_quiet=~queue.URGENT & (Q(is_borderline=False) | Q(~Exists(messages.filter(is_unread=True)))),
+        has_no_author=Q(~Exists(messages.filter(entered_by__isnull=False)), logged_by=None),
     )
 
 
@@ -102,7 +102,7 @@ def _match_awaiting_digest(source: ItemSource, timing: Timing, territory_ids: li
     waits = Q(**{lookup: by_round[None]})
     for round_, ids in by_round.items():
         if round_ is not None and round_ > 1:
-            waits |= Q(**{lookup: ids}) & ~Exists(_select_notice(source).filter(rounds__gte=round_ - 1))
+            waits |= Q(~Exists(_select_notice(source).filter(rounds__gte=round_ - 1)), **{lookup: ids})
     # What a lone member raised is recorded at once, without a message.
     needs_message = ~Q(**{lookup: lone_ids}) | timing.has_no_author
     return waits & timing.is_quiet & needs_message
