@@ -62,7 +62,7 @@ def _show_to_those_who_search(cases: list[Case]) -> None:
     if not cases:
         return
     similar = Case.objects.filter(pk__in=[case.similar_to_id for case in cases])
-    crises = defaultdict(set)
+    crises: dict[int | None, set[int]] = defaultdict(set)
     for pk, holder, sharer in similar.values_list("pk", "situation", "listings__situation"):
         crises[pk].update((holder, sharer or holder))
     for case in cases:
