@@ -28,7 +28,7 @@ from benchmarks import figures
 from benchmarks.bad_week_mail import MailServer
 from tests import postgresql
 from tests.journeys import servers
-from tests.journeys.test_kill import connected, propose
+from tests.journeys.kill_helpers import connected, propose
 
 FAULT_SECONDS = float(os.environ.get("BENCH_SECONDS", "25"))
 WRITE_INTERVAL_SECONDS = 0.2

@@ -21,7 +21,7 @@ from benchmarks import cluster as machines
 from benchmarks import figures
 from benchmarks.bad_week import is_web_process
 from benchmarks.cluster import NODES, Cluster
-from tests.journeys.test_kill import connected, propose
+from tests.journeys.kill_helpers import connected, propose
 
 WRITERS, WRITE_PAUSE_SECONDS, READ_PAUSE_SECONDS = 3, 0.5, 0.1
 MAX_OUTAGE_SECONDS = 30

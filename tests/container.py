@@ -12,7 +12,7 @@ from contextlib import suppress
 from http.client import HTTPConnection
 from pathlib import Path
 
-from tests.foundation.server.test_serve import free_port
+from tests.foundation.server.serve_helpers import free_port
 
 PAGE = Path(__file__).resolve().parents[1] / "docs" / "how-to" / "administer.md"
 NAME = "entraide.example"

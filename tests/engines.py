@@ -42,7 +42,7 @@ END_TO_END = (
 PATTERNS = ("tests/during/crisis/test_log_pages.py",)  # each engine has its own regular expressions
 WRITTEN_SQL = re.compile(r"connection\.vendor|\.execute(many)?\(|RawSQL|\.raw\(")
 # Source text that reveals a test of constraints, threads or real transactions.
-ABOUT_THE_ENGINE = re.compile(r"IntegrityError|DatabaseError|OperationalError|Thread|transaction=True")
+ABOUT_THE_ENGINE = re.compile(r"IntegrityError|DatabaseError|OperationalError|Thread|run_concurrently|transaction=True")
 WHOLE = ""  # instead of a test name: a match outside any test selects the whole file
 
 

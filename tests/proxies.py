@@ -21,7 +21,7 @@ from typing import NamedTuple
 
 import psutil
 
-from tests.foundation.server.test_serve import free_port, is_responding, wait_for
+from tests.foundation.server.serve_helpers import free_port, is_responding, wait_for
 
 ROOT = Path(sys.prefix) / "proxies" / "root"  # unpacked by tests/run.sh
 DOMAIN = "alertes.example"

@@ -110,3 +110,8 @@ def test_migrations_import_no_live_code() -> None:
         )
     }
     assert {module for module in imports if ".migrations." not in module} == set()
+
+
+def test_test_files_import_helpers_and_not_each_other() -> None:
+    imports_a_test = re.compile(r"^\s*(from|import) tests\b.*\btest_\w+", re.MULTILINE)
+    assert [name(path) for path in TESTS if imports_a_test.search(path.read_text(encoding="utf-8"))] == []

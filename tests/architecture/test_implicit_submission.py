@@ -4,7 +4,7 @@ Put a harmless button first, or begin the form with `{% include "guard/no_enter.
 
 import re
 
-from tests.architecture.test_templates import TEMPLATES, short
+from tests.architecture.templates_helpers import TEMPLATES, short
 
 SOURCES = {short(path): path.read_text(encoding="utf-8") for path in TEMPLATES}
 TEXT_FIELD = re.compile(

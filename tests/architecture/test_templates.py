@@ -1,20 +1,15 @@
 """Templates: all used, no inline script or style, no overlong lines."""
 
 import re
-from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
-TEMPLATES = sorted((ROOT / "boucle").rglob("templates/**/*.html"))
+from tests.architecture.templates_helpers import ROOT, TEMPLATES, short
+
 MAX_LINE_LENGTH = 160
 SOURCES = [
     path.read_text(encoding="utf-8")
     for pattern in ("*.py", "templates/**/*.html", "templates/**/*.txt")
     for path in (ROOT / "boucle").rglob(pattern)
 ]
-
-
-def short(path: Path) -> str:
-    return path.relative_to(ROOT).as_posix().split("/templates/", 1)[1]
 
 
 def is_found_by_convention(name: str) -> bool:

@@ -7,8 +7,8 @@ from django.core.management import get_commands
 
 from config import environment
 from tests import container
-from tests.docs.test_reference import named_in
-from tests.journeys import test_installed
+from tests.docs.reference_helpers import named_in
+from tests.journeys import installed_helpers
 
 TEXT = container.PAGE.read_text(encoding="utf-8")
 
@@ -29,4 +29,4 @@ def test_the_documented_settings_parse_as_written(tmp_path: Path) -> None:
 
 def test_a_container_is_built_from_what_the_package_is_built_from() -> None:
     copied = re.findall(r"^COPY (.+) /sources", (container.PAGE.parents[2] / "Containerfile").read_text(), re.M)
-    assert {name for line in copied for name in line.split()} == set(test_installed.TAKEN)
+    assert {name for line in copied for name in line.split()} == set(installed_helpers.TAKEN)

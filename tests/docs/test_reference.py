@@ -1,17 +1,10 @@
 """Docs are tests: every setting, command and route is in the reference, and nothing else is."""
 
 import re
-from pathlib import Path
 
 from django.core.management import call_command
 
-ROOT = Path(__file__).resolve().parents[2]
-REFERENCE = ROOT / "docs" / "reference"
-
-
-def named_in(page: str) -> set[str]:
-    """Return the code spans that start a table row."""
-    return set(re.findall(r"^\| `([^`]+)`", (REFERENCE / page).read_text(encoding="utf-8"), re.M))
+from tests.docs.reference_helpers import REFERENCE, ROOT, named_in
 
 
 def test_every_setting_is_documented() -> None:

@@ -17,8 +17,8 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from tests.conftest import open_page
-from tests.during.crisis.test_alert_files import SCHEMA
-from tests.journeys.test_links import sign_in
+from tests.during.crisis.alert_files_helpers import SCHEMA
+from tests.journeys.links_helpers import sign_in
 from tests.site import axe
 
 ROLES = ("Téléphone", "Vérification", "Bourgmestre", "Communication")

@@ -19,20 +19,11 @@ import requests
 
 from benchmarks.bad_week_mail import MailServer
 from tests import databases
+from tests.journeys.installed_helpers import TAKEN
 
 pytestmark = pytest.mark.slow
 
 SOURCES = Path(__file__).resolve().parents[2]
-TAKEN = (
-    "boucle",
-    "config",
-    "deploy",
-    "requirements-runtime.lock",
-    "pyproject.toml",
-    "setup.py",
-    "README.md",
-    "LICENSE",
-)
 PIP = [sys.executable, "-m", "pip", "--disable-pip-version-check", "--quiet"]
 MAX_LENGTH = 120  # seconds, on a machine that does much else
 

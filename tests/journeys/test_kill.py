@@ -2,19 +2,19 @@
 
 import contextlib
 import http.client
-import json
 import sqlite3
 import threading
 import time
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
-from urllib.parse import SplitResult, urlsplit
+from urllib.parse import urlsplit
 
 import pytest
 from django.db import connection
 
 from tests.journeys import servers
+from tests.journeys.kill_helpers import connected, propose
 
 WRITERS = 8
 ACKNOWLEDGED_BEFORE_KILL = 60
@@ -70,32 +70,6 @@ class Writers:
         self.is_over.set()
         for thread in self.threads:
             thread.join()
-
-
-@contextlib.contextmanager
-def connected(address: SplitResult) -> Iterator[http.client.HTTPConnection]:
-    link = http.client.HTTPConnection(address.hostname or "", address.port, timeout=20)
-    try:
-        yield link
-    finally:
-        link.close()
-
-
-def propose(
-    link: http.client.HTTPConnection, key: str, title: str, email: str = "soupe@example.org"
-) -> tuple[int, Any]:
-    body = {
-        "title": title,
-        "text": "Un bol de soupe chaude pour qui passe.",
-        "theme": "repas-chauds",
-        "territory": "19272",
-        "contact": {"email": email},
-    }
-    headers = {"Authorization": f"Bearer {key}", "Content-Type": "application/json", "Idempotency-Key": title}
-    link.request("POST", "/api/v1/fiches", json.dumps(body), headers)
-    answer = link.getresponse()
-    content = answer.read()
-    return answer.status, json.loads(content or b"null")
 
 
 def rows(environment: dict[str, str], statement: str) -> list[tuple[Any, ...]]:

@@ -6,7 +6,6 @@ Covers a running situation, an open exercise, an ended exercise and a closed cri
 from collections.abc import Callable, Iterator
 
 import pytest
-from django.conf import settings
 from django.test import Client
 from django.urls import reverse
 from playwright.sync_api import Page, Response, expect
@@ -32,6 +31,7 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from tests.journeys import emails
 from tests.journeys.crawler import INCOMPLETE, Crawler, get_view_name
+from tests.journeys.links_helpers import sign_in
 
 Reader = tuple[User | None, list[str]]
 
@@ -164,16 +164,6 @@ def is_walked_by(role: Callable[[], Reader], address: str) -> bool:
     if role in (coordinator, plan_manager) and is_plan:
         return False
     return address.startswith("/room/") == (role is crisis_room)
-
-
-def sign_in(page: Page, live_server: LiveServer, user: User | None) -> None:
-    """Sign in for an email to a member; other recipients' links need no session."""
-    page.context.clear_cookies()
-    if user is not None:
-        client = Client()
-        client.force_login(user)
-        value = client.cookies[settings.SESSION_COOKIE_NAME].value
-        page.context.add_cookies([{"name": settings.SESSION_COOKIE_NAME, "value": value, "url": live_server.url}])
 
 
 def follow(page: Page, sent_email: str, address: str) -> Iterator[str]:

@@ -16,7 +16,7 @@ from boucle.demo import seed
 from boucle.demo.villeurbanne import context as villeurbanne
 from boucle.foundation.territories.basemap import loader, tilefile
 from boucle.foundation.territories.models import Territory
-from tests.journeys.test_screenshots import FOLDER, IS_FOR_README, PLAIN
+from tests.journeys.screenshots_helpers import FOLDER, IS_FOR_README, PLAIN
 
 GAP, COLOURS, HEIGHT = 6, 96, 350
 HERE = {"latitude": 45.7655, "longitude": 4.8795}

@@ -19,9 +19,9 @@ from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.foundation.server import deployment
 from boucle.foundation.territories.models import Territory
 from tests import proxies
-from tests.during.crisis.test_alerts import LOUD, draft
+from tests.during.crisis.alerts_helpers import LOUD, draft
 from tests.factories import accounts, situations, territories
-from tests.foundation.server.test_serve import free_port, wait_for
+from tests.foundation.server.serve_helpers import free_port, wait_for
 
 pytestmark = [
     pytest.mark.slow,

@@ -9,7 +9,7 @@ from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories import actions as territories_actions
-from tests.before.plans.test_activation_journey import sign_in
+from tests.before.plans.activation_journey_helpers import sign_in
 from tests.conftest import open_page
 from tests.factories import accounts, contributions, plan_active, plan_entries, plans
 

@@ -1,6 +1,5 @@
 """The README's screenshots, from the demo data. BOUCLE_SCREENSHOTS=1 (`make screenshots`) writes them to docs/."""
 
-import os
 from collections.abc import Iterator
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -17,11 +16,9 @@ from boucle.demo.villeurbanne import context as villeurbanne
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.basemap import loader, tilefile
+from tests.journeys.screenshots_helpers import FOLDER, IS_FOR_README, PLAIN
 
-IS_FOR_README = os.environ.get("BOUCLE_SCREENSHOTS") == "1"
-FOLDER = Path(__file__).parents[2] / "docs" / "screenshots"
 WIDTH, HEIGHT = 1280, 860
-PLAIN = 100  # colours: fewer is no page but a blank or an error
 
 
 @pytest.fixture

@@ -21,7 +21,7 @@ from boucle.foundation.territories.models import Territory
 from boucle.site.access.routes import iter_routes
 from boucle.together.consultations.ballots.actions import answers
 from boucle.together.consultations.enums import Access, ItemType
-from tests.before.plans.test_entries_leaks import SECRET, SHOWN, create_marked_sections
+from tests.before.plans.entries_leaks_helpers import SECRET, SHOWN, create_marked_sections
 from tests.factories import (
     accounts,
     actors,

@@ -16,7 +16,7 @@ from boucle.together.consultations.draw import actions as draw_actions
 from boucle.together.consultations.draw import files
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.panel import imports
-from tests.before.plans.test_entries_leaks import SECRET
+from tests.before.plans.entries_leaks_helpers import SECRET
 from tests.factories import accounts, consultations, plan_entries, plans
 
 PHONE = "06 99 99 99 99"

@@ -49,10 +49,10 @@ from tests.factories import (
     tasks,
     territories,
 )
-from tests.site import test_access
-from tests.site.test_access import READING_TRACES, WRITE, is_refused, iter_staff_urls, signed_in
+from tests.site import access_helpers
+from tests.site.access_helpers import READING_TRACES, WRITE, is_refused, iter_staff_urls, signed_in
 
-town, plain_refusals = test_access.town, test_access.plain_refusals
+town, plain_refusals = access_helpers.town, access_helpers.plain_refusals
 MARK = "Zzprivé"
 STREET = "chemin de la Court"
 
@@ -177,7 +177,7 @@ def host(town, access):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("reader", ["group", test_access.exhaustive("neighbour")])
+@pytest.mark.parametrize("reader", ["group", access_helpers.exhaustive("neighbour")])
 def test_no_page_names_anybody_to_a_group_that_sees_figures_or_to_a_neighbour(town, reader, plain_refusals):
     group = host(town, GroupAccess.FIGURES if reader == "group" else GroupAccess.ACT)
     other = open_elsewhere(town, group if reader == "group" else groups.village("69116").place)
@@ -188,7 +188,7 @@ def test_no_page_names_anybody_to_a_group_that_sees_figures_or_to_a_neighbour(to
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("access", [GroupAccess.NAMES, test_access.exhaustive(GroupAccess.FIGURES)])
+@pytest.mark.parametrize("access", [GroupAccess.NAMES, access_helpers.exhaustive(GroupAccess.FIGURES)])
 def test_a_group_that_does_not_act_writes_nothing_in_the_village(town, access, plain_refusals):
     other = open_elsewhere(town, host(town, access))
     client, urls = signed_in(other.mayor), list_own_urls(town, other)
@@ -196,7 +196,7 @@ def test_a_group_that_does_not_act_writes_nothing_in_the_village(town, access, p
         accepted = {url for level, url in urls if level != Access.READ and not is_refused(client.post(url))}
     written = {found[1] for each in statements if (found := WRITE.match(each["sql"]))}
     assert {table for table in written if not READING_TRACES.search(table)} == set()
-    assert {url.split("/")[-2] for url in accepted} <= test_access.VALIDATE_FIRST
+    assert {url.split("/")[-2] for url in accepted} <= access_helpers.VALIDATE_FIRST
     people = client.get(reverse("crisis:people", args=[town.room.pk]))
     assert (MARK in people.text) == (access == GroupAccess.NAMES)
 

@@ -11,7 +11,7 @@ from boucle.foundation.situations import queries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
-from tests.during.crisis import test_alerts
+from tests.during.crisis import alerts_helpers
 from tests.factories import accounts, contributions, situations
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main
@@ -36,13 +36,13 @@ def test_the_crisis_and_the_alert_of_a_commune_are_on_the_home_of_its_basin(basi
     mayor = accounts.coordinator(find("bron"))
     crisis = situations.situation(find("bron"), by=mayor, name="Crue du Thier", instructions=["Coupez le gaz."])
     alert = publication.create_alert(
-        room=crisis_actions.get_or_create_room(crisis), user=mayor, draft=test_alerts.draft()
+        room=crisis_actions.get_or_create_room(crisis), user=mayor, draft=alerts_helpers.draft()
     )
     publication.approve_alert(alert=alert, user=mayor, override_reason="Seul")
     places.crisis(find("oullins"), "Nuit noire", Nature.EXERCISE)
     for url in ("/t/vallee/", "/t/bron/"):
         page = client.get(url).text
-        assert "Crue du Thier" in page and test_alerts.LOUD in page and "Coupez le gaz." not in page
+        assert "Crue du Thier" in page and alerts_helpers.LOUD in page and "Coupez le gaz." not in page
         assert "Nuit noire" not in page
     own, neighbours = client.get("/t/oullins/").text.split('id="neighbours"')
     assert "Crue du Thier" not in own and "Crue du Thier" in neighbours
@@ -89,7 +89,7 @@ def test_an_alert_hides_the_standing_instructions_until_they_are_reviewed(basin:
     page = client.get("/t/bron/").text
     assert order in page and "Consignes générales" in page and "Consignes revues" not in page
     room = crisis_actions.get_or_create_room(crisis)
-    alert = publication.create_alert(room=room, user=mayor, draft=test_alerts.draft())
+    alert = publication.create_alert(room=room, user=mayor, draft=alerts_helpers.draft())
     preview = client_for(mayor).get(reverse("crisis:alert", args=[room.pk, alert.pk])).text
     assert f"<li>{order}</li>" in preview and "Revoir les consignes" in preview
     publication.approve_alert(alert=alert, user=mayor, override_reason="Seul")
@@ -113,9 +113,9 @@ def test_a_crisis_with_an_alert_leads_the_home_and_the_banner(basin: Territory, 
     mayor = accounts.coordinator(find("bron"))
     room = crisis_actions.get_or_create_room(situations.situation(find("bron"), by=mayor, name="Crue du Thier"))
     places.crisis(basin, "Coupures")
-    alert = publication.create_alert(room=room, user=mayor, draft=test_alerts.draft())
+    alert = publication.create_alert(room=room, user=mayor, draft=alerts_helpers.draft())
     publication.approve_alert(alert=alert, user=mayor, override_reason="Seul")
     home = client.get("/t/vallee/")
     assert home.context["situation"].name == "Crue du Thier" and read_main(home).text.count("Crue du Thier") == 1
     page = client.get("/t/vallee/list/").text
-    assert test_alerts.LOUD in page and "Coupures" not in page
+    assert alerts_helpers.LOUD in page and "Coupures" not in page

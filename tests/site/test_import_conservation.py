@@ -21,8 +21,8 @@ from boucle.together.consultations.enums import Method
 from boucle.together.consultations.models import Item
 from boucle.together.consultations.panel import imports as panel_imports
 from tests import import_pages
-from tests.before.plans import test_entries_import
-from tests.commons.opendata import test_import
+from tests.before.plans import entries_import_helpers
+from tests.commons.opendata import import_helpers
 from tests.factories import accounts, consultations, dominos, mutual_aid, plan_entries
 
 COMMON = ["Adresse", "Description", "Remarques", "Étage", "Âge", "Nb de personnes", "Date de visite", "Divers"]
@@ -47,14 +47,14 @@ def dump(*querysets):
 
 
 def import_directory(text):
-    run = test_import.read(mutual_aid.place(), text)
-    test_import.run_import(run)
+    run = import_helpers.read(mutual_aid.place(), text)
+    import_helpers.run_import(run)
     unused = [column for column in run.columns if not run.mapping.get(column)]
-    return dump(Contribution.objects), [*unused, *test_import.list_row_messages(run)]
+    return dump(Contribution.objects), [*unused, *import_helpers.list_row_messages(run)]
 
 
 def import_plan_list(content, text):
-    report = test_entries_import.run_import(plan_entries.section(content), text)
+    report = entries_import_helpers.run_import(plan_entries.section(content), text)
     assert report.saved_count == 3
     said = [*report.unused_columns, *report.notes, *(row.sentence for row in report.rows)]
     return dump(types.BY_CONTENT[content].model.objects), said

@@ -1,6 +1,5 @@
 """Markers are planted in all private data, and no route may leak one."""
 
-import re
 from pathlib import Path
 
 from django.test import Client
@@ -9,20 +8,9 @@ from boucle.site.static_copy import exports
 from tests import scenes
 from tests.factories import accounts
 from tests.site import planted
-from tests.site.planted import Response
+from tests.site.planted_secrets_helpers import MARKED, leaks
 
 MAX_REQUESTS = 1000  # bounds the load: about one for each route
-MARKED = re.compile(f"{planted.SECRET}|{planted.PHONE}|{planted.POINT}", re.IGNORECASE)
-BEFORE, AFTER = 60, 30  # characters of context around a marker
-
-
-def leaks(answers: dict[str, Response]) -> list[str]:
-    """List the URLs whose response contains a marker, with its context."""
-    return [
-        f"{address}: {answer.text[max(0, found.start() - BEFORE) : found.end() + AFTER]}"
-        for address, answer in answers.items()
-        if (found := MARKED.search(answer.text))
-    ]
 
 
 @scenes.scene

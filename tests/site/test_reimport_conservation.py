@@ -25,7 +25,7 @@ from boucle.together.consultations.budget import import_report, spreadsheets
 from boucle.together.consultations.enums import Method
 from boucle.together.consultations.panel import imports as panel_imports
 from tests import import_pages
-from tests.commons.opendata import test_import
+from tests.commons.opendata import import_helpers
 from tests.factories import accounts, consultations, dominos, mutual_aid, plan_entries, plans
 
 CONTACT = ("contact__name", "contact__phone", "contact__email")
@@ -36,8 +36,8 @@ def directory():
     user = accounts.coordinator(place := mutual_aid.place())
 
     def run(file):
-        test_import.run_import(started := test_import.read(place, file.read(), user=user))
-        return Contribution.objects.values("title", "text"), test_import.list_row_messages(started)
+        import_helpers.run_import(started := import_helpers.read(place, file.read(), user=user))
+        return Contribution.objects.values("title", "text"), import_helpers.list_row_messages(started)
 
     return run
 

@@ -10,7 +10,7 @@ from django.utils import translation
 from boucle.before.dominos.files import parser
 from tests.factories import dominos
 from tests.foundation.files.workbooks import write_xlsx
-from tests.together.consultations.test_recompute_delphi import USUAL
+from tests.together.consultations.recompute_delphi_helpers import USUAL
 
 DELPHI, VOTES = "participant;round;item;value\n", "timestamp,comment-id,voter-id,vote\n"
 BUDGET = (

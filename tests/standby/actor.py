@@ -57,8 +57,8 @@ from boucle.standby.journals.actions import rows as merged_rows
 from boucle.standby.laptop import state
 from boucle.standby.models import Conflict, StandbyError
 from boucle.standby.pairing import actions as pairing
+from tests.during.crisis.alerts_helpers import draft as alert_draft
 from tests.during.crisis.subscribers.helpers import subscribe
-from tests.during.crisis.test_alerts import draft as alert_draft
 from tests.factories import contributions, mutual_aid, rooms
 
 SUBSCRIBERS = ("+33639980001", "+33639980002")

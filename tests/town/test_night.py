@@ -7,22 +7,13 @@ import pytest
 from boucle.during.cases import queries
 from boucle.during.cases.actions import links, status
 from boucle.during.cases.models import Case
-from boucle.during.crisis.people.actions import mentions
 from boucle.foundation.core import clock
 from tests.town import headcounts, news
-from tests.town.night import Night, build_night
-from tests.town.test_town import ALL_SEEDS, QUICK_SEEDS, STEP
+from tests.town.night import build_night
+from tests.town.night_helpers import settle
+from tests.town.town_helpers import ALL_SEEDS, QUICK_SEEDS, STEP
 
 STEPS = 25
-
-
-def settle(night: Night, actor=None) -> None:
-    mentions.catch_up()
-    night.attribute_rows(actor)
-    if actor and night.truths[actor].is_named:
-        headcounts.check_found(night, actor)
-    headcounts.check_safe(night)
-    headcounts.check_counted_once(night)
 
 
 @pytest.mark.parametrize(

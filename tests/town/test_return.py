@@ -11,8 +11,8 @@ from boucle.foundation.core import clock
 from boucle.foundation.live import summaries
 from tests.town import agreement, checks, news, orders
 from tests.town.night import Night, build_night
-from tests.town.test_night import settle
-from tests.town.test_town import ALL_SEEDS, STEP
+from tests.town.night_helpers import settle
+from tests.town.town_helpers import ALL_SEEDS, STEP
 
 STEPS = 8
 QUICK_SEEDS = 1

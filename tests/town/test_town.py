@@ -1,7 +1,5 @@
 """Play the model town, and show that its checks can fail."""
 
-from datetime import timedelta
-
 import pytest
 from django.db.models import F
 
@@ -11,11 +9,9 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.town import checks, residents, staff, world
+from tests.town.town_helpers import ALL_SEEDS, QUICK_SEEDS, STEP
 
 STEPS = 20
-STEP = timedelta(seconds=2)  # the whole night fits in one minute, so no cache entry expires by age
-QUICK_SEEDS = 2
-ALL_SEEDS = 100
 
 
 def play(town: world.Town, steps: int = STEPS) -> None:

@@ -15,7 +15,7 @@ from boucle.during.crisis import actions as crisis_actions
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
 from tests import scenes
-from tests.before.plans.test_interview import draft_plan
+from tests.before.plans.interview_helpers import draft_plan
 from tests.factories import accounts, contributions, lessons, plan_pages
 from tests.roles import read_main
 

@@ -12,14 +12,13 @@ from django.utils import timezone
 
 from boucle.after.library.articles import actions as articles_actions
 from boucle.after.library.models import Article, Check, Picture
-from boucle.foundation.core import clock
-from boucle.foundation.guard import forms as guard_forms
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.territories.models import Territory
 from tests import scenes
+from tests.after.library.articles_helpers import build_form_data, secret
 from tests.factories import accounts, contributions, library, search
 
 pytestmark = pytest.mark.django_db
@@ -28,28 +27,6 @@ pytestmark = pytest.mark.django_db
 @scenes.scene
 def place() -> Territory:
     return library.place()
-
-
-def build_form_data(**changes: Any) -> dict[str, Any]:
-    """Build form data that passes the anti-robot delay."""
-    earlier = str(int(clock.now().timestamp()) - 60)
-    sent = {
-        "title": "Une fontaine par quartier",
-        "variety": "method",
-        "text": "Elle s’ouvre avec une clé[^1].\n\n[^1]: Deux voisins la gardent.",
-        "redo": "Deux personnes, une heure.",
-        "phase": "during",
-        "hazard": "drought",
-        "consent": "on",
-        "stamp": guard_forms.TIMESTAMP_SIGNER.sign(earlier),
-    }
-    return {**sent, **changes}
-
-
-def secret(html: str) -> str:
-    found = re.search(r'href="/sheet/([^/"]+)/"', html)
-    assert found is not None
-    return found[1]
 
 
 def propose(place: Territory, status: int = 200, **changes: Any) -> str:

@@ -19,7 +19,7 @@ from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.after.library.test_articles import build_form_data, secret
+from tests.after.library.articles_helpers import build_form_data, secret
 from tests.factories import accounts, contributions, library, search
 from tests.renamed_models import FormerApps
 

@@ -12,7 +12,7 @@ from boucle.after.library.engine import report_parser
 from boucle.after.library.models import Article, Draft
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.after.library.test_references import BIBTEX
+from tests.after.library.references_helpers import BIBTEX
 from tests.factories import accounts, library
 
 pytestmark = pytest.mark.django_db

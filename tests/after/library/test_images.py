@@ -18,7 +18,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.after.library.test_articles import build_form_data, secret
+from tests.after.library.articles_helpers import build_form_data, secret
 from tests.factories import accounts, library
 
 pytestmark = pytest.mark.django_db

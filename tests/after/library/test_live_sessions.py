@@ -20,7 +20,7 @@ from boucle.foundation.personal_data.engine import MASK
 from tests import scenes
 from tests.factories import accounts, actors, library, search
 from tests.roles import read_main
-from tests.together.directory.test_meeting_pages import path_in_mail, stamped
+from tests.together.directory.meeting_pages_helpers import path_in_mail, stamped
 
 pytestmark = pytest.mark.django_db
 SOMEBODY = "une personne présente"

@@ -23,7 +23,8 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.after.library.test_articles import build_form_data
+from tests.after.library.articles_helpers import build_form_data
+from tests.after.library.notebooks_helpers import login_client
 from tests.factories import accounts, contributions, lessons, library
 
 pytestmark = pytest.mark.django_db
@@ -225,12 +226,6 @@ def proposed(made: Notebook, **changes: Any) -> Article:
     answer = Client().post(f"/notebooks/{made.slug}/propose/", build_form_data(**changes))
     assert answer.status_code == 200
     return Article.objects.get(contribution__title="Une fontaine par quartier")
-
-
-def login_client(coordinator: User) -> Client:
-    client = Client()
-    client.force_login(coordinator)
-    return client
 
 
 def test_a_reader_proposes_an_article_and_the_editors_add_it_to_the_notebook(

@@ -15,7 +15,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Transition
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.situations.models import Theme
-from tests.after.library.test_notebooks import login_client
+from tests.after.library.notebooks_helpers import login_client
 from tests.factories import accounts, library
 from tests.html_forms import read_form
 

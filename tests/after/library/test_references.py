@@ -11,18 +11,10 @@ from boucle.after.library.models import Article
 from boucle.after.library.references import actions as references_actions
 from boucle.foundation.territories.models import Territory
 from tests import scenes
+from tests.after.library.references_helpers import BIBTEX
 from tests.factories import accounts, library, search
 from tests.renamed_models import FormerApps
 
-BIBTEX = r"""@article{soif, title={La soif des {Villes}}, author={Grandpr{\'e}, Octave and {Ville de Bron}},
-  journal={Revue des eaux}, year=2029, month=may, pages={11--18}}
-@book{cassé title={Sans virgule}}
-
-@misc{page, title={Une page}, url={https://page.example.org/a}}
-@misc{page, title={Une autre, même clé}, author={Loriot, Barnab\'e}}
-@misc{vide, author={Loriot, Barnab\'e}}
-@article{encore, title={La Soif des villes}, author={Grandpré, Octave}, year=2029}
-"""
 RIS = """TY  - JOUR
 TI  - La soif des villes
 AU  - Grandpré, Octave

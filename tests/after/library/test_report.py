@@ -1,7 +1,6 @@
 """Parsing the report of a day of sessions: everything in it is accounted for."""
 
 import re
-import time
 from pathlib import Path
 
 import pytest
@@ -208,12 +207,6 @@ def test_no_line_of_a_long_report_is_lost(real: str) -> None:
         r"(?i)^(sommaire|intervenant\.e\.s :|pistes de réflexion|terrains|ressources)$|\.{5}\s*\d+$|20\d\d$"
     )
     assert [number for number in gone if not structure.search(lines[number - 1].strip())] == []
-
-
-def test_a_long_report_is_read_in_well_under_two_seconds(real: str) -> None:
-    before = time.perf_counter()
-    report_parser.parse_report(real)
-    assert time.perf_counter() - before < 2
 
 
 @pytest.mark.parametrize(

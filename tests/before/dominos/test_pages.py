@@ -7,7 +7,6 @@ import pytest
 from django.core.cache import cache
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
-from django.urls import reverse
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.before.dominos.models import Attachment, Challenge, Dependency, Inventory, Schedule
@@ -19,6 +18,7 @@ from boucle.foundation.guard import forms as guard_forms
 from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.territories import actions as territories_actions
 from tests import import_pages, scenes
+from tests.before.dominos.pages_helpers import every_public_page, url
 from tests.factories import accounts, addresses, dominos, plans
 
 pytestmark = pytest.mark.django_db
@@ -41,35 +41,9 @@ def schedule(made: Inventory) -> Schedule:
     return dominos.schedule(made)
 
 
-def url(name: str, *args: object) -> str:
-    return reverse(f"dominos:{name}", args=args)
-
-
 def log_in(client: Client, user: User) -> Client:
     client.force_login(user)
     return client
-
-
-def every_public_page(made: Inventory, schedule: Schedule) -> list[str]:
-    run = url("run", made.slug, schedule.slug)
-    return [
-        url("list", made.territory.slug),
-        url("inventory", made.slug),
-        f"{run}?show=people",
-        url("services", made.slug),
-        *(url("service", made.slug, code) for code in ("feeder", "mast", "pump", "water")),
-        url("outline", made.slug),
-        url("services_csv", made.slug),
-        url("needs_csv", made.slug),
-        url("measures_csv", made.slug),
-        run,
-        *(f"{run}?t={minute}" for minute in (1020, 1110, 1145, 1200)),
-        f"{run}?why=secret1",
-        url("ranking", made.slug, schedule.slug),
-        url("schedule_csv", made.slug, schedule.slug),
-        url("timeline_csv", made.slug, schedule.slug),
-        url("moment", made.slug, schedule.slug) + "?t=1145",
-    ]
 
 
 def test_every_public_page_is_open_to_everybody(client: Client, made: Inventory, schedule: Schedule) -> None:

@@ -16,7 +16,7 @@ from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.before.plans.test_interview import draft_plan
+from tests.before.plans.interview_helpers import draft_plan
 from tests.factories import accounts, dominos, plan_pages
 from tests.roles import read_main
 

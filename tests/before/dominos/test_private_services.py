@@ -21,7 +21,7 @@ from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
-from tests.before.dominos.test_pages import every_public_page
+from tests.before.dominos.pages_helpers import every_public_page
 from tests.factories import dominos
 
 pytestmark = pytest.mark.django_db

@@ -29,7 +29,7 @@ from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 from tests.factories import accounts, contributions, plans
 from tests.factories import plan_active as plan_active_factories
-from tests.foundation.lifecycle.test_races import run_concurrently
+from tests.foundation.lifecycle.races_helpers import run_concurrently
 
 pytestmark = pytest.mark.django_db
 EVENING = datetime(2027, 1, 19, 18, 0, tzinfo=ZoneInfo("Europe/Paris"))

@@ -5,8 +5,6 @@ from collections.abc import Iterator
 from datetime import timedelta
 
 import pytest
-from django.conf import settings
-from django.test import Client
 from playwright.sync_api import Browser, Page, expect
 from pytest_django.live_server_helper import LiveServer
 
@@ -16,12 +14,12 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.territories import actions as territories_actions
+from tests.before.plans.activation_journey_helpers import PHONE, sign_in
 from tests.conftest import open_page
 from tests.factories import accounts, contributions, plans
 from tests.factories import plan_active as plan_active_factories
 from tests.site import axe
 
-PHONE = {"width": 375, "height": 760}
 INJECT = "La maison de repos appelle : plus de chauffage depuis midi"
 
 
@@ -31,13 +29,6 @@ def scenario(transactional_db: None) -> Scenario:
     row = plan_active_factories.scenario(plans.plan(place), name="Coupure un soir d’hiver")
     plan_active_factories.inject(row, minutes=0, title=INJECT, expected="La citerne part avant 17 h.")
     return row
-
-
-def sign_in(page: Page, live_server: LiveServer, somebody: User) -> None:
-    client = Client()
-    client.force_login(somebody)
-    value = client.cookies[settings.SESSION_COOKIE_NAME].value
-    page.context.add_cookies([{"name": settings.SESSION_COOKIE_NAME, "value": value, "url": live_server.url}])
 
 
 def activate(page: Page, scenario: Scenario) -> Activation:

@@ -16,7 +16,7 @@ from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.town.models import Person, Refuge
 from boucle.foundation.documents.engine import render_markdown
 from tests import scenes
-from tests.before.plans.test_interview import draft_plan
+from tests.before.plans.interview_helpers import draft_plan
 from tests.factories import accounts, contributions, plan_pages
 from tests.factories.documents import archive, docx, odt, paragraph, table
 

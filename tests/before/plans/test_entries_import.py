@@ -8,15 +8,15 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.before.plans.entries.sets import SectionEntries
-from boucle.before.plans.models import EntryChange, Section
+from boucle.before.plans.models import EntryChange
 from boucle.before.town.enums import Content, Ownership
 from boucle.before.town.importing import engine, importer, publication
-from boucle.before.town.importing.row_importer import EntryReport
 from boucle.before.town.importing.row_parser import ParsedRow, RowParser
 from boucle.before.town.models import Means, Person, Refuge, Stake
 from boucle.foundation.files import Row
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
+from tests.before.plans.entries_import_helpers import outcomes, run_import
 from tests.factories import accounts, addresses, plan_entries, plans
 from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
 
@@ -34,22 +34,6 @@ MEANS = (
     "Tonne à eau,water,1,private,Ferme du Thier,,90\n"
     "Camion,fusée,1,own,Travaux,,\n"
 )
-
-
-def run_import(
-    section: Section, text: str | bytes, *, is_dry_run: bool = False, **options: dict[str, str]
-) -> EntryReport:
-    return importer.import_entries(
-        entry_set=SectionEntries(section),
-        user=plans.manager(section.plan),
-        file=io.BytesIO(text.encode() if isinstance(text, str) else text),
-        is_dry_run=is_dry_run,
-        **options,  # type: ignore[arg-type]  # columns
-    )
-
-
-def outcomes(report: EntryReport) -> list[str]:
-    return [row.outcome.value for row in report.rows]
 
 
 def test_columns_are_guessed_from_their_names() -> None:

@@ -1,23 +1,16 @@
 """Submitting an import's preview unchanged imports what it showed."""
 
 import pytest
-from django.urls import reverse
 from lxml import html
 
 from boucle.before.town.enums import Content
 from boucle.before.town.importing import engine
 from boucle.before.town.models import Means, Refuge, Stake
 from tests import import_pages
-from tests.before.plans.test_entries_import import run_import
-from tests.factories import plan_entries, plans
+from tests.before.plans.entries_import_form_helpers import preview
+from tests.before.plans.entries_import_helpers import run_import
+from tests.factories import plan_entries
 from tests.html_forms import read_form
-
-
-def preview(client, content, text):
-    section = plan_entries.section(content)
-    client.force_login(plans.manager(section.plan))
-    address = reverse("plans:entries_import", args=[section.contribution.reference])
-    return address, client.post(address, {"pasted": text})
 
 
 @pytest.mark.parametrize("content", engine.HEADERS)

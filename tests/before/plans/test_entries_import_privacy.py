@@ -5,7 +5,7 @@ from django.urls import reverse
 
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Means, Refuge, Stake
-from tests.before.plans.test_entries_import import outcomes, run_import
+from tests.before.plans.entries_import_helpers import outcomes, run_import
 from tests.factories import plan_entries, plans
 from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
 

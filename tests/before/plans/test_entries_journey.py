@@ -1,16 +1,14 @@
 """A directory is written, put in order and dialled in a browser, with scripts and without; the public sees none."""
 
 import pytest
-from django.conf import settings
-from django.test import Client
 from playwright.sync_api import Page, expect
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.before.plans.models import Plan
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Person
-from boucle.foundation.accounts.models import User
 from boucle.foundation.territories import actions as territories_actions
+from tests.before.plans.entries_journey_helpers import sign_in
 from tests.factories import contributions, plan_entries, plans
 from tests.site import axe
 
@@ -20,13 +18,6 @@ LINES = (("Bourgmestre", "1", ""), ("Zone de secours", "2", ""), ("Échevine de 
 @pytest.fixture
 def plan(transactional_db: None) -> Plan:
     return plans.plan(territories_actions.open_territory(territory=contributions.commune("Bron")))
-
-
-def sign_in(page: Page, live_server: LiveServer, somebody: User) -> None:
-    client = Client()
-    client.force_login(somebody)
-    value = client.cookies[settings.SESSION_COOKIE_NAME].value
-    page.context.add_cookies([{"name": settings.SESSION_COOKIE_NAME, "value": value, "url": live_server.url}])
 
 
 def write(page: Page) -> None:

@@ -11,7 +11,7 @@ from boucle.before.town.importing import engine, importer
 from boucle.before.town.models import Means, Refuge
 from boucle.foundation.files.engine import csv_text
 from boucle.foundation.lifecycle.models import ContactReading
-from tests.before.plans.test_entries_import import outcomes, run_import
+from tests.before.plans.entries_import_helpers import outcomes, run_import
 from tests.factories import plan_entries
 from tests.foundation.files.workbooks import write_xlsx
 

@@ -6,7 +6,7 @@ from pytest_django.live_server_helper import LiveServer
 
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import actions as territories_actions
-from tests.before.plans.test_activation_journey import sign_in
+from tests.before.plans.activation_journey_helpers import sign_in
 from tests.conftest import open_page
 from tests.factories import contributions, plans
 from tests.factories import plan_active as plan_active_factories

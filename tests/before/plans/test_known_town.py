@@ -27,8 +27,8 @@ from boucle.foundation.core.icons import render_icon
 from boucle.foundation.documents import pdf
 from boucle.foundation.territories.models import KnownRisk, Territory
 from tests import scenes
-from tests.before.plans.test_interview import answer, open_town
-from tests.before.plans.test_village import get, read_pdf
+from tests.before.plans.interview_helpers import answer, open_town
+from tests.before.plans.village_helpers import get, read_pdf
 from tests.factories import plan_pages
 from tests.roles import read_main
 

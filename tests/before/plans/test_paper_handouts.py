@@ -13,7 +13,7 @@ from boucle.before.plans.sections.command_posts import find_command_posts
 from boucle.before.town.models import Refuge
 from boucle.foundation.server.models import StoredSetting
 from tests import scenes
-from tests.before.plans.test_interview import draft_plan
+from tests.before.plans.interview_helpers import draft_plan
 from tests.factories import plan_pages
 from tests.roles import read_main
 

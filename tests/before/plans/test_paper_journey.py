@@ -10,7 +10,8 @@ from boucle.before.plans.models import Plan
 from boucle.before.town.enums import Content
 from boucle.foundation.core import clock
 from boucle.foundation.territories import actions as territories_actions
-from tests.before.plans.test_entries_journey import sign_in
+from tests.before.plans.entries_journey_helpers import sign_in
+from tests.before.plans.paper_journey_helpers import becomes_true
 from tests.factories import contributions, plan_entries, plan_paper, plans
 from tests.outages import Proxy
 from tests.site import axe
@@ -29,13 +30,6 @@ def save_offline_copy(page: Page, live_server: LiveServer, plan: Plan) -> None:
     expect(page.get_by_role("status")).to_contain_text("Aucune copie de ce plan")
     page.get_by_role("button", name="Enregistrer une copie sur cet appareil").click()
     expect(page.get_by_role("status")).to_contain_text("Les coordonnées y sont conservées jusqu’au")
-
-
-def becomes_true(page: Page, expression: str) -> bool:
-    """Whether a promise of the page becomes true within ten seconds."""
-    asked = "async () => { for (let turn = 0; turn < 200; turn += 1) { if (await (%s)) return true;"
-    waits = " await new Promise(done => setTimeout(done, 50)); } return false; }"
-    return bool(page.evaluate(asked % expression + waits))
 
 
 def test_the_plan_is_read_while_the_network_is_cut(

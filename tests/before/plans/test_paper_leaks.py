@@ -11,7 +11,7 @@ from boucle.foundation.documents import pdf as documents_pdf
 from boucle.foundation.documents.blocks import Document
 from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
-from tests.before.plans.test_entries_leaks import SECRET, SHOWN, create_marked_sections
+from tests.before.plans.entries_leaks_helpers import SECRET, SHOWN, create_marked_sections
 from tests.factories import accounts, contributions, plans
 
 pytestmark = pytest.mark.django_db

@@ -35,8 +35,8 @@ from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.before.plans.test_entries_import import run_import
-from tests.before.plans.test_interview import answer, get_verdicts
+from tests.before.plans.entries_import_helpers import run_import
+from tests.before.plans.interview_helpers import answer, get_verdicts
 from tests.factories import accounts, groups, plan_active, plan_entries, plan_law, plans
 from tests.factories.groups import Hosting, Town
 from tests.factories.plan_pages import client_for

@@ -20,7 +20,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks import actions as tasks_actions
 from tests import scenes
-from tests.before.plans.test_interview import draft_plan
+from tests.before.plans.interview_helpers import draft_plan
 from tests.factories import plan_entries, plan_pages
 from tests.roles import read_main
 

@@ -24,7 +24,7 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.territories.models import Territory
-from tests.before.plans.test_interview import answer, open_town
+from tests.before.plans.interview_helpers import answer, open_town
 from tests.factories import accounts, plan_entries, plan_pages
 
 CELL = "Fonction|Nom|Téléphone;Maire|Hélène Le Goff|06 39 98 10 01;Logistique|Marc Tanguy|06 39 98 10 05"

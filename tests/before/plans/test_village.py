@@ -6,7 +6,6 @@ import zipfile
 from datetime import timedelta
 from typing import Any
 
-import pypdf
 import pytest
 from django.db import connection
 from django.test import Client
@@ -26,7 +25,8 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import KnownRisk
 from tests import scenes
-from tests.before.plans.test_interview import answer, open_town
+from tests.before.plans.interview_helpers import answer, open_town
+from tests.before.plans.village_helpers import get, read_pdf
 from tests.factories import accounts, plan_entries, plan_pages
 from tests.roles import read_main
 
@@ -62,14 +62,6 @@ def pcs() -> Plan:
 @scenes.scene
 def pgui() -> Plan:
     return draft_village("BE")
-
-
-def get(plan: Plan, path: str = "") -> Any:
-    return plan_pages.client_for(plan.created_by).get(f"/plans/{plan.slug}/{path}")
-
-
-def read_pdf(response: Any) -> list[str]:
-    return [" ".join(page.extract_text().split()) for page in pypdf.PdfReader(io.BytesIO(response.content)).pages]
 
 
 def build_pack(plan: Plan, role: str) -> packs.RolePack:

@@ -11,7 +11,7 @@ from boucle.before.town.models import HazardZone, Holder, Person, Refuge
 from boucle.before.town.review import queries
 from boucle.foundation.server.backups import archive, staging, upgrade
 from tests.conftest import SHARED
-from tests.foundation.server.test_released_backups import BY_SQLITE
+from tests.foundation.server.released_backups_helpers import BY_SQLITE
 
 pytestmark = [
     pytest.mark.exhaustive,  # it runs every migration; CI checks the released demos' names and numbers

@@ -14,8 +14,8 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import files as address_files
 from boucle.foundation.territories.models import Territory
 from tests import import_pages, scenes
-from tests.before.plans.test_entries_import_form import preview
-from tests.commons.opendata.test_import import list_row_messages, read, run_import
+from tests.before.plans.entries_import_form_helpers import preview
+from tests.commons.opendata.import_helpers import list_row_messages, read, run_import
 from tests.factories import accounts
 
 CHOICES = runs.ImportChoices(publishes=True, default_theme="savoirs", source="list")

@@ -17,10 +17,10 @@ from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.situations import actions as situations_actions
 from boucle.together.consultations.enums import Access
 from tests import import_pages, scenes
-from tests.before.plans.test_entries_import_form import preview
-from tests.commons.opendata.test_import import list_row_messages, read, run_import
+from tests.before.plans.entries_import_form_helpers import preview
+from tests.commons.opendata.import_helpers import list_row_messages, read, run_import
 from tests.factories import accounts, consultations, mutual_aid
-from tests.together.consultations.test_panel import send_list
+from tests.together.consultations.panel_helpers import send_list
 
 REGISTER = "/t/bron/neighbours/register/"
 HEADER = "Nom;Adresse;Téléphone\n"

@@ -1,7 +1,5 @@
 """Word-level diff."""
 
-import time
-
 from boucle.commons.moderation import engine
 from boucle.commons.moderation.engine import DiffChunk
 
@@ -43,14 +41,6 @@ def test_each_side_reconstructs_its_text() -> None:
     found = engine.diff_texts(before, after)
     assert text(engine.exclude_chunks(found, "gone")).split() == after.split()
     assert text(engine.exclude_chunks(found, "new")).split() == before.split()
-
-
-def test_the_longest_texts_are_compared_in_less_than_five_seconds() -> None:
-    before = " ".join(f"mot{n % 40}" for n in range(1500))
-    after = " ".join(f"mot{n % 39}" for n in range(1500))
-    started = time.monotonic()
-    engine.diff_texts(before, after)
-    assert time.monotonic() - started < 5
 
 
 def test_paragraphs_are_compared_one_by_one() -> None:

@@ -15,9 +15,8 @@ from boucle.foundation.lifecycle.enums import Origin, State
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.models import Territory
+from tests.commons.opendata.api_helpers import SOUP, bearer, post
 from tests.factories import accounts, contributions
-
-SOUP = {"title": "Soupe du midi", "text": "Une soupe chaude.", "theme": "manger", "commune": "Bron"}
 
 
 def index() -> None:
@@ -25,17 +24,9 @@ def index() -> None:
         pass
 
 
-def bearer(token: str) -> dict[str, str]:
-    return {"authorization": f"Bearer {token}"}
-
-
 @pytest.fixture
 def key(bron: Territory) -> str:
     return keys.create_key(name="Mairie", territory=bron, per_hour=5)
-
-
-def post(client: Client, token: str, content: Any, **headers: str) -> Any:
-    return client.post("/api/v1/fiches", json.dumps(content), "application/json", headers={**bearer(token), **headers})
 
 
 def test_the_list_is_the_list_of_the_page(bron: Territory, client: Client) -> None:

@@ -7,7 +7,7 @@ from boucle.during.initiatives import hours
 from boucle.during.initiatives.models import Initiative
 from boucle.foundation.files.cells import numbers
 from boucle.foundation.territories.models import Territory
-from tests.commons.opendata.test_import import list_row_messages, read, run_import
+from tests.commons.opendata.import_helpers import list_row_messages, read, run_import
 
 HEADER = "nom;description;catégorie;commune;date de début;horaires;téléphone"
 THIRD = date(2026, 12, 3)

@@ -16,8 +16,8 @@ from boucle.foundation.territories import data
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.commons.opendata.conftest import DATA
-from tests.commons.opendata.test_import import read, run_import
-from tests.commons.opendata.test_import_pages import get_default_mapping
+from tests.commons.opendata.import_helpers import read, run_import
+from tests.commons.opendata.import_pages_helpers import get_default_mapping
 from tests.factories import accounts
 
 CHOICES = runs.ImportChoices(publishes=True, default_theme="soins", source="list")

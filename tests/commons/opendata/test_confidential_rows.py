@@ -5,7 +5,7 @@ from django.urls import reverse
 from boucle.commons.opendata.actions import runs
 from boucle.commons.opendata.queries import imports
 from boucle.foundation.lifecycle.models import Contribution
-from tests.commons.opendata.test_import import list_row_messages, read, run_import
+from tests.commons.opendata.import_helpers import list_row_messages, read, run_import
 from tests.factories import accounts
 
 

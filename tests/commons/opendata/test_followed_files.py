@@ -13,7 +13,7 @@ from boucle.foundation.core import clock, http_client
 from boucle.foundation.lifecycle import jobs as lifecycle_jobs
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution, Delivery
-from tests.commons.opendata.test_import import read, run_import
+from tests.commons.opendata.import_helpers import read, run_import
 from tests.factories import accounts, web
 
 LIST = "Nom;Thème;Complet\nGymnase;logement;non\nFoyer;logement;non\n"

@@ -1,6 +1,5 @@
 """Imports: every row is imported, already present, or skipped with a reason."""
 
-import io
 import json
 from importlib import import_module
 from pathlib import Path
@@ -20,31 +19,12 @@ from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.enums import Origin, State
 from boucle.foundation.lifecycle.models import Contact, Contribution, Revision
 from boucle.foundation.territories.models import Territory
+from tests.commons.opendata.import_helpers import list_row_messages, read, run_import
 from tests.factories import accounts
 from tests.foundation.files.workbooks import write_xlsx
 
 HEADER = "id;Nom;Description;Catégorie;Commune;Latitude;Longitude"
 SOUP = "a1;Soupe du midi;Une soupe chaude, debout.;nourriture;Bron;45,7331;4,9130"
-
-
-def read(territory: Territory, text: str | bytes, name: str = "fiches.csv", **options: Any) -> ImportRun:
-    data = text if isinstance(text, bytes) else text.encode()
-    given: dict[str, Any] = {"situation": None, "kind": "initiative", **options}
-    return runs.create_run(file=io.BytesIO(data), name=name, territory=territory, **given)
-
-
-def run_import(run: ImportRun) -> dict[str, int]:
-    batches.start_import(run=run)
-    while batches.process_batch(run_id=run.pk):
-        pass
-    run.refresh_from_db()
-    found = {name: count for name, count in imports.count_outcomes(run).items() if count}
-    assert sum(found.values()) == run.total, "every row is accounted for"
-    return found
-
-
-def list_row_messages(run: ImportRun) -> list[str]:
-    return list(run.rows.order_by("number").values_list("sentence", flat=True))
 
 
 def test_a_row_becomes_a_proposed_fiche(bron: Territory) -> None:

@@ -2,36 +2,22 @@
 
 import csv
 import io
-from typing import Any
 
 import pytest
-from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 
 from boucle.commons.opendata import jobs
 from boucle.commons.opendata.models import ImportRun
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
+from tests.commons.opendata.import_pages_helpers import get_default_mapping, upload
 from tests.factories import accounts
-from tests.html_forms import read_form
-
-TEXT = "Nom;Description;Catégorie\nSoupe;Une soupe chaude.;nourriture\nSommeil;Mieux dormir.;chronobiologie\n"
 
 
 @pytest.fixture
 def office(bron: Territory, client: Client) -> Client:
     client.force_login(accounts.coordinator(bron))
     return client
-
-
-def upload(client: Client, territory: Territory, text: str = TEXT, name: str = "fiches.csv") -> Any:
-    file = SimpleUploadedFile(name, text.encode("cp1252"))
-    return client.post(f"/t/{territory.slug}/import/", {"file": file, "situation": "", "kind": "initiative"})
-
-
-def get_default_mapping(client: Client, address: str) -> dict[str, Any]:
-    """Return the column form's data as it was guessed."""
-    return {name: values[0] for name, values in read_form(client.get(address), "column_0").items()}
 
 
 def test_a_file_goes_from_upload_to_report(bron: Territory, office: Client) -> None:

@@ -10,7 +10,7 @@ from boucle.foundation.territories import data
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.commons.opendata.test_import import list_row_messages, read, run_import
+from tests.commons.opendata.import_helpers import list_row_messages, read, run_import
 
 
 @scenes.scene

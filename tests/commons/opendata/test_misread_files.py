@@ -19,7 +19,7 @@ from boucle.foundation.territories import data
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.commons.opendata.conftest import SHARED
-from tests.commons.opendata.test_import import list_row_messages, read, run_import
+from tests.commons.opendata.import_helpers import list_row_messages, read, run_import
 from tests.factories import accounts
 from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
 

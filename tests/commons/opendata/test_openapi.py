@@ -9,7 +9,7 @@ from schemathesis.checks import CHECKS, load_all_checks
 
 from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.api import openapi_schema
-from tests.commons.opendata.test_api import SOUP, post
+from tests.commons.opendata.api_helpers import SOUP, post
 from tests.factories import initiatives
 
 EXAMPLES = 12

@@ -7,7 +7,7 @@ import pytest
 
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
-from tests.commons.opendata.test_import import list_row_messages, read, run_import
+from tests.commons.opendata.import_helpers import list_row_messages, read, run_import
 
 LISTS: dict[str, Any] = {
     "gogocarto": {

@@ -11,7 +11,7 @@ from boucle.commons.opendata import jobs
 from boucle.commons.opendata.engine import privacy
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
-from tests.commons.opendata.test_import_pages import get_default_mapping, upload
+from tests.commons.opendata.import_pages_helpers import get_default_mapping, upload
 from tests.factories import accounts
 
 WITH_MOBILE = "Titre;Description;Thème\nSoupe;Appeler le 06 39 98 00 01;manger\nPain;Devant la mairie;manger\n"

@@ -19,7 +19,7 @@ from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
-from tests.commons.opendata.test_import import list_row_messages, read, run_import
+from tests.commons.opendata.import_helpers import list_row_messages, read, run_import
 from tests.factories import accounts
 
 HEADER = "Nom;Description;Thématique;Adresse"

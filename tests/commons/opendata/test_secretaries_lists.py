@@ -9,7 +9,7 @@ from boucle.commons.opendata.engine import cells, drafts, privacy, schedules
 from boucle.foundation.files.cells import dates
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.models import Territory
-from tests.commons.opendata.test_import import read, run_import
+from tests.commons.opendata.import_helpers import read, run_import
 from tests.factories import accounts
 
 

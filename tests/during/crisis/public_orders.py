@@ -15,7 +15,7 @@ from boucle.during.crisis.maps import address_base
 from boucle.during.crisis.models import PublicAlert, Zone
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.situations.actions.situation import invalidate_pages
-from tests.during.crisis.test_alerts import draft
+from tests.during.crisis.alerts_helpers import draft
 from tests.factories import accounts, situations
 
 LEAVE = "Quittez la zone"

@@ -13,7 +13,7 @@ from boucle.commons.moderation.actions.situation import open_situation
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.engine import responses
 from boucle.during.crisis.enums import AlertChannel, CapMessageType, ZoneKind
-from boucle.during.crisis.models import PublicAlert, Shelter, Zone
+from boucle.during.crisis.models import Shelter, Zone
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.reports import citations, sections
 from boucle.during.crisis.shelters.actions import opening
@@ -24,35 +24,18 @@ from boucle.foundation.situations.enums import Hazard, Nature
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Within
 from tests import scenes
+from tests.during.crisis.alert_areas_helpers import EVACUATION, STREETS, publish, submit
 from tests.during.crisis.subscribers.helpers import subscribe, work
 from tests.factories import accounts, contributions, rooms
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main, read_page
 
-STREETS = "chemin de la Court, route de Grimaud"
-EVACUATION = {
-    "headline": "Mairie : évacuez le secteur indiqué.",
-    "steps": "Prenez vos papiers.",
-    "to": "streets",
-    "streets": STREETS,
-}
 FIRE = {"headline": "Mairie : incendie.", "steps": "Abritez-vous.\nÉvacuez seulement sur ordre.", "to": "all"}
 
 
 @scenes.scene
 def crew() -> rooms.Crew:
     return rooms.crew()
-
-
-def submit(crew, query="", **fields):
-    client, url = client_for(crew.mayor), f"/room/{crew.room.pk}/alerts/new/{query}"
-    initial = {name: value for name, value in client.get(url).context["form"].initial.items() if value is not None}
-    return client.post(url, {**initial, "event": "fire", "languages": [], **fields})
-
-
-def publish(crew, query="", **fields):
-    assert submit(crew, query, **fields).status_code == 302
-    return publication.approve_alert(alert=PublicAlert.objects.first(), user=crew.press)
 
 
 def read_first_screen(crew):

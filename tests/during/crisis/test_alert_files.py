@@ -1,7 +1,6 @@
 """Alert exports: valid against the CAP 1.2 schema, with areas that leave nobody out."""
 
 from datetime import UTC, datetime, timedelta, timezone
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -17,11 +16,11 @@ from boucle.during.crisis.models import PublicAlert
 from boucle.foundation.core import sms
 from boucle.foundation.territories.models import Outline, Territory
 from tests import scenes
-from tests.during.crisis.test_alerts import draft, send
+from tests.during.crisis.alert_files_helpers import SCHEMA
+from tests.during.crisis.alerts_helpers import draft, send
 from tests.factories import contributions, rooms
 from tests.factories.rooms import Crew
 
-SCHEMA = Path(__file__).resolve().parents[4] / "shared/data/alertes-cap/cap12.xsd"
 CAP = {"c": cap_xml.NAMESPACE}
 SQUARE = {"type": "Polygon", "coordinates": [[[4.9, 45.7], [4.95, 45.7], [4.95, 45.75], [4.9, 45.75], [4.9, 45.7]]]}
 

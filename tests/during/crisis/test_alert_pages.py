@@ -22,7 +22,7 @@ from boucle.during.crisis.subscribers.audience import Audience
 from boucle.foundation.core import clock
 from boucle.foundation.live import summaries
 from tests import scenes
-from tests.during.crisis.test_alerts import LOUD, send
+from tests.during.crisis.alerts_helpers import LOUD, send
 from tests.factories import plan_entries, plans, rooms
 from tests.factories.rooms import Crew
 

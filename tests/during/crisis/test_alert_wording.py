@@ -15,7 +15,7 @@ from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.foundation.core import sms
 from tests import scenes
-from tests.during.crisis.test_alerts import LOUD, draft
+from tests.during.crisis.alerts_helpers import LOUD, draft
 from tests.factories import rooms
 from tests.factories.rooms import Crew
 

@@ -1,7 +1,6 @@
 """Alerts: written by one person, approved by another, then public; exercises are never published."""
 
 from datetime import timedelta
-from typing import Any
 
 import pytest
 from django.core.exceptions import PermissionDenied
@@ -11,19 +10,18 @@ from django.urls import reverse
 
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.alerts.actions import publication, reminders
-from boucle.during.crisis.alerts.actions.publication import AlertDraft, StaleAlertError
+from boucle.during.crisis.alerts.actions.publication import StaleAlertError
 from boucle.during.crisis.enums import CapMessageType, CapStatus, EntryKind
 from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.open_items.actions import escalation
-from boucle.foundation.core import clock, ids
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations import actions as situations_actions
 from tests import scenes
+from tests.during.crisis.alerts_helpers import LOUD, draft, send, write
 from tests.factories import contributions, rooms
 from tests.factories.rooms import Crew
-
-LOUD = "Le ruisseau déborde rue du Thier"
 
 
 @scenes.scene
@@ -34,20 +32,6 @@ def crew() -> Crew:
 @scenes.scene
 def players() -> Crew:
     return rooms.crew(is_exercise=True)
-
-
-def draft(hours: float = 3, headline: str = LOUD, **fields: Any) -> AlertDraft:
-    text = {"language": "fr", "event": "Inondation", "headline": headline, "description": "", "steps": ["Montez."]}
-    now = clock.now()
-    return AlertDraft(ids.uuid7(), [text], now, now + timedelta(hours=hours), **{"event": "flood", **fields})
-
-
-def write(crew: Crew, **fields: Any) -> PublicAlert:
-    return publication.create_alert(room=crew.room, user=crew.press, draft=draft(**fields))
-
-
-def send(crew: Crew, **fields: Any) -> PublicAlert:
-    return publication.approve_alert(alert=write(crew, **fields), user=crew.mayor, role="Mayor")
 
 
 def test_somebody_else_approves_and_the_log_has_it(crew: Crew) -> None:

@@ -23,7 +23,7 @@ from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.messages import jobs
 from tests import scenes
-from tests.during.crisis import test_alerts, test_reports
+from tests.during.crisis import alerts_helpers, reports_helpers
 from tests.factories import accounts, contributions, rooms, situations
 from tests.factories.rooms import Crew
 
@@ -50,7 +50,7 @@ def test_a_mayor_alone_publishes_an_alert_with_a_logged_reason(client: Client) -
     place = contributions.commune()
     mayor = accounts.coordinator(place, name="Mayor")
     room = crisis_actions.get_or_create_room(situations.situation(place, by=mayor))
-    alert = publication.create_alert(room=room, user=mayor, draft=test_alerts.draft())
+    alert = publication.create_alert(room=room, user=mayor, draft=alerts_helpers.draft())
     client.force_login(mayor)
     assert "personne n’a été prévenu" in client.get(reverse("crisis:alert", args=[room.pk, alert.pk])).text
     url, data = reverse("crisis:decide_alert", args=[room.pk, alert.pk]), {"seen": alert.written_at.isoformat()}
@@ -64,15 +64,15 @@ def test_a_mayor_alone_publishes_an_alert_with_a_logged_reason(client: Client) -
 
 
 def test_the_override_gives_no_right_to_publish(crew: Crew, client: Client) -> None:
-    alert = publication.create_alert(room=crew.room, user=crew.phone, draft=test_alerts.draft())
+    alert = publication.create_alert(room=crew.room, user=crew.phone, draft=alerts_helpers.draft())
     client.force_login(crew.phone)
     data = {"seen": alert.written_at.isoformat(), "override_reason": REASON}
     assert client.post(reverse("crisis:decide_alert", args=[crew.room.pk, alert.pk]), data).status_code == 403
 
 
 def test_each_approver_is_emailed_once_and_the_draft_is_an_open_item(crew: Crew) -> None:
-    alert = test_alerts.write(crew)
-    alert = publication.update_alert(alert=alert, user=crew.press, draft=test_alerts.draft(), seen=None)
+    alert = alerts_helpers.write(crew)
+    alert = publication.update_alert(alert=alert, user=crew.press, draft=alerts_helpers.draft(), seen=None)
     jobs.send_all_due()
     assert sorted(email.to[0] for email in mail.outbox) == sorted([crew.checker.email, crew.mayor.email])
     [item] = list_items()
@@ -85,7 +85,7 @@ def test_each_approver_is_emailed_once_and_the_draft_is_an_open_item(crew: Crew)
 @pytest.mark.usefixtures("mail_down")
 def test_with_mail_down_the_writer_is_given_the_number_to_call(crew: Crew, client: Client) -> None:
     accounts_actions.update_profile(user=crew.mayor, name="Mayor", phone="06 39 98 00 01")
-    alert = test_alerts.write(crew)
+    alert = alerts_helpers.write(crew)
     jobs.send_all_due()
     client.force_login(crew.press)
     page = client.get(reverse("crisis:alert", args=[crew.room.pk, alert.pk])).text
@@ -94,7 +94,7 @@ def test_with_mail_down_the_writer_is_given_the_number_to_call(crew: Crew, clien
 
 def test_a_writer_signs_their_own_report_with_a_logged_reason(crew: Crew, client: Client) -> None:
     report = drafts.get_or_create_draft(room=crew.room, user=crew.mayor)
-    test_reports.write(report, crew.mayor, worries="La Vesdre monte.")
+    reports_helpers.write(report, crew.mayor, worries="La Vesdre monte.")
     jobs.send_all_due()
     assert sorted(email.to[0] for email in mail.outbox) == sorted([crew.checker.email, crew.press.email])
     assert [item.key for item in list_items()] == [f"situation_report:{report.pk}"]
@@ -130,7 +130,7 @@ def test_a_report_is_not_shown_as_sent_while_mail_is_down(crew: Crew, client: Cl
         phone="04 65 71 00 02",
         is_for_exercises=False,
     )
-    report = test_reports.signed(crew)
+    report = reports_helpers.signed(crew)
     emails.send_report(report=report, user=crew.mayor)
     jobs.send_all_due()
     client.force_login(crew.mayor)

@@ -11,8 +11,7 @@ from boucle.during.crisis.enums import FirstHand, Origin, Urgency, VerificationL
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.open_items.actions import screening
 from boucle.during.crisis.signals import queue
-from boucle.during.crisis.signals.actions import ingest, membership, triage
-from boucle.during.crisis.signals.actions.ingest import MessageDraft
+from boucle.during.crisis.signals.actions import membership, triage
 from boucle.during.crisis.team.actions import tasks
 from boucle.during.crisis.verification import actions as verification_actions
 from boucle.during.crisis.verification.notices import actions as notices_actions
@@ -22,6 +21,7 @@ from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.models import Contact
 from tests import scenes
 from tests.conftest import SHARED
+from tests.during.crisis.attention_helpers import deny, receive
 from tests.factories import plans, rooms
 
 CELLAR = "La cave est inondée au 12 rue des Tanneurs"
@@ -40,19 +40,8 @@ def agent(crew):
     return client
 
 
-def receive(crew, text, origin=Origin.PHONE, **options):
-    [message] = ingest.ingest_messages(room=crew.room, drafts=[MessageDraft(text, origin, **options)])
-    return Signal.objects.get(pk=message.signal_id)
-
-
 def list_queue(crew):
     return queue.load_queue_page(crew.room, crew.phone, queue.Filters()).rows
-
-
-def deny(crew, signal):
-    verification_actions.deny_signal(
-        signal=signal, user=crew.checker, evidence=verification_actions.Evidence(note="Patrouille")
-    )
 
 
 @pytest.mark.shared

@@ -21,7 +21,8 @@ from boucle.foundation.server.actions import scheduler
 from boucle.standby.journals import changes
 from boucle.standby.journals.actions import repair, rows
 from tests import scenes
-from tests.during.crisis.test_observations import BRIDGE, find_link, read, send
+from tests.during.crisis.backlog_helpers import send_twice
+from tests.during.crisis.observations_helpers import BRIDGE, find_link, read, send
 from tests.factories import rooms
 from tests.factories.rooms import Crew
 
@@ -31,15 +32,6 @@ OTHER = "La boulangerie du marché distribue du pain"
 @scenes.scene
 def crew() -> Crew:
     return rooms.crew()
-
-
-def send_twice(crew: Crew) -> tuple[Signal, Signal, str]:
-    """Return a grouped report's signal, then the signal and private link of a similar report that still waits."""
-    send(crew)
-    backlog.group_next_batch()
-    link = find_link(send(crew))
-    first, second = Signal.objects.order_by("pk")
-    return first, second, link
 
 
 def correct(link: str, text: str) -> None:

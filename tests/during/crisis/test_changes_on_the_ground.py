@@ -23,11 +23,11 @@ from boucle.during.crisis.zones import actions as zones
 from boucle.foundation.core import clock
 from boucle.foundation.tasks import actions as tasks_actions
 from tests import scenes
-from tests.during.crisis.test_alerts import send
-from tests.during.crisis.test_attention import receive
-from tests.during.crisis.test_contradictions import SEEN, publish_denial
-from tests.during.crisis.test_report_citations import quote_all
-from tests.during.crisis.test_reports import read
+from tests.during.crisis.alerts_helpers import send
+from tests.during.crisis.attention_helpers import receive
+from tests.during.crisis.contradictions_helpers import SEEN, publish_denial
+from tests.during.crisis.report_citations_helpers import quote_all
+from tests.during.crisis.reports_helpers import read
 from tests.factories import rooms
 
 

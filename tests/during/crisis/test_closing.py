@@ -31,7 +31,7 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import ArchiveRow, Situation
 from boucle.foundation.tasks.enums import TaskStatus
 from tests import scenes
-from tests.during.crisis import test_alerts
+from tests.during.crisis import alerts_helpers
 from tests.factories import accounts, contributions, mutual_aid, plan_active, rooms, tasks
 from tests.factories.rooms import Crew
 
@@ -123,15 +123,15 @@ def test_a_helper_is_not_taken_from_an_open_request(crew: Crew, mayor: Client) -
 def test_by_default_an_alert_a_closed_road_and_a_task_stay(crew: Crew, mayor: Client) -> None:
     situation = crew.room.situation
     alert, notice, task = (
-        test_alerts.send(crew),
+        alerts_helpers.send(crew),
         publish_road(crew),
         tasks.task(situation.territory, situation=situation),
     )
     close_by_page(mayor, situation)
     home = Client().get("/t/bron/").text
-    assert test_alerts.LOUD in home and ROAD in home
+    assert alerts_helpers.LOUD in home and ROAD in home
     assert "J’ai besoin d’aide" in home and 'href="tel:112"' in home
-    assert test_alerts.LOUD in Client().get(url(situation, "public")).text
+    assert alerts_helpers.LOUD in Client().get(url(situation, "public")).text
     listing = Client().get(reverse("crisis:notices", args=["bron"]))
     assert [row.title for _number, row, _own in listing.context["rows"]] == [ROAD] and not listing.context["changes"]
     task.refresh_from_db()
@@ -142,7 +142,7 @@ def test_by_default_an_alert_a_closed_road_and_a_task_stay(crew: Crew, mayor: Cl
     mayor.post(reverse("crisis:end_notice", args=[crew.room.pk, notice.signal_id]))
     assert ROAD not in Client().get("/t/bron/").text
     end = publication.create_alert(
-        room=crew.room, user=crew.press, draft=test_alerts.draft(), follows=alert, is_end=True
+        room=crew.room, user=crew.press, draft=alerts_helpers.draft(), follows=alert, is_end=True
     )
     assert alerts_queries.list_current(situation.territory) == [alert]
     publication.approve_alert(alert=end, user=crew.mayor)
@@ -151,7 +151,11 @@ def test_by_default_an_alert_a_closed_road_and_a_task_stay(crew: Crew, mayor: Cl
 
 def test_what_is_ticked_is_ended_and_nothing_else(crew: Crew, mayor: Client) -> None:
     situation = crew.room.situation
-    ended, kept, notice = test_alerts.send(crew), test_alerts.send(crew, headline="Eau non potable"), publish_road(crew)
+    ended, kept, notice = (
+        alerts_helpers.send(crew),
+        alerts_helpers.send(crew, headline="Eau non potable"),
+        publish_road(crew),
+    )
     cancelled, left = (tasks.task(situation.territory, situation=situation) for _ in range(2))
     close_by_page(mayor, situation, end_alerts=[ended.pk], end_notices=[notice.pk], cancel_tasks=[cancelled.pk, "x"])
     cancel, still = alerts_queries.list_current(situation.territory)
@@ -226,7 +230,7 @@ def test_only_a_coordinator_reopens(crew: Crew, client: Client) -> None:
 
 
 def test_the_preview_omits_a_question_that_ending_its_alert_settles(crew: Crew) -> None:
-    alert = test_alerts.send(crew)
+    alert = alerts_helpers.send(crew)
     with clock.freeze(alert.expires_at - timedelta(minutes=5)):
         reminders.log_expiring_alerts()
         inventory = closure_queries.load_open_inventory(crew.room)

@@ -12,7 +12,7 @@ from django.urls import reverse
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.closure.actions import situation as closing
-from boucle.during.crisis.enums import FirstHand, Origin, VerificationLevel
+from boucle.during.crisis.enums import Origin, VerificationLevel
 from boucle.during.crisis.models import Notice, Signal
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.signals import queue
@@ -22,25 +22,16 @@ from boucle.foundation.core import clock
 from boucle.foundation.danger import detector
 from boucle.foundation.messages import jobs as messages_jobs
 from tests import scenes
-from tests.during.crisis.test_alerts import draft
-from tests.during.crisis.test_attention import deny, receive
+from tests.during.crisis.alerts_helpers import draft
+from tests.during.crisis.attention_helpers import deny, receive
+from tests.during.crisis.contradictions_helpers import RUMOUR, SEEN, publish_denial
 from tests.factories import rooms, situations
 from tests.foundation.sms.helpers import reply
-
-SEEN = actions.Evidence(first_hand=FirstHand.values[0], note="Patrouille")
-RUMOUR = "On dit sur Facebook que le barrage de Sainte-Cécile a débordé, c'est vrai ?"
 
 
 @scenes.scene
 def crew() -> rooms.Crew:
     return rooms.crew()
-
-
-def publish_denial(crew):
-    rumour = receive(crew, RUMOUR, Origin.RESIDENT, place="14 rue Basse")
-    deny(crew, rumour)
-    content = {"title": "Le barrage tient", "said": "Le barrage a débordé"}
-    return notices_actions.publish_notice(signal=rumour, user=crew.mayor, content=content)
 
 
 def test_a_witness_in_other_words_reopens_the_denied_rumour(crew):

@@ -13,8 +13,8 @@ from boucle.during.crisis.models import Signal
 from boucle.during.crisis.signals.actions import backlog
 from boucle.foundation.core import clock, formatting
 from tests import scenes
-from tests.during.crisis.test_backlog import send_twice
-from tests.during.crisis.test_observations import send
+from tests.during.crisis.backlog_helpers import send_twice
+from tests.during.crisis.observations_helpers import send
 from tests.factories import mutual_aid, rooms, tasks
 from tests.roles import read_main
 

@@ -14,7 +14,7 @@ from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries import needs
 from boucle.foundation.core import clock
 from tests import scenes
-from tests.during.crisis.test_open_items import DROWNING, receive
+from tests.during.crisis.open_items_helpers import DROWNING, receive
 from tests.factories import contributions, mutual_aid, rooms
 
 

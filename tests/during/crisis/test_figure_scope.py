@@ -19,7 +19,7 @@ from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import actions as situations_actions
-from tests.during.crisis.test_shelters import another_room, arrive, open_typed
+from tests.during.crisis.shelters_helpers import another_room, arrive, open_typed
 from tests.factories import contributions, mutual_aid, rooms
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main

@@ -8,7 +8,7 @@ from boucle.during.crisis.enums import EntryKind
 from boucle.during.crisis.log.actions import entries as log_entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import LogEntry
-from tests.before.plans.test_entries_journey import sign_in
+from tests.before.plans.entries_journey_helpers import sign_in
 from tests.factories import rooms
 from tests.site import axe
 

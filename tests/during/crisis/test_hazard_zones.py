@@ -18,7 +18,7 @@ from boucle.during.crisis.subscribers import audience
 from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import clock
-from tests.during.crisis.test_zones import HOUSES, list_names, post_zone, register
+from tests.during.crisis.zones_helpers import HOUSES, list_names, post_zone, register
 from tests.factories import accounts, addresses, plan_entries, plans, rooms
 
 pytestmark = pytest.mark.django_db

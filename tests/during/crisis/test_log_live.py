@@ -11,7 +11,7 @@ from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import LogEntry
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from tests.before.plans.test_entries_journey import sign_in
+from tests.before.plans.entries_journey_helpers import sign_in
 from tests.conftest import open_page
 from tests.factories import rooms
 from tests.factories.rooms import Crew

@@ -1,8 +1,6 @@
 """Two territories of one database play two sites: their HTTP calls go through the test client."""
 
-from dataclasses import dataclass, field
 from importlib import import_module
-from urllib.parse import urlsplit
 from uuid import uuid4
 
 import pytest
@@ -19,24 +17,12 @@ from boucle.during.crisis.sources.actions import poller
 from boucle.foundation.core import clock, http_client
 from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
-from tests.during.crisis.test_alerts import send
+from tests.during.crisis.alerts_helpers import send
+from tests.during.crisis.neighbour_sites_helpers import Network
 from tests.factories import accounts, contributions, rooms, situations
 from tests.factories.lesson_pages import client_for
 
 KEY = "k" * 24
-
-
-@dataclass
-class Network:
-    replies: dict[str, bytes] = field(default_factory=dict)  # by the end of a URL, in place of the site's
-    loses_replies: bool = False
-
-    def fetch(self, url, *, method="GET", headers=None, body=None, **options):
-        reply = Client().generic(method, urlsplit(url).path, body or b"", "application/json", headers=headers)
-        if self.loses_replies:
-            raise http_client.FetchError("slow")
-        content = next((each for end, each in self.replies.items() if url.endswith(end)), reply.getvalue())
-        return http_client.Response(reply.status_code, url, {}, content)
 
 
 @pytest.fixture

@@ -1,7 +1,6 @@
 """Residents report what they see without an account, follow the outcome and can withdraw."""
 
 import io
-import re
 import uuid
 from datetime import timedelta
 from typing import Any
@@ -31,34 +30,14 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests import scenes
+from tests.during.crisis.observations_helpers import BRIDGE, find_link, read, send
 from tests.factories import initiatives, rooms
 from tests.factories.rooms import Crew
-
-BRIDGE = "Le pont de la rue Neuve est sous l’eau"
 
 
 @scenes.scene
 def crew() -> Crew:
     return rooms.crew()
-
-
-def send(crew: Crew, status: int = 200, **typed: Any) -> str:
-    address = reverse("crisis:report_signal", args=[crew.room.situation.territory.slug])
-    response = Client().post(address, {"text": BRIDGE, "stamp": initiatives.stamp(), **typed})
-    assert response.status_code == status, response.content.decode()
-    return response.content.decode()
-
-
-def find_link(receipt: str) -> str:
-    found = re.search(r"/reported/[\w-]+/", receipt)
-    assert found is not None
-    return found.group()
-
-
-def read(path: str, **typed: Any) -> str:
-    response = Client().post(path, typed, follow=True) if typed else Client().get(path)
-    assert response.status_code == 200, response.content.decode()
-    return response.content.decode()
 
 
 def test_a_report_becomes_a_signal_that_the_room_alone_reads(crew: Crew) -> None:

@@ -11,11 +11,11 @@ from django.urls import reverse
 
 from boucle.during.crisis.log import exports
 from boucle.during.crisis.log.actions import annotations, entries
-from boucle.during.crisis.log.offline import importer
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.offline import queries
 from tests import scenes
+from tests.during.crisis.offline_helpers import import_entries
 from tests.factories import rooms
 from tests.factories.rooms import Crew
 
@@ -32,23 +32,6 @@ KEPT = (
 @scenes.scene
 def crew() -> Crew:
     return rooms.crew()
-
-
-def import_entries(*, room, file, name, user, role, notes=None):
-    log = importer.LogImporter(room, user, role)
-    sheet = log.read(file, name)
-    report = log.review(sheet, log.guess_mapping(sheet), {})
-    log.commit()
-    if notes is not None:
-        notes += report.notes
-    return [
-        SimpleNamespace(number=None, is_duplicate=False, error=row.doubts[0])
-        if row.outcome == "left_out"
-        else SimpleNamespace(
-            number=room.entries.get(uid=row.record.uid).number, is_duplicate=row.outcome == "known", error=""
-        )
-        for row in report.rows
-    ]
 
 
 def import_file(crew: Crew, text: str = KEPT) -> list[SimpleNamespace]:

@@ -28,19 +28,14 @@ from boucle.foundation.sms import jobs as sms_jobs
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.models import Task
 from tests import scenes
+from tests.during.crisis.open_items_helpers import DROWNING, receive
 from tests.factories import accounts, contributions, mutual_aid, rooms, situations
-
-DROWNING = "Mme Brindavoine se noie au 3 rue des Essais"
 
 
 @scenes.scene
 def crew() -> rooms.Crew:
     contributions.theme()
     return rooms.crew()
-
-
-def receive(room, text, **options):
-    return ingest.ingest_messages(room=room, drafts=[MessageDraft(text, Origin.PHONE, **options)])[0].signal
 
 
 def get(user, path):

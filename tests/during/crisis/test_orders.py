@@ -1,12 +1,10 @@
 """Municipal orders, and the handover's briefing."""
 
 from datetime import timedelta
-from io import BytesIO
 from uuid import uuid4
 
 import pytest
 from django.utils import timezone
-from pypdf import PdfReader
 
 from boucle.before.town.enums import Content, Ownership
 from boucle.during.crisis.enums import EntryKind, OrderKind
@@ -18,8 +16,9 @@ from boucle.during.crisis.reports import citations
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.during.crisis.test_alert_areas import EVACUATION, STREETS, publish
-from tests.during.crisis.test_shelters import add_entry, another_room, arrive, open_typed
+from tests.during.crisis.alert_areas_helpers import EVACUATION, STREETS, publish
+from tests.during.crisis.orders_helpers import read_pdf
+from tests.during.crisis.shelters_helpers import add_entry, another_room, arrive, open_typed
 from tests.factories import contributions, plans, rooms, situations
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main
@@ -46,10 +45,6 @@ def review(client, room, query, **fields):
 def issue(client, room, query="kind=road", **fields):
     assert client.post(*review(client, room, query, **fields)).status_code == 302
     return room.orders.first()
-
-
-def read_pdf(response):
-    return [" ".join(page.extract_text().split()) for page in PdfReader(BytesIO(response.content)).pages]
 
 
 def test_an_evacuation_order_is_prefilled_issued_once_logged_and_printed(crew, mayor):

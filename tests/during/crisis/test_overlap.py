@@ -18,7 +18,7 @@ from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.queries import build_contact_path
 from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
-from tests.during.crisis.test_attention import receive
+from tests.during.crisis.attention_helpers import receive
 from tests.factories import accounts, contributions, mutual_aid, rooms, situations
 
 TRAPPED = "Mon père est bloqué dans sa cave"

@@ -5,7 +5,7 @@ import pytest
 from boucle.during.crisis.models import Household
 from boucle.during.crisis.shelters import paper
 from tests import scenes
-from tests.during.crisis.test_shelters import open_typed
+from tests.during.crisis.shelters_helpers import open_typed
 from tests.factories import contributions, rooms
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main

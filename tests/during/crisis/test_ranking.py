@@ -11,7 +11,7 @@ from boucle.during.crisis.enums import MessageCategory, Urgency
 from boucle.during.crisis.models import Signal
 from boucle.foundation.core import clock
 from tests import scenes
-from tests.before.plans.test_entries_journey import sign_in
+from tests.before.plans.entries_journey_helpers import sign_in
 from tests.factories import rooms
 from tests.roles import read_main, read_page
 

@@ -5,13 +5,13 @@ from django.urls import reverse
 
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.log.actions import annotations, entries
-from boucle.during.crisis.reports import citations, queries
-from boucle.during.crisis.reports.actions import drafts
+from boucle.during.crisis.reports import citations
 from boucle.during.crisis.verification import actions as verification_actions
 from tests import scenes
-from tests.during.crisis.test_attention import receive
-from tests.during.crisis.test_contradictions import SEEN, publish_denial
-from tests.during.crisis.test_reports import read, sign
+from tests.during.crisis.attention_helpers import receive
+from tests.during.crisis.contradictions_helpers import SEEN, publish_denial
+from tests.during.crisis.report_citations_helpers import quote_all
+from tests.during.crisis.reports_helpers import read, sign
 from tests.factories import rooms
 
 WARNING = "[remis en cause depuis, ne plus s’y fier]"
@@ -24,13 +24,6 @@ def crew() -> rooms.Crew:
 
 def contradict(crew):
     receive(crew, "Le barrage de Sainte-Cécile a débordé, je le vois de chez moi", Origin.RESIDENT)
-
-
-def quote_all(crew):
-    report = drafts.get_or_create_draft(room=crew.room, user=crew.phone)
-    lines = [entry.number for entry in queries.list_suggested_entries(report)]
-    drafts.update_draft(report=report, user=crew.phone, draft=drafts.ReportDraft(lines=lines, is_ready=True))
-    return report
 
 
 def test_a_reopened_denial_is_quoted_with_a_warning_and_with_its_reopening(crew):

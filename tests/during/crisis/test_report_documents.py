@@ -14,8 +14,8 @@ from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.core import clock
 from boucle.foundation.documents.responses import send_document
 from tests import scenes
-from tests.during.crisis.test_orders import read_pdf
-from tests.during.crisis.test_shelters import open_typed
+from tests.during.crisis.orders_helpers import read_pdf
+from tests.during.crisis.shelters_helpers import open_typed
 from tests.factories import contributions, rooms
 from tests.factories.lesson_pages import client_for
 

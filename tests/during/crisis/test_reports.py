@@ -19,11 +19,11 @@ from boucle.during.crisis.reports.actions import signatures
 from boucle.during.crisis.reports.actions.drafts import ReportDraft, SectionEdit
 from boucle.during.crisis.signals.actions import ingest
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
-from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live.models import Event
 from tests import scenes
+from tests.during.crisis.reports_helpers import read, sign, signed, write
 from tests.factories import rooms
 from tests.factories.rooms import Crew
 
@@ -31,28 +31,6 @@ from tests.factories.rooms import Crew
 @scenes.scene
 def crew() -> Crew:
     return rooms.crew()
-
-
-def write(report: SituationReport, user: User, **texts: str) -> list[str]:
-    """Overwrite the current text."""
-    there = sections.load_texts(SituationReport.objects.get(pk=report.pk))
-    typed = {name: SectionEdit(text, engine.hash_text(there[name].text)) for name, text in texts.items()}
-    return reports_drafts.update_draft(report=report, user=user, draft=ReportDraft(typed, is_ready=True))
-
-
-def sign(report: SituationReport, user: User) -> SituationReport:
-    version = SituationReport.objects.get(pk=report.pk).version
-    return signatures.sign_report(report=report, user=user, version=version)
-
-
-def signed(crew: Crew, **texts: str) -> SituationReport:
-    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
-    write(report, crew.phone, **(texts or {"worries": "La Vesdre monte."}))
-    return sign(report, crew.mayor)
-
-
-def read(report: SituationReport) -> dict[str, sections.SectionText]:
-    return sections.load_texts(SituationReport.objects.get(pk=report.pk))
 
 
 def count(report: SituationReport) -> dict[str, float]:

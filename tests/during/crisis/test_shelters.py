@@ -32,8 +32,9 @@ from boucle.foundation.lifecycle import jobs, rules
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.tasks.models import Task
 from tests import scenes
-from tests.during.crisis.test_alerts import send, write
-from tests.factories import accounts, contributions, plan_entries, plans, rooms, situations, territories
+from tests.during.crisis.alerts_helpers import send, write
+from tests.during.crisis.shelters_helpers import add_entry, another_room, arrive, open_typed
+from tests.factories import accounts, contributions, rooms, situations, territories
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main
 
@@ -47,24 +48,6 @@ def crew() -> rooms.Crew:
 @pytest.fixture
 def mayor(crew):
     return client_for(crew.mayor)
-
-
-def add_entry(crew, content, contact=None, **fields):
-    plan = plans.plan(crew.room.situation.territory)
-    return plan_entries.entry(plan_entries.section(content, plan), contact, **fields)
-
-
-def another_room(crew, make=situations.situation):
-    return actions.get_or_create_room(make(crew.room.situation.territory, by=crew.mayor, name="Tempête"))
-
-
-def open_typed(client, room, name="Gymnase", **data):
-    client.post(f"/room/{room.pk}/shelters/", {"name": name, **data})
-    return f"/room/{room.pk}/shelters/{Shelter.objects.get(name=name).pk}/"
-
-
-def arrive(client, url, name="Martin Léa", size=3, **data):
-    return client.post(url, {"name": name, "size": size, **data}, follow=True)
 
 
 def occupancies():

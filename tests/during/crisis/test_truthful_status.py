@@ -17,7 +17,7 @@ from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.enums import TaskStatus
 from tests import scenes
-from tests.during.crisis.test_attention import receive
+from tests.during.crisis.attention_helpers import receive
 from tests.factories import rooms
 
 

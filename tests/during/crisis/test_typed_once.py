@@ -28,7 +28,7 @@ from boucle.foundation.server.templatetags.deliveries import task_deliveries
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.queries import build_contact_path
 from tests import scenes
-from tests.during.crisis.test_shelters import arrive, open_typed
+from tests.during.crisis.shelters_helpers import arrive, open_typed
 from tests.factories import plan_active, plan_entries, plans, rooms
 from tests.factories.lesson_pages import client_for
 

@@ -1,7 +1,6 @@
 """The operational map: zones, their notices and their impact."""
 
 import re
-import uuid
 from datetime import timedelta
 from uuid import uuid4
 
@@ -20,31 +19,15 @@ from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.enums import Outcome
 from boucle.during.mutual_aid.models import Campaign, RegisterAccess, RegisteredPerson
-from boucle.during.mutual_aid.register import actions as register_actions
-from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.tasks.models import Task
+from tests.during.crisis.zones_helpers import HOUSES, list_names, post_zone, register
 from tests.factories import addresses, dominos, plan_entries, plans, rooms
 
 pytestmark = pytest.mark.django_db
 
-BRON = ("69500", "69029", "Bron")
-HOUSES = (
-    ("1", "", "Rue du Moulin", *BRON, 45.7300, 4.9100),
-    ("3", "", "Rue du Moulin", *BRON, 45.7302, 4.9101),
-    ("91", "", "Rue du Moulin", *BRON, 45.7400, 4.9100),
-    ("2", "", "Rue des Tilleuls", *BRON, 45.7450, 4.9300),
-)
 SQUARE = "45.7297,4.9097 45.7297,4.9103 45.7303,4.9103 45.7303,4.9097"
-PEOPLE = {
-    "Ana Dedans": "1 rue du Moulin",
-    "Bob Faute": "3 r. du Moulinn, 69500 Bron",
-    "Cléo Loin": "91 rue du Moulin",
-    "Dan Ailleurs": "2 rue des Tilleuls",
-    "Eva Inconnue": "",
-    "Fred Sansnuméro": "77 rue du Moulin",
-}
 
 
 @pytest.fixture
@@ -54,22 +37,8 @@ def crew(client):
     return made
 
 
-def post_zone(client, crew, **fields):
-    data = {"kind": "flood", "form_key": uuid.uuid4(), **fields}
-    return client.post(reverse("crisis:map", args=[crew.room.pk]), data, follow=True)
-
-
 def act(client, zone, **fields):
     return client.post(reverse("crisis:act_on_zone", args=[zone.room_id, zone.pk]), fields, follow=True)
-
-
-def register(crew):
-    people = [ListedPerson(name, address, (f"063998000{n}",)) for n, (name, address) in enumerate(PEOPLE.items())]
-    register_actions.import_people(territory=crew.room.situation.territory, user=crew.mayor, people=people)
-
-
-def list_names(people):
-    return sorted(person.contact.name.split()[0] for person in people)
 
 
 def test_named_streets_are_published_and_ended_in_one_action_each_with_no_data(client, crew):

@@ -12,6 +12,7 @@ from boucle.during.mutual_aid.queries import screening
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 from tests import scenes
+from tests.during.mutual_aid.circles_helpers import fill
 from tests.factories import accounts
 from tests.factories import mutual_aid as mutual_aid_factories
 
@@ -19,14 +20,6 @@ from tests.factories import mutual_aid as mutual_aid_factories
 @scenes.scene
 def place() -> Territory:
     return mutual_aid_factories.place()
-
-
-def fill(device: Client, path: str, /, **typed: str) -> str:
-    """Submit a page's form a minute after it was rendered."""
-    with clock.freeze(clock.now() - timedelta(minutes=1)):
-        page = device.get(path).content.decode()
-    hidden = {name: page.partition(f'name="{name}" value="')[2].partition('"')[0] for name in ("key", "stamp")}
-    return device.post(path, {**hidden, **typed}, follow=True).content.decode().replace("\xa0", " ")
 
 
 def test_neighbours_of_a_building_ask_and_answer_among_themselves(place: Territory) -> None:

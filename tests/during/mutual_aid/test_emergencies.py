@@ -13,12 +13,12 @@ from boucle.during.mutual_aid.matching.actions import notes, periodic, workflow
 from boucle.during.mutual_aid.models import HelpRules, Match, Need, Note
 from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.foundation.core.text import fold
-from boucle.foundation.guard.forms import sign_timestamp
 from boucle.foundation.lifecycle.rules import NotAllowedError, Principal
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.conftest import SHARED
+from tests.during.mutual_aid.emergencies_helpers import ask
 from tests.factories import accounts, contributions
 from tests.factories import mutual_aid as mutual_aid_factories
 from tests.factories.mutual_aid import read, staff_path
@@ -31,10 +31,6 @@ CALL_NOW = "appelez le 112 maintenant"
 @scenes.scene
 def place() -> Territory:
     return mutual_aid_factories.place()
-
-
-def ask(place: Territory, **data: Any) -> str:
-    return read(Client(), f"/t/{place.slug}/neighbours/ask/", stamp=sign_timestamp(), **data)
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.during.mutual_aid.test_circles import fill
+from tests.during.mutual_aid.circles_helpers import fill
 from tests.factories import accounts
 from tests.factories import mutual_aid as mutual_aid_factories
 

@@ -8,8 +8,8 @@ from django.urls import reverse
 from playwright.sync_api import Page, Response, expect
 from pytest_django.live_server_helper import LiveServer
 
-from tests.before.plans.test_entries_journey import sign_in
-from tests.before.plans.test_paper_journey import becomes_true
+from tests.before.plans.entries_journey_helpers import sign_in
+from tests.before.plans.paper_journey_helpers import becomes_true
 from tests.factories import accounts
 from tests.outages import Proxy
 

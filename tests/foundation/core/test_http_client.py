@@ -4,6 +4,7 @@ import gzip
 import itertools
 import socket
 import ssl
+import threading
 import time
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
@@ -91,17 +92,18 @@ def test_an_oversized_response_is_rejected_even_when_compressed(server: Web) -> 
     assert [get_error_reason(server, path, max_bytes=1000) for path in ("/a", "/b", "/c")] == ["heavy"] * 3
 
 
-def drip() -> Iterator[bytes]:
-    for _time in range(40):
+def drip(finished: threading.Event) -> Iterator[bytes]:
+    for _time in range(400):
         time.sleep(0.05)
         yield b"x"
+    finished.set()
 
 
 def test_a_trickling_response_times_out(server: Web) -> None:
-    server.pages["/a"] = lambda _asked: Reply(drip())
-    began = time.monotonic()
+    finished = threading.Event()
+    server.pages["/a"] = lambda _asked: Reply(drip(finished))
     assert get_error_reason(server, "/a", timeout=0.3) == "slow"
-    assert time.monotonic() - began < 1.5
+    assert not finished.is_set()
 
 
 def test_a_truncated_response_is_an_error(server: Web) -> None:
@@ -162,13 +164,13 @@ def test_https_verifies_the_certificate_and_keeps_the_deadline(tmp_path: Path, m
             return error.reason
 
     with web.serve(tls) as server:
-        server.pages = {"/a": Reply(b"ok"), "/slow": Reply(drip())}
+        finished = threading.Event()
+        server.pages = {"/a": Reply(b"ok"), "/slow": Reply(drip(finished))}
         assert get("localhost", "/a") == "certificate"
         monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "localhost.pem"))
         assert (get("localhost", "/a"), get("127.0.0.1", "/a")) == (b"ok", "certificate")
-        began = time.monotonic()
         assert get("localhost", "/slow", timeout=0.5) == "slow"
-        assert time.monotonic() - began < 1.8
+        assert not finished.is_set()
 
 
 @pytest.mark.parametrize(

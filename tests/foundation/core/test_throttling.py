@@ -1,7 +1,6 @@
 """Downloads pause, for a bounded time, while a page is rendering; a page never waits for itself."""
 
 import threading
-import time
 from collections.abc import Iterator
 
 import pytest
@@ -45,11 +44,12 @@ def test_a_download_never_waits_for_ever(being_made: threading.Event, monkeypatc
     assert not being_made.is_set()
 
 
-def test_a_page_waits_for_no_page(being_made: threading.Event) -> None:
-    began = time.monotonic()
+def test_a_page_waits_for_no_page(being_made: threading.Event, monkeypatch: pytest.MonkeyPatch) -> None:
+    waits: list[float] = []
+    monkeypatch.setattr(throttling.ACTIVE_REQUESTS.idle, "wait", waits.append)
     page = throttling.RequestCountMiddleware(lambda environ, start: list(throttling.throttle(range(100))))
     assert page({}, None) == list(range(100))
-    assert time.monotonic() - began < 30
+    assert waits == []
 
 
 def test_a_failed_page_no_longer_counts_as_rendering() -> None:

@@ -8,7 +8,7 @@ import pytest
 
 from boucle.foundation import files
 from boucle.foundation.files.engine import readers
-from tests.foundation.files.test_tables import CELLS, COLUMNS, ROWS, TEXT, cells_of, codes, read
+from tests.foundation.files.tables_helpers import CELLS, COLUMNS, ROWS, TEXT, cells_of, codes, read
 from tests.foundation.files.workbooks import write_xlsx
 
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from boucle.foundation import files
-from tests.foundation.files.test_tables import cells_of, codes, read
+from tests.foundation.files.tables_helpers import cells_of, codes, read
 
 GOGOCARTO = {
     "id": "AEW",

@@ -1,39 +1,16 @@
 """Two people at the same moment: real threads, each with a connection of its own."""
 
-import threading
 import uuid
-from collections.abc import Callable
 from typing import Any
 
-from django.db import connection, transaction
+from django.db import transaction
 
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import jobs, queries, registry, rules
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, Delivery
 from tests.factories import accounts, contributions
-
-
-def run_concurrently(*calls: Callable[[], Any]) -> list[Any]:
-    """What each call gave, or the exception that it raised; all start at once."""
-    results: list[Any] = [None] * len(calls)
-    gate = threading.Barrier(len(calls))
-
-    def run(index: int, call: Callable[[], Any]) -> None:
-        gate.wait()
-        try:
-            results[index] = call()
-        except Exception as error:
-            results[index] = error
-        finally:
-            connection.close()
-
-    threads = [threading.Thread(target=run, args=(index, call)) for index, call in enumerate(calls)]
-    for thread in threads:
-        thread.start()
-    for thread in threads:
-        thread.join()
-    return results
+from tests.foundation.lifecycle.races_helpers import run_concurrently
 
 
 def test_of_two_concurrent_publishers_one_wins_and_the_other_gets_an_error(transactional_db: None) -> None:

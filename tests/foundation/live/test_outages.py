@@ -11,7 +11,7 @@ from boucle.commons.moderation.actions.close import close_situation
 from boucle.during.crisis.log.actions import entries
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.territories import actions as territories_actions
-from tests.before.plans.test_activation_journey import PHONE, sign_in
+from tests.before.plans.activation_journey_helpers import PHONE, sign_in
 from tests.factories import contributions, plan_active, plans, rooms
 
 

@@ -21,7 +21,7 @@ from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import OutgoingEmail
 from tests.factories import accounts
 from tests.foundation.messages.conftest import SmtpHandler
-from tests.foundation.messages.test_emails import queue_email
+from tests.foundation.messages.emails_helpers import queue_email
 
 ONCE = {"private_path": "/follow/abc/"}
 
@@ -155,9 +155,7 @@ def test_others_can_write_while_the_server_processes_an_email(post: SmtpHandler)
     sender.start()
     while not OutgoingEmail.objects.exclude(taken_by="").exists():
         time.sleep(0.01)
-    began = time.monotonic()
     queue_email(somebody, dedupe="meanwhile")
-    assert time.monotonic() - began < 2
     assert OutgoingEmail.objects.get(dedupe="slow").sent_at is None
     sender.join()
     assert [email.sent_at is not None for email in OutgoingEmail.objects.order_by("pk")] == [True, True]

@@ -1,7 +1,6 @@
 """Emails: queued in the caller's transaction, sent once by the worker."""
 
 from datetime import timedelta
-from typing import Any
 
 import pytest
 from django.db import IntegrityError, transaction
@@ -13,13 +12,7 @@ from boucle.foundation.messages import actions, engine, jobs
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import MailboxMail, OutgoingEmail
 from tests.foundation.messages.conftest import SmtpHandler
-
-FACTS = {"title": "Soupe <chaude>", "reference": "7Q4K2ZB", "territory": "Bron", "path": "/f/7Q4K2ZB/"}
-
-
-def queue_email(contact: Contact, template: str = "receipt", **more: Any) -> OutgoingEmail:
-    given: dict[str, Any] = {"dedupe": f"{template}:1", "once": {"private_path": "/follow/abc/"}, "language": "en"}
-    return actions.enqueue_email(template=template, contact=contact, context=FACTS, **{**given, **more})
+from tests.foundation.messages.emails_helpers import FACTS, queue_email
 
 
 def test_an_email_is_sent_as_plain_text_and_html(somebody: Contact, post: SmtpHandler) -> None:

@@ -1,6 +1,5 @@
 """Outages in a real browser."""
 
-from collections.abc import Callable
 from datetime import timedelta
 from uuid import uuid4
 
@@ -14,19 +13,17 @@ from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 from boucle.foundation.offline import queries
 from boucle.foundation.tasks import actions as tasks_actions
-from tests.before.plans.test_entries_journey import sign_in
-from tests.during.crisis.test_offline import import_entries
+from tests.before.plans.entries_journey_helpers import sign_in
+from tests.during.crisis.offline_helpers import import_entries
 from tests.factories import rooms
 from tests.factories.rooms import Crew
+from tests.foundation.offline.journey_helpers import STORED, restore, wait_for, wait_for_banner, wait_until_saved
 from tests.outages import Proxy
 from tests.site import axe
 
 PLAIN_HTTP = (
     "for (const [type, name] of [[Crypto, 'subtle'], [Navigator, 'serviceWorker']]) delete type.prototype[name]"
 )
-STORED = """() => new Promise(done => { indexedDB.open("boucle-outbox").onsuccess = ({ target: { result } }) => {
-    result.transaction("items").objectStore("items").getAll().onsuccess = ({ target }) => {
-        result.close(); done(JSON.stringify(target.result)); }; }; })"""
 # A line as the previous release stored it.
 STORE_OLD_LINE = """async ([reader, key, log]) => {
     const bytes = Uint8Array.from(atob(key), one => one.charCodeAt(0)), iv = new Uint8Array(12);
@@ -50,33 +47,11 @@ def crew(transactional_db: None) -> Crew:
     return rooms.crew()
 
 
-def wait_for(page: Page, check: Callable[[], object]) -> None:
-    for _turn in range(400):
-        if check():
-            return
-        page.wait_for_timeout(100)
-    pytest.fail(page.locator("body").inner_text())
-
-
-def wait_for_banner(page: Page, text: str) -> None:
-    expect(page.locator("#outbox")).to_contain_text(text, timeout=30_000, use_inner_text=True)
-
-
-def wait_until_saved(page: Page, *paths: str) -> None:
-    saved = "paths => Promise.all(paths.map(path => caches.match(path))).then(all => all.every(Boolean))"
-    wait_for(page, lambda: page.evaluate(saved, paths))
-
-
 def write(page: Page, text: str) -> None:
     page.locator("#text").fill(text)
     page.keyboard.press("Enter")
     expect(page.locator("[data-unsent]").first).to_contain_text(text)
     page.evaluate("outboxStore.list()")
-
-
-def restore(page: Page, proxy: Proxy) -> None:
-    proxy.fault = ""
-    page.evaluate("window.dispatchEvent(new Event('online'))")
 
 
 def test_lines_survive_a_502_a_lost_response_and_a_reload_and_arrive_once(

@@ -5,7 +5,6 @@ from io import StringIO
 import pytest
 from allauth.account.adapter import get_adapter
 from django.core.management import call_command
-from django.db import transaction
 
 from boucle.commons.opendata.actions import keys
 from boucle.commons.opendata.models import ApiKey
@@ -22,7 +21,7 @@ from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.rules import Principal
 from boucle.foundation.personal_data import queries
-from boucle.foundation.personal_data.actions import endings, erasure
+from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.personal_data.models import Ending
 from boucle.foundation.server.backups import dump, journal, monitor, restore, state
 from boucle.foundation.server.backups.archive import BackupError
@@ -37,6 +36,7 @@ from boucle.together.consultations.panel import actions as panel_actions
 from tests import scenes
 from tests.factories import consultations, contributions, groups, rooms
 from tests.foundation.personal_data import canary
+from tests.foundation.server.endings_helpers import undo_and_replay
 
 STOPPED, RESUMED, LEFT = (f"+3363998000{each}" for each in "123")
 
@@ -50,16 +50,6 @@ def crew():
         canary.subscribe(place, made.mayor, name, number)
     canary.write_entry(made, f"Rappeler {canary.NAME} au {canary.PHONE}, puis Yves Brochard")
     return made
-
-
-def undo_and_replay(act):
-    """A rollback stands for the restore. Return the text of the journal."""
-    with transaction.atomic():
-        act()
-        ended = list(Ending.objects.all())
-        transaction.set_rollback(True)
-    assert endings.replay(ended) == []
-    return str([each.content for each in ended])
 
 
 @pytest.mark.parametrize(

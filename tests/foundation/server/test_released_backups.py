@@ -35,11 +35,10 @@ from boucle.foundation.server.queries import diagnostics, stored_settings
 from boucle.foundation.territories.models import Territory
 from tests import databases
 from tests.conftest import SHARED
+from tests.foundation.server.released_backups_helpers import BY_POSTGRESQL, BY_SQLITE, RELEASED
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 
-RELEASED = Path(__file__).parent / "released"
-BY_SQLITE, BY_POSTGRESQL = RELEASED / "release-0.1.0.backup", RELEASED / "release-0.1.0-postgresql.backup"
 # The demo's exercise evening, played at 6cbb49f: log entries, a strike, attachments, an alert, signed reports.
 EVENING = RELEASED / "release-6cbb49f-evening.backup"
 MOVED_ON = {Heartbeat: {"at"}, Territory: {"revision"}}  # by every restore

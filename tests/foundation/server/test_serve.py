@@ -6,14 +6,14 @@ import signal
 import socket
 import subprocess
 import sys
-import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 
 import psutil
 import pytest
 
 from boucle.foundation.server import supervisor
+from tests.foundation.server.serve_helpers import free_port, is_responding, wait_for
 
 pytestmark = pytest.mark.slow
 WEB = """
@@ -34,28 +34,8 @@ finally:
 """
 
 
-def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        port: int = probe.getsockname()[1]
-        return port
-
-
 def children(process: int) -> set[int]:
     return {child.pid for child in psutil.Process(process).children()}
-
-
-def wait_for(is_true: Callable[[], object], seconds: float = 60) -> None:
-    end = time.monotonic() + seconds
-    while not is_true():
-        assert time.monotonic() < end
-        time.sleep(0.05)
-
-
-def is_responding(port: int) -> bool:
-    with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", port), 1):
-        return True
-    return False
 
 
 @pytest.fixture

@@ -188,7 +188,8 @@ def wait_for(is_true: Callable[[], object], seconds: float = 20) -> None:
         time.sleep(0.02)
 
 
-def test_a_commit_wakes_the_worker_and_emails_do_not_wait_for_periodic_tasks(worker: Callable[..., Worker]) -> None:
+def test_a_commit_wakes_the_worker_and_emails_do_not_wait_for_periodic_tasks(worker, monkeypatch) -> None:
+    monkeypatch.setattr(scheduler, "MAX_SLEEP_SECONDS", 3600)
     door, seen = threading.Event(), list[int]()
 
     def look() -> None:
@@ -200,9 +201,7 @@ def test_a_commit_wakes_the_worker_and_emails_do_not_wait_for_periodic_tasks(wor
     wait_for(lambda: seen)
     Heartbeat.objects.create(name="written", at=clock.now())
     wakeup.wake_workers()
-    began = time.monotonic()
     wait_for(lambda: 1 in seen)
-    assert time.monotonic() - began < scheduler.MAX_SLEEP_SECONDS / 2
     door.set()
 
 

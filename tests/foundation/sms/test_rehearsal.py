@@ -17,7 +17,7 @@ from boucle.foundation.sms import jobs, rehearsals
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.models import IncomingSms
 from tests import gateways
-from tests.before.plans.test_call_out import activate, work
+from tests.before.plans.call_out_helpers import activate, work
 from tests.factories import accounts, contributions, rooms
 from tests.foundation.sms.helpers import NUMBER, call_webhook, reply
 

@@ -17,7 +17,7 @@ from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Step, Task
 from tests.factories import accounts, contributions
 from tests.factories import tasks as tasks_factories
-from tests.foundation.lifecycle.test_races import run_concurrently
+from tests.foundation.lifecycle.races_helpers import run_concurrently
 
 pytestmark = pytest.mark.django_db
 Act = Callable[[Task, User], Any]

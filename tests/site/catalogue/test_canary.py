@@ -19,7 +19,7 @@ from tests import scenes
 from tests.factories import contributions, rooms, search
 from tests.site import planted
 from tests.site.planted import PERSON, SECRET, Response
-from tests.site.test_planted_secrets import leaks
+from tests.site.planted_secrets_helpers import leaks
 
 MARKED = {"title": f"Titre {SECRET}", "text": f"Texte {SECRET}.", "address": f"rue {SECRET}"}
 PRIVATE_KINDS = {"need", "offer", "observation"}

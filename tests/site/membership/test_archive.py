@@ -43,7 +43,7 @@ from boucle.foundation.sms.models import IncomingSms, OptOut
 from boucle.foundation.territories.models import Departure, Territory
 from boucle.site.membership import actions, exports, tables
 from tests import import_pages, scenes
-from tests.commons.opendata import test_import
+from tests.commons.opendata import import_helpers
 from tests.factories import (
     accounts,
     contributions,
@@ -196,7 +196,7 @@ def test_the_listings_read_back(hosting, files):
     before, uid = soups.values(*names).get(), str(soups.get().uid)
     soups.update(title="Ailleurs", source="elsewhere", source_key="", address="Ailleurs", lat=45.0)
     text = files["listings.csv"].decode().replace(uid, str(uuid4()))  # as on another site
-    test_import.run_import(test_import.read(hosting.bron.place, text, user=hosting.bron.lead))
+    import_helpers.run_import(import_helpers.read(hosting.bron.place, text, user=hosting.bron.lead))
     assert soups.values(*names).get() == before
 
 

@@ -18,17 +18,12 @@ from boucle.together.consultations.models import Attendance, Consultation, Group
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.panel import turnout
 from boucle.together.consultations.queries import lookups
-from boucle.together.consultations.setup.actions import consultation
 from tests.factories import consultations as consultations_factories
 from tests.renamed_models import FormerApps
-from tests.together.consultations.test_facilitate import client_for, consultation_url
+from tests.together.consultations.anonymity_helpers import panel
+from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
-
-
-def panel(row: Consultation, number: int, name: str) -> list[panel_actions.Invitation]:
-    group = consultation.add_group(consultation=row, user=consultations_factories.facilitator(row), name=name)
-    return consultations_factories.invited(row, number, group=group)
 
 
 def answer(round_: Round, invitation: panel_actions.Invitation) -> None:

@@ -19,8 +19,8 @@ from boucle.together.consultations.vote import results as vote_results
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.roles import read_main
+from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 from tests.together.consultations.tabs import read_every_tab
-from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = [pytest.mark.django_db, pytest.mark.usefixtures("in_english")]
 

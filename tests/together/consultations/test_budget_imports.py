@@ -15,7 +15,7 @@ from tests.factories import consultations
 from tests.foundation.files.workbooks import write_xlsx
 from tests.html_forms import read_form
 from tests.roles import read_main
-from tests.together.consultations.test_facilitate import client_for, consultation_url
+from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 
 PROJECTS = """N°;Nom du porteur;Intitulé du projet;Coût estimé (€);Description;Latitude;Longitude;Photo
 7;Odile Dupont;Verger;12 000 €;Vingt arbres;45,73;4,91;Verger.JPG

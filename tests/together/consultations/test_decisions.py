@@ -23,7 +23,7 @@ from boucle.together.consultations.opinions import actions as opinions_actions
 from boucle.together.consultations.panel import actions as panel_actions
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
-from tests.together.consultations.test_facilitate import client_for, consultation_url
+from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 

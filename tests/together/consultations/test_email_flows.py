@@ -25,8 +25,8 @@ from boucle.together.consultations.rounds.actions import rounds
 from boucle.together.consultations.vote import results as vote_results
 from tests import scenes
 from tests.factories import consultations as consultations_factories
+from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 from tests.together.consultations.participants import Person, link
-from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 FORGETFUL = 4  # of the five who have an address

@@ -1,15 +1,13 @@
 """The facilitator's pages: each opens for whoever holds the consultation, and for nobody else."""
 
 import pytest
-from django.test import Client
 from django.urls import reverse
 
-from boucle.foundation.accounts.models import User
 from boucle.together.consultations.enums import Method
-from boucle.together.consultations.models import Consultation
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.roles import read_main
+from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 
@@ -27,17 +25,6 @@ PARTS = (
     "decision",
     "blank_sheet",
 )
-
-
-def client_for(user: User | None = None) -> Client:
-    client = Client(headers={"accept-language": "en"})
-    if user is not None:
-        client.force_login(user)
-    return client
-
-
-def consultation_url(row: Consultation, route: str, *rest: object) -> str:
-    return reverse(f"consultations:{route}", args=[row.contribution.reference, *rest])
 
 
 @pytest.mark.parametrize("method", list(Method))

@@ -16,7 +16,7 @@ from tests import scenes
 from tests.factories import accounts, contributions
 from tests.factories import consultations as consultations_factories
 from tests.roles import read_page
-from tests.together.consultations.test_facilitate import client_for, consultation_url
+from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 

@@ -11,7 +11,7 @@ from boucle.together.consultations.models import Consultation, Item
 from tests import scenes
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
-from tests.together.consultations.test_facilitate import client_for, consultation_url
+from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 

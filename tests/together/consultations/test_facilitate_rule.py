@@ -10,7 +10,7 @@ from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.setup.decision_rule import DEFAULT_RULES
 from tests import scenes
 from tests.factories import consultations as consultations_factories
-from tests.together.consultations.test_facilitate import client_for, consultation_url
+from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 

@@ -16,8 +16,8 @@ from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.panel import emails
 from boucle.together.consultations.queries import lookups
 from tests.factories import consultations as consultations_factories
-from tests.together.consultations.test_facilitate import client_for
-from tests.together.consultations.test_panel import code_in
+from tests.together.consultations.facilitate_helpers import client_for
+from tests.together.consultations.panel_helpers import code_in
 
 pytestmark = pytest.mark.django_db
 LOST = "/take-part/lost/"

@@ -20,8 +20,8 @@ from boucle.together.consultations.opinions import group_names, maps
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.together.consultations import conversations
+from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 from tests.together.consultations.tabs import read_every_tab
-from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 NAME, SENTENCE = "Les abris d’abord", "Des lieux frais dans chaque quartier, avant tout le reste."

@@ -28,7 +28,8 @@ from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
 from tests.roles import read_main
-from tests.together.consultations.test_facilitate import client_for, consultation_url
+from tests.together.consultations.facilitate_helpers import client_for, consultation_url
+from tests.together.consultations.panel_helpers import code_in, send_list
 
 pytestmark = pytest.mark.django_db
 
@@ -67,10 +68,6 @@ def test_a_long_panel_is_paged_and_only_the_contacts_shown_are_logged() -> None:
     assert len(following.get("region", "Everybody invited").all("row")) == 2
 
 
-def code_in(email: OutgoingEmail) -> str:
-    return str(email.once["private_path"].strip("/").split("/")[-1])
-
-
 @pytest.mark.parametrize(
     ("form_data", "sentence"),
     [({}, "Enter a name or an email address."), ({"name": "X", "email": "pas une adresse"}, "Enter a valid email")],
@@ -102,11 +99,6 @@ def test_letters_for_nobody_are_refused() -> None:
     row = consultations_factories.consultation(access=Access.PANEL)
     page = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "letters"), follow=True)
     assert "Tick at least one person." in page.content.decode()
-
-
-def send_list(row, **data):
-    client, url = client_for(consultations_factories.facilitator(row)), consultation_url(row, "panel_list")
-    return import_pages.confirm(client, client.post(url, data))
 
 
 def test_a_preview_invites_nobody_and_unknown_columns_can_be_chosen() -> None:

@@ -11,8 +11,8 @@ from boucle.together.consultations.decisions import actions as decisions_actions
 from boucle.together.consultations.enums import Access
 from boucle.together.consultations.queries import lookups
 from tests.factories import consultations
-from tests.together.consultations.test_facilitate import client_for, consultation_url
-from tests.together.consultations.test_panel import code_in
+from tests.together.consultations.facilitate_helpers import client_for, consultation_url
+from tests.together.consultations.panel_helpers import code_in
 from tests.together.visits import deliver
 
 pytestmark = pytest.mark.django_db

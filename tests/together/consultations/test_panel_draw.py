@@ -20,7 +20,7 @@ from boucle.together.consultations.enums import Access, DrawState
 from boucle.together.consultations.models import Consultation, Draw
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
-from tests.together.consultations.test_facilitate import client_for, consultation_url
+from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 
 pytestmark = pytest.mark.django_db
 

@@ -17,18 +17,12 @@ from django.utils import translation
 from boucle.together.consultations.engine.delphi_types import Rule
 from boucle.together.consultations.engine.quantiles import METHODS
 from boucle.together.consultations.management.recompute import delphi
+from tests.together.consultations.recompute_delphi_helpers import USUAL
 
 ROOT = Path(__file__).parents[3]
 REPLICATS = ROOT.parent / "shared" / "data" / "delphi" / "jugements-replicats"
 PAGE = ROOT / "docs" / "reference" / "recompute-delphi.md"
 HEADER = "participant,round,item,value,group"
-USUAL: dict[str, Any] = {
-    "scale": [1, 9],
-    "quantile": "linear",
-    "agreement": {"median_at_least": 7},
-    "disagreement": {"median_at_most": 3},
-    "consensus": {"iqr_at_most": 3},
-}
 KEYS = {"n", "min", "q1", "median", "q3", "max", "iqr", "verdict", "stability"}
 STABILITY = {"n", "changed", "histogram", "kappa", "wilcoxon_p", "mcnemar_p", "coefficient_change", "stable"}
 

@@ -19,7 +19,7 @@ from boucle.together.consultations.surveys.forms import name_answer_field
 from boucle.together.workshops.lineage import queries as lineage_queries
 from tests import import_pages
 from tests.factories import accounts, contributions, mutual_aid, workshops
-from tests.foundation.server.test_endings import undo_and_replay
+from tests.foundation.server.endings_helpers import undo_and_replay
 from tests.together.visits import read, signed_in, submit
 
 NOTES = "Le réseau est tombé. Les voisins sont venus."

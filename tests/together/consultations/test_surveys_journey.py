@@ -7,9 +7,9 @@ from playwright.sync_api import expect
 from boucle.foundation.core import clock
 from boucle.together.consultations.models import Interview, Passage
 from boucle.together.consultations.surveys import actions
-from tests.before.plans.test_entries_journey import sign_in
+from tests.before.plans.entries_journey_helpers import sign_in
 from tests.factories import accounts, mutual_aid
-from tests.foundation.offline.test_journey import STORED, wait_for, wait_for_banner, wait_until_saved
+from tests.foundation.offline.journey_helpers import STORED, wait_for, wait_for_banner, wait_until_saved
 from tests.site import axe
 
 NOTES = "Plus d'eau.\n\nToujours pas d'eau"

@@ -17,9 +17,9 @@ from boucle.together.consultations.enums import Access, ItemType
 from boucle.together.consultations.models import Code, Coding
 from tests import scenes
 from tests.factories import accounts, consultations
+from tests.together.consultations.anonymity_helpers import panel
+from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 from tests.together.consultations.tabs import read_every_tab
-from tests.together.consultations.test_anonymity import panel
-from tests.together.consultations.test_facilitate import client_for, consultation_url
 
 TEXT = "Les débriefings sont rares.\nL’exercice n° {} manque de suivi 🙁 partout."
 

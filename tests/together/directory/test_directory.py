@@ -23,6 +23,7 @@ from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import accounts, actors, contributions, search, territories
 from tests.roles import read_main
+from tests.together.directory.directory_helpers import plain, read
 
 pytestmark = pytest.mark.django_db
 
@@ -56,17 +57,6 @@ def present(place: Territory, status: int = 200, **changes: Any) -> str:
     answer = Client().post(f"/t/{place.slug}/actors/present/", build_form_data(**changes))
     assert answer.status_code == status
     return plain(answer.content.decode())
-
-
-def plain(html: str) -> str:
-    return html.replace("\xa0", " ").replace("\u202f", " ")
-
-
-def read(path: str, status: int = 200, client: Client | None = None) -> str:
-    answer = (client or Client()).get(path)
-    assert answer.status_code == status
-    body = answer.getvalue()
-    return plain(body.decode())
 
 
 def names(place: Territory, query: str = "") -> list[str]:

@@ -16,7 +16,7 @@ from boucle.together.directory.mapping import queries
 from tests import scenes
 from tests.factories import accounts, actors, search
 from tests.roles import read_main
-from tests.together.directory.test_meeting_pages import path_in_mail
+from tests.together.directory.meeting_pages_helpers import path_in_mail
 
 pytestmark = pytest.mark.django_db
 CONSENT = {"presentation": "Pharmacienne.", "note": "Par téléphone, le 3 mars", "agrees": "on"}

@@ -1,6 +1,5 @@
 """Meeting requests by page: from a suggestion or a profile to two emails, or to none."""
 
-import re
 from typing import Any
 
 import pytest
@@ -8,12 +7,11 @@ from django.core import mail
 from django.test import Client
 
 from boucle.foundation.actors.models import Actor, Meeting, Tie
-from boucle.foundation.core import clock
-from boucle.foundation.guard import forms as guard_forms
 from boucle.foundation.messages import jobs as messages_jobs
 from tests import scenes
 from tests.factories import actors, search
-from tests.together.directory.test_directory import plain, read
+from tests.together.directory.directory_helpers import plain, read
+from tests.together.directory.meeting_pages_helpers import path_in_mail, stamped
 
 pytestmark = pytest.mark.django_db
 Made = tuple[Actor, str]
@@ -27,17 +25,6 @@ def one() -> Made:
 @scenes.scene
 def other() -> Made:
     return actors.practitioner(email="regie@acteurs.example")
-
-
-def stamped(**form_data: Any) -> dict[str, Any]:
-    return {"stamp": guard_forms.TIMESTAMP_SIGNER.sign(str(int(clock.now().timestamp()) - 60)), **form_data}
-
-
-def path_in_mail(word: str) -> str:
-    mail.outbox.clear()
-    messages_jobs.send_due()
-    found = [re.search(rf"/{word}/[^/\s]+/", str(email.body)) for email in mail.outbox]
-    return next(each[0] for each in found if each is not None)
 
 
 def ask(one: Made, other: Made, status: int = 302, **changes: Any) -> str:

@@ -11,7 +11,7 @@ from boucle.together.workshops.models import Card, Table
 from boucle.together.workshops.steps.actions import editing, running
 from tests.conftest import open_page
 from tests.factories import accounts, workshops
-from tests.together.workshops.test_decisions import Room
+from tests.together.workshops.decisions_helpers import Room
 
 pytestmark = pytest.mark.django_db(transaction=True)
 PHONE = {"width": 375, "height": 740}

@@ -8,8 +8,8 @@ from hypothesis import example, given, settings
 from boucle.before.dominos.engine import deadlocks, run, why
 from boucle.before.dominos.engine.timeline import NEVER, NOBODY, Losses
 from tests.before.dominos.engine import slow, towns
+from tests.before.dominos.engine.run_helpers import MORE, cases
 from tests.before.dominos.engine.slow import Case, Gate
-from tests.before.dominos.engine.test_run import MORE, cases
 
 
 def lost(case: Case) -> Losses:

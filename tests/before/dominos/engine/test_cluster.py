@@ -7,7 +7,7 @@ import pytest
 
 from boucle.before.dominos.engine import cases, draws, parallel, ranking
 from boucle.before.dominos.runs import cluster as runs_cluster
-from tests.before.dominos.engine.test_rankings import evening, valley
+from tests.before.dominos.engine.rankings_helpers import evening, valley
 
 pytestmark = pytest.mark.slow
 

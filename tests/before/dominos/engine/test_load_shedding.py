@@ -1,20 +1,12 @@
 """Load shedding as Belgium and France foresee it: rotations, what they cut, how fairly."""
 
-import io
-
 import numpy as np
 import pytest
 
-from boucle.before.dominos.engine import equity, model, reading, run, schedule, tally
-from boucle.before.dominos.engine.model import Model
+from boucle.before.dominos.engine import equity, run, schedule, tally
 from boucle.before.dominos.engine.schedule import Cut
 from boucle.before.dominos.engine.timeline import Losses
-
-
-def town(services: str, dependencies: str) -> Model:
-    read = reading.territory(io.BytesIO(services.encode()), io.BytesIO(dependencies.encode()))
-    assert read.problems == {"services": [], "dependencies": []}
-    return model.compile(read.services, read.dependencies)
+from tests.before.dominos.engine.load_shedding_helpers import town
 
 
 def spells(losses: Losses, service: int) -> list[tuple[float, float]]:

@@ -22,7 +22,7 @@ from boucle.foundation.territories.enums import GroupAccess
 from tests.during.crisis.loans.valley import accept, answer, ask, get, grant, list_states, read_log, start
 from tests.factories import situations
 from tests.factories.lesson_pages import client_for
-from tests.foundation.lifecycle.test_races import run_concurrently
+from tests.foundation.lifecycle.races_helpers import run_concurrently
 from tests.roles import read_main
 
 

@@ -20,7 +20,8 @@ from boucle.during.crisis.signals.actions import dispatch
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.core import clock
 from boucle.foundation.tasks.models import Task
-from tests.during.crisis.people.test_evacuation import say
+from tests.during.crisis.people.cases_helpers import add, close
+from tests.during.crisis.people.evacuation_helpers import say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
 from tests.factories import situations
 from tests.roles import read_main
@@ -32,16 +33,6 @@ pytestmark = pytest.mark.engine
 def storm(crew):
     situation = situations.situation(crew.room.situation.territory, by=crew.mayor, name="Tempête")
     return replace(crew, room=actions.get_or_create_room(situation))
-
-
-def add(mayor, crew, name, status="to_warn", size=1, **fields):
-    page = reverse("crisis:add_party", args=[crew.room.pk])
-    mayor.post(page, {"form_key": uuid4(), "name": name, "kind": "household", "size": size, "status": status, **fields})
-    return Case.objects.latest("pk")
-
-
-def close(crew):
-    crew.room.situation = closing.close_situation(situation=crew.room.situation, user=crew.mayor)
 
 
 def test_a_crisis_that_only_phones_evacuees_has_not_evacuated_them(crew, storm, mayor):

@@ -12,9 +12,9 @@ from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.core import clock
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.situations.models import Situation
-from tests.during.crisis.people.test_cases import close
-from tests.during.crisis.people.test_evacuation import say
-from tests.during.crisis.people.test_ringing import receive
+from tests.during.crisis.people.cases_helpers import close
+from tests.during.crisis.people.evacuation_helpers import say
+from tests.during.crisis.people.ringing_helpers import receive
 from tests.during.crisis.people.town import evacuate, find, url
 from tests.factories import accounts
 from tests.factories.lesson_pages import client_for

@@ -6,7 +6,7 @@ from boucle.during.crisis.team.actions import tasks, teams
 from boucle.foundation.tasks.actions import TaskDraft
 from boucle.foundation.tasks.models import Task
 from tests.during.crisis.people import town
-from tests.foundation.offline.test_journey import restore, wait_for, wait_until_saved
+from tests.foundation.offline.journey_helpers import restore, wait_for, wait_until_saved
 from tests.site import axe
 
 

@@ -17,9 +17,9 @@ from boucle.during.crisis.models import PublicAlert, Shelter
 from boucle.during.crisis.shelters import queries
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.zones import actions as zones_actions
-from tests.during.crisis.people.test_evacuation import say
+from tests.during.crisis.alerts_helpers import send
+from tests.during.crisis.people.evacuation_helpers import say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
-from tests.during.crisis.test_alerts import send
 from tests.factories import situations
 
 

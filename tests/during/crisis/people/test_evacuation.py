@@ -9,34 +9,17 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis.board import debrief
 from boucle.during.crisis.models import CaseAccess, Team
 from boucle.during.crisis.open_items.queries import list_open_items
-from boucle.during.crisis.reports import figures
 from boucle.foundation.core import clock
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.situations.models import Situation
 from tests.during.crisis.people import town
+from tests.during.crisis.people.evacuation_helpers import give_streets, read_figures, say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
 from tests.factories import accounts
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main
 
 PEOPLE = "Personnes à suivre"
-
-
-def say(client, case, status, **fields):
-    seen = case.status_at.isoformat() if case.status_at else ""
-    return client.post(url(case), {"status": status, "seen_at": seen, **fields}, follow=True)
-
-
-def give_streets(mayor, crew, name="Équipe 1"):
-    page = reverse("crisis:door_streets", args=[crew.room.pk])
-    mayor.post(page, {"name": name, "streets": ["Chemin de la Court"]})
-    team = Team.objects.get(name=name)
-    return reverse("crisis:doors", args=[team.pk, team.link_key])
-
-
-def read_figures(crew):
-    found = figures.compute_figures(crew.room, crew.mayor, clock.now(), clock.now())
-    return {each.name.removeprefix("people."): each.value for each in found if each.group == "people"}
 
 
 def test_a_zone_lists_its_doors_people_and_sites_with_those_who_cannot_leave_first(crew, mayor):

@@ -19,14 +19,10 @@ from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register.parser import ListedPerson
 from tests.during.crisis.people import town
+from tests.during.crisis.people.live_list_helpers import register
 from tests.factories import addresses
 
 pytestmark = pytest.mark.django_db
-
-
-def register(crew, *people):
-    listed = [ListedPerson(*each) for each in people]
-    register_actions.import_people(territory=crew.room.situation.territory, user=crew.mayor, people=listed)
 
 
 def correct(crew, name, address, remarks=""):

@@ -23,9 +23,9 @@ from boucle.during.crisis.shelters.queries import list_public_shelters
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
-from tests.during.crisis.people.test_evacuation import give_streets, say
+from tests.during.crisis.alerts_helpers import send
+from tests.during.crisis.people.evacuation_helpers import give_streets, say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
-from tests.during.crisis.test_alerts import send
 from tests.factories import situations
 from tests.roles import read_main
 

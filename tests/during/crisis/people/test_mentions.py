@@ -1,7 +1,5 @@
 """Whoever is named in a call, an SMS, a report or a request is on the list, and their emergency ends once."""
 
-import re
-
 import pytest
 from django.test import Client
 from django.urls import reverse
@@ -13,9 +11,8 @@ from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import Message, Signal, Team, Transfer
-from boucle.during.crisis.open_items.queries import count_emergencies, list_open_items, list_unattended
+from boucle.during.crisis.open_items.queries import list_open_items, list_unattended
 from boucle.during.crisis.people.actions import help_requests, mentions
-from boucle.during.crisis.signals.actions import calls
 from boucle.during.crisis.signals.reporting.actions import finish_withdrawals
 from boucle.during.crisis.team.actions import members
 from boucle.during.crisis.transfers import actions as transfers_actions
@@ -25,11 +22,12 @@ from boucle.foundation.core import ids
 from boucle.foundation.lifecycle.rules import Principal
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
-from tests.during.crisis.people.test_evacuation import give_streets, say
-from tests.during.crisis.people.test_live_list import register
+from tests.during.crisis.observations_helpers import find_link, send
+from tests.during.crisis.people.evacuation_helpers import give_streets, say
+from tests.during.crisis.people.live_list_helpers import register
+from tests.during.crisis.people.mentions_helpers import answer, call_about, count_urgent, page, read_hidden
 from tests.during.crisis.people.town import evacuate, find, tally, url
-from tests.during.crisis.test_observations import find_link, send
-from tests.during.mutual_aid.test_emergencies import ask
+from tests.during.mutual_aid.emergencies_helpers import ask
 from tests.factories import accounts, initiatives, situations
 from tests.factories.contributions import theme
 from tests.factories.lesson_pages import client_for
@@ -52,34 +50,8 @@ def call(client, crew, **typed):
     return Message.objects.latest("pk")
 
 
-def call_about(crew, case_id, text="Ne peut plus respirer", **typed):
-    data = {"text": text, "origin": "phone", "name": "", "phone": "", "place": "", "is_urgent": True, **typed}
-    return calls.record_call(room=crew.room, user=crew.phone, form_data=data | {"case": case_id})
-
-
-def page(signal, route="signal"):
-    return reverse(f"crisis:{route}", args=[signal.room_id, signal.pk])
-
-
-def read_hidden(html):
-    return dict(re.findall(r'type="hidden" name="([\w-]+)" value="([^"]*)"', html))
-
-
-def answer(client, path, target, status, place="", **data):
-    """Fill in how each person of the page is."""
-    html = client.get(path).text
-    data = {name: value for name, value in read_hidden(html).items() if "seen_at" in name} | data
-    for prefix in re.findall(r'name="(\w+)-status"', html):
-        data |= {f"{prefix}-status": status, f"{prefix}-place": place}
-    return client.post(target, data, follow=True)
-
-
 def end(client, signal, status, place="", **data):
     return answer(client, page(signal), page(signal, "act_on_signal"), status, place, do="end", **data)
-
-
-def count_urgent(crew):
-    return count_emergencies(list_open_items(situation=crew.room.situation)).total
 
 
 def test_a_caller_who_needs_transport_is_listed_as_one_emergency_that_is_not_unread(crew, mayor):

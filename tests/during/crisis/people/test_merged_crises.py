@@ -23,11 +23,12 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
 from boucle.standby.journals import changes
-from boucle.standby.journals.actions import reconcile, repair, rows
+from boucle.standby.journals.actions import rows
 from boucle.standby.models import Laptop, Receipt
-from tests.during.crisis.people.test_evacuation import say
+from tests.during.crisis.alerts_helpers import send
+from tests.during.crisis.people.evacuation_helpers import say
+from tests.during.crisis.people.merged_crises_helpers import hand_back
 from tests.during.crisis.people.town import check_in, evacuate, find, tally
-from tests.during.crisis.test_alerts import send
 from tests.factories import contributions, plan_entries, plans, rooms, situations, tasks
 
 pytestmark = pytest.mark.engine
@@ -121,13 +122,6 @@ def test_equipment_that_both_sides_sent_is_a_question_until_one_releases_it(crew
 def change_on_laptop(model, pk, **values):
     old = changes.load_row(model, pk)
     return changes.Change(model, old, old | values)
-
-
-def hand_back(*journal, since=None):
-    merged = rows.Merge({})
-    assert merged.apply_all(journal) == []
-    repair.repair_derived_data(merged)
-    reconcile.reconcile(merged, since)
 
 
 def test_what_the_laptop_adds_to_a_crisis_merged_meanwhile_joins_the_one_that_remains(crew, twin, mayor):

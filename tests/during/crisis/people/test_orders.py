@@ -21,7 +21,7 @@ from boucle.foundation.sms.backends.base import Incoming
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.site.catalogue.engine import Selection
 from boucle.site.catalogue.queries import closures
-from tests.during.crisis.people.test_evacuation import say
+from tests.during.crisis.people.evacuation_helpers import say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
 from tests.during.crisis.subscribers.helpers import subscribe
 from tests.factories import plan_entries, plans, situations

@@ -20,12 +20,12 @@ from boucle.during.crisis.signals.forms import CallForm
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
 from tests import scenes
-from tests.before.plans.test_entries_journey import sign_in
+from tests.before.plans.entries_journey_helpers import sign_in
 from tests.during.crisis.people import town
 from tests.during.crisis.people.town import find, tally, url
 from tests.factories import accounts, rooms, situations
 from tests.factories.lesson_pages import client_for
-from tests.foundation.offline.test_journey import restore, wait_for, wait_until_saved
+from tests.foundation.offline.journey_helpers import restore, wait_for, wait_until_saved
 
 AWA = ("Awa N’Diaye", "", "5bis allée du Moulin", "+33639981234")
 # What is typed, a case's name, aliases, address and phones, and its score. The script must give the same.

@@ -6,7 +6,6 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.log.actions.submission import submit_entry
 from boucle.during.crisis.models import Message, Signal
@@ -14,7 +13,7 @@ from boucle.during.crisis.open_items import ringing
 from boucle.during.crisis.open_items.actions import escalation
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.open_items.ranking import rank_items
-from boucle.during.crisis.signals.actions import dispatch, ingest, membership, triage
+from boucle.during.crisis.signals.actions import dispatch, membership, triage
 from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -23,8 +22,9 @@ from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.queries import build_contact_path
-from tests.during.crisis.people.test_cases import add
-from tests.during.crisis.people.test_mentions import answer, call_about, count_urgent, page
+from tests.during.crisis.people.cases_helpers import add
+from tests.during.crisis.people.mentions_helpers import answer, call_about, count_urgent, page
+from tests.during.crisis.people.ringing_helpers import receive
 from tests.roles import read_main
 
 MAYOR, OPERATOR = "+33639980071", "+33639980072"
@@ -45,10 +45,6 @@ def ring(minutes=0):
         escalation.escalate_items()
     sent = OutgoingSms.objects.filter(batch__startswith=escalation.DANGER_KEY).exclude(pk__in=before)
     return set(sent.values_list("number", flat=True))
-
-
-def receive(crew, text, **options):
-    return ingest.ingest_messages(room=crew.room, drafts=[ingest.MessageDraft(text, Origin.RESIDENT, **options)])[0]
 
 
 def list_items(crew):

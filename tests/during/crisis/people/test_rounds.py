@@ -10,15 +10,12 @@ from boucle.during.crisis import actions
 from boucle.during.mutual_aid.calls.actions import count_outcomes
 from boucle.during.mutual_aid.models import Callee, Campaign
 from boucle.foundation.core import clock
-from tests.during.crisis.people.test_evacuation import read_figures, say
+from tests.during.crisis.people.evacuation_helpers import read_figures, say
+from tests.during.crisis.people.rounds_helpers import start_round
 from tests.during.crisis.people.town import evacuate, find, url
 from tests.factories import mutual_aid, situations
 from tests.foundation.sms.helpers import reply
 from tests.roles import read_main
-
-
-def start_round(mayor, crew, **fields):
-    mayor.post(reverse("crisis:round", args=[crew.room.pk]), fields)
 
 
 def test_one_call_does_not_make_somebody_safe_for_a_week(crew, mayor):

@@ -23,10 +23,10 @@ from boucle.foundation.tasks.actions import TaskDraft
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.tasks.queries import SIGNER
 from boucle.standby.journals import changes, former_rows
-from tests.during.crisis.people.test_evacuation import give_streets, say
-from tests.during.crisis.people.test_merged_crises import hand_back
+from tests.during.crisis.people.evacuation_helpers import give_streets, say
+from tests.during.crisis.people.merged_crises_helpers import hand_back
 from tests.during.crisis.people.town import evacuate, find, url
-from tests.during.mutual_aid.test_emergencies import ask
+from tests.during.mutual_aid.emergencies_helpers import ask
 from tests.factories import accounts, rooms, situations
 from tests.factories.lesson_pages import client_for
 from tests.factories.mutual_aid import staff_path

@@ -6,8 +6,8 @@ from django.conf import settings
 from boucle.during.crisis.subscribers import audience
 from boucle.foundation.sms.actions import receive
 from tests import gateways, scenes
+from tests.during.crisis.alerts_helpers import send
 from tests.during.crisis.subscribers.helpers import subscribe, work
-from tests.during.crisis.test_alerts import send
 from tests.factories import rooms
 
 

@@ -9,8 +9,8 @@ from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers.actions import importer
 from boucle.foundation.territories.models import Street
 from tests import import_pages, scenes
+from tests.during.crisis.alerts_helpers import send
 from tests.during.crisis.subscribers.helpers import subscribe, work
-from tests.during.crisis.test_alerts import send
 from tests.factories import rooms
 from tests.foundation.sms.helpers import reply
 from tests.html_forms import read_form

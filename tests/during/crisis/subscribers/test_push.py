@@ -20,8 +20,8 @@ from boucle.during.crisis.subscribers import web_push
 from boucle.during.crisis.subscribers.actions import push
 from boucle.foundation.core import clock, http_client
 from tests import scenes
+from tests.during.crisis.alerts_helpers import LOUD, draft, send
 from tests.during.crisis.subscribers.helpers import subscribe, work
-from tests.during.crisis.test_alerts import LOUD, draft, send
 from tests.factories import rooms
 
 BROWSER_KEY, AUTH = ec.derive_private_key(27, ec.SECP256R1()), b"sixteen bytes ok"

@@ -29,8 +29,8 @@ from boucle.foundation.sms.backends.base import Receipt
 from boucle.foundation.sms.models import OptOut, OutgoingSms
 from boucle.foundation.territories.addresses import geocoder
 from tests import scenes
+from tests.during.crisis.alerts_helpers import send, write
 from tests.during.crisis.subscribers.helpers import subscribe, work
-from tests.during.crisis.test_alerts import send, write
 from tests.factories import contributions, rooms, situations
 from tests.foundation.sms.helpers import reply
 

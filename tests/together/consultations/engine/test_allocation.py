@@ -5,18 +5,13 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from boucle.together.consultations.engine import allocation
-
-Case = tuple[dict[str, int], list[dict[str, int]], int]
+from tests.together.consultations.engine.allocation_helpers import Case, cases, reasons
 
 
 def build_problem(costs: dict[str, int], votes: dict[str, int], budget: int, **more: object) -> allocation.Problem:
     """Each vote comes from a different voter."""
     ballots = [{name: 1} for name, number in votes.items() for _ in range(number)]
     return allocation.problem(costs, ballots, budget, **more)
-
-
-def reasons(found: allocation.Allocation) -> dict[str, str]:
-    return {name: why.reason for name, why in found.explained.items()}
 
 
 def test_greedy_skips_what_does_not_fit_and_goes_on() -> None:
@@ -96,14 +91,6 @@ def test_invalid_input_is_rejected() -> None:
 
 def test_empty_input_has_a_result() -> None:
     assert allocation.greedy(allocation.problem({}, [], 0)) == allocation.Allocation((), 0, {})
-
-
-@st.composite
-def cases(draw: st.DrawFn) -> Case:
-    names = [str(number) for number in range(draw(st.integers(1, 6)))]
-    costs = {name: draw(st.integers(0, 30)) for name in names}
-    marks = st.dictionaries(st.sampled_from(names), st.integers(1, 3))
-    return costs, draw(st.lists(marks, max_size=8)), draw(st.integers(0, 60))
 
 
 @settings(max_examples=60)

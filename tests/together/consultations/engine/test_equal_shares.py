@@ -7,7 +7,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from boucle.together.consultations.engine import allocation, equal_shares, payments
-from tests.together.consultations.engine.test_allocation import Case, cases, reasons
+from tests.together.consultations.engine.allocation_helpers import Case, cases, reasons
 
 # Worked by hand: four voters, a budget of 40, so 10 each.
 COSTS = {"a": 12, "b": 10, "c": 15}

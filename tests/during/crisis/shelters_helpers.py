@@ -1,0 +1,23 @@
+"""Helpers that `test_shelters.py` shares with other tests."""
+
+from boucle.during.crisis import actions
+from boucle.during.crisis.models import Shelter
+from tests.factories import plan_entries, plans, situations
+
+
+def add_entry(crew, content, contact=None, **fields):
+    plan = plans.plan(crew.room.situation.territory)
+    return plan_entries.entry(plan_entries.section(content, plan), contact, **fields)
+
+
+def another_room(crew, make=situations.situation):
+    return actions.get_or_create_room(make(crew.room.situation.territory, by=crew.mayor, name="Tempête"))
+
+
+def open_typed(client, room, name="Gymnase", **data):
+    client.post(f"/room/{room.pk}/shelters/", {"name": name, **data})
+    return f"/room/{room.pk}/shelters/{Shelter.objects.get(name=name).pk}/"
+
+
+def arrive(client, url, name="Martin Léa", size=3, **data):
+    return client.post(url, {"name": name, "size": size, **data}, follow=True)

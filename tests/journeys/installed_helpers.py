@@ -1,0 +1,12 @@
+"""Helpers that `test_installed.py` shares with other tests."""
+
+TAKEN = (
+    "boucle",
+    "config",
+    "deploy",
+    "requirements-runtime.lock",
+    "pyproject.toml",
+    "setup.py",
+    "README.md",
+    "LICENSE",
+)
