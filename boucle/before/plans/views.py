@@ -116,7 +116,7 @@ def _get_section_and_user(request: HttpRequest, reference: str) -> tuple[Section
 def render_section_form(
     request: HttpRequest, form: Any, section: Section, template: str, **context: Any
 ) -> HttpResponse:
-    """Render a form that revises a section. `form_page` does not suit it, because a conflict changes the page."""
+    """Render a form that revises a section."""
     hide_discipline_outside_belgium(form, section.plan)
     context = {"form": form, "plan": section.plan, "section": section, "guards_enter": True, **context}
     context.setdefault("cancel_url", queries.build_section_url(section.contribution.reference))

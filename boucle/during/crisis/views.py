@@ -23,6 +23,7 @@ from boucle.foundation.accounts.enums import Access, Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core import clock, fast_select
+from boucle.foundation.core.form_pages import Renderer
 from boucle.foundation.live import queries as live_queries
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
@@ -99,6 +100,10 @@ def get_watched_territory(slug: str) -> Territory:
     ):
         raise Http404
     return place
+
+
+def build_room_renderer(ctx: RoomContext) -> Renderer:
+    return lambda request, template, context, *, status: render_room(request, ctx, template, context, status=status)
 
 
 def render_room(

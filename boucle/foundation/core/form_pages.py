@@ -55,6 +55,7 @@ def form_page(
     template: str = "site/form.html",
     renderer: Renderer = render,
     get_context: Callable[[], Mapping[str, Any]] = dict,
+    render_form: Callable[[], HttpResponse] | None = None,
     **context: Any,
 ) -> HttpResponse:
     """Show a form. Once it is valid, call `save` with its cleaned data, flash `success` and redirect.
@@ -62,11 +63,14 @@ def form_page(
     `form` is a class, or an instance if `save` needs its methods. `success` and `next_url` may be functions of
     `save`'s result, and `next_url` may return the redirect itself. The errors that `save` raises are shown on the form.
     `get_context` is called only if the page is shown. The default template reads `title`, `lede`, `submit_label`,
-    `cancel_url` and `guards_enter` from `context`.
+    `cancel_url` and `guards_enter` from `context`. A page that has its own rendering function, because it holds
+    several forms or sets its own status, passes `render_form` instead of a template and a context.
     """
     data = {"data": request.POST, "files": request.FILES} if request.method == "POST" else {}
     bound = form if isinstance(form, BaseForm) else form(**data, **(form_options or {}))
     if not (saved := run_form_action(bound, lambda: save(bound.cleaned_data))):
+        if render_form is not None:
+            return render_form()
         return renderer(request, template, {"form": bound, **context, **get_context()}, status=get_form_status(bound))
     if message := success(saved.result) if callable(success) else success:
         messages.success(request, message)

@@ -20,7 +20,7 @@ from boucle.during.crisis.models import SituationReport
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.reports import privacy
 from boucle.during.crisis.signals import privacy as signals_privacy
-from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, build_room_renderer, get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core.fields import FlagField, LineField, TextField
 from boucle.foundation.core.forms import ButtonForm
@@ -56,24 +56,26 @@ def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     form = DebriefForm(form_actions.get_post_data(request), debrief=debrief, initial=initial)
     if request.method == "POST":
         accounts_rules.check_coordinate(ctx.user, situation.territory_id)
-    if form_actions.run_form_action(
-        form, lambda: actions.save_debrief(situation=situation, user=ctx.user, **form.cleaned_data)
-    ):
-        messages.success(request, _("Debrief saved."))
-        return redirect("crisis:debrief", number)
-    context = {
-        **(build_debrief_context(activation, is_staff=True) if activation else {}),
-        **_build_people_context(request, ctx),
-        **build_delay_context(ctx.room),
-        **_build_lesson_context(situation, debrief),
-        "form": form,
-        "shortfalls": missed if "all" in request.GET else missed[:MAX_SHORTFALLS],
-        "shortfall_count": len(missed),
-        "reports": SituationReport.objects.filter(room=ctx.room).exclude(signed_at=None).order_by("number"),
-        "can_debrief": accounts_rules.can_coordinate(ctx.user, situation.territory_id),
-        "open_count": situation.tasks.open().count(),
-    }
-    return render_room(request, ctx, "lessons/debrief/debrief.html", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: actions.save_debrief(situation=situation, user=ctx.user, **data),
+        success=_("Debrief saved."),
+        next_url=reverse("crisis:debrief", args=[number]),
+        template="lessons/debrief/debrief.html",
+        renderer=build_room_renderer(ctx),
+        get_context=lambda: {
+            **(build_debrief_context(activation, is_staff=True) if activation else {}),
+            **_build_people_context(request, ctx),
+            **build_delay_context(ctx.room),
+            **_build_lesson_context(situation, debrief),
+            "shortfalls": missed if "all" in request.GET else missed[:MAX_SHORTFALLS],
+            "shortfall_count": len(missed),
+            "reports": SituationReport.objects.filter(room=ctx.room).exclude(signed_at=None).order_by("number"),
+            "can_debrief": accounts_rules.can_coordinate(ctx.user, situation.territory_id),
+            "open_count": situation.tasks.open().count(),
+        },
+    )
 
 
 def _build_people_context(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]:

@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.contrib import messages
-from django.http import HttpResponseBase
+from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
@@ -27,22 +27,32 @@ def schedule_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     form_data = form_actions.get_post_data(request)
     schedule_form = ScheduleForm(None if is_rotation else form_data)
     rotation_form = RotationForm(form_data if is_rotation else None, initial={"country": inventory.territory.country})
-    if form_actions.run_form_action(
-        rotation_form, lambda: add_rotation(inventory=inventory, user=user, **rotation_form.cleaned_data)
-    ):
-        messages.success(request, _("Schedules saved."))
-        return access.redirect_to("schedules", inventory)
-    if saved := form_actions.run_form_action(
-        schedule_form, lambda: create_schedule(inventory=inventory, user=user, **schedule_form.cleaned_data)
-    ):
-        return access.redirect_to("schedule", inventory, saved.result.slug)
-    context = {
-        "rows": list(queries.list_schedules(inventory)),
-        "schedule_form": schedule_form,
-        "rotation_form": rotation_form,
-    }
-    status = form_actions.STATUS_INVALID if form_data is not None else 200
-    return access.render_manage_page(request, inventory, "schedules", context, status=status)
+
+    def render_form() -> HttpResponse:
+        context = {
+            "rows": list(queries.list_schedules(inventory)),
+            "schedule_form": schedule_form,
+            "rotation_form": rotation_form,
+        }
+        status = form_actions.STATUS_INVALID if form_data is not None else 200
+        return access.render_manage_page(request, inventory, "schedules", context, status=status)
+
+    if is_rotation:
+        return form_actions.form_page(
+            request,
+            rotation_form,
+            save=lambda data: add_rotation(inventory=inventory, user=user, **data),
+            success=_("Schedules saved."),
+            next_url=reverse("dominos:schedules", args=[inventory.slug]),
+            render_form=render_form,
+        )
+    return form_actions.form_page(
+        request,
+        schedule_form,
+        save=lambda data: create_schedule(inventory=inventory, user=user, **data),
+        next_url=lambda schedule: access.redirect_to("schedule", inventory, schedule.slug),
+        render_form=render_form,
+    )
 
 
 @member_view("GET", "POST")

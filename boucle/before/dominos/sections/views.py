@@ -56,13 +56,10 @@ def attach_to_section(request: MemberRequest, slug: str, schedule: str) -> HttpR
     if request.method == "POST":
         chosen = AttachmentCommandForm.parse(request)["section"]
         section = or_404(next((candidate for candidate in sections if candidate.pk == chosen), None))
-        created: list[Attachment] = []
-        if form_actions.run_with_message(
-            request,
-            _("The section shows this run."),
-            lambda: created.append(attach_run(schedule=row, section=section, user=user)),
+        if saved := form_actions.run_with_message(
+            request, _("The section shows this run."), lambda: attach_run(schedule=row, section=section, user=user)
         ):
-            return access.redirect_to("discuss", inventory, row.slug, created[0].pk)
+            return access.redirect_to("discuss", inventory, row.slug, saved.result.pk)
     attached = {attachment.section_id: attachment for attachment in row.attachments.all()}
     context = {
         "inventory": inventory,

@@ -23,7 +23,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import downloads, formatting, page_cache
-from boucle.foundation.core.form_pages import form_page
+from boucle.foundation.core.form_pages import Renderer, form_page
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
@@ -109,13 +109,22 @@ def choose_checklists(request: MemberRequest, slug: str) -> HttpResponseBase:
         code, since = form.cleaned_data["chosen"]
         if plan.regimes.filter(code=code).exists():
             return redirect("plans:law_version", plan.slug, code, since.isoformat())
-        if form_actions.run_form_action(
-            form, lambda: adoption.adopt_checklist(plan=plan, user=user, code=code, version=since)
-        ):
-            messages.success(request, _("The plan follows the checklist %(code)s.") % {"code": code.upper()})
-            return redirect("plans:law", plan.slug)
-    context = {"form": form, "lists": coverage.list_coverage(plan)}
-    return _render_law_page(request, plan, "lists", context, status=form_actions.get_form_status(form))
+
+    def adopt(data: dict[str, Any]) -> str:
+        code, since = data["chosen"]
+        adoption.adopt_checklist(plan=plan, user=user, code=code, version=since)
+        return str(code)
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=adopt,
+        success=lambda adopted: _("The plan follows the checklist %(code)s.") % {"code": adopted.upper()},
+        next_url=reverse("plans:law", args=[plan.slug]),
+        template="lists",
+        renderer=_build_law_renderer(plan),
+        get_context=lambda: {"lists": coverage.list_coverage(plan)},
+    )
 
 
 @member_view("GET", "POST")
@@ -158,17 +167,19 @@ def edit_milestones(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a plan's milestones with the resulting deadlines, and record a new one."""
     plan, user = _get_managed_plan(request, slug)
     form = MilestoneForm(form_actions.get_post_data(request), country=plan.territory.country)
-    if form_actions.run_form_action(
-        form, lambda: printing_actions.record_milestone(plan=plan, user=user, **form.cleaned_data)
-    ):
-        messages.success(request, _("Date saved and deadlines recalculated."))
-        return redirect("plans:law_dates", plan.slug)
-    context = {
-        "form": form,
-        "clocks": deadlines.list_legal_deadlines(plan, is_staff=True),
-        "milestones": plan.milestones.all(),
-    }
-    return _render_law_page(request, plan, "dates", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: printing_actions.record_milestone(plan=plan, user=user, **data),
+        success=_("Date saved and deadlines recalculated."),
+        next_url=reverse("plans:law_dates", args=[plan.slug]),
+        template="dates",
+        renderer=_build_law_renderer(plan),
+        get_context=lambda: {
+            "clocks": deadlines.list_legal_deadlines(plan, is_staff=True),
+            "milestones": plan.milestones.all(),
+        },
+    )
 
 
 @member_view("GET", "POST")
@@ -209,11 +220,16 @@ def edit_section_points(request: MemberRequest, reference: str) -> HttpResponseB
     """Choose the checklist points that a section covers."""
     section, user = _get_editable_section(request, reference)
     form = PointsForm(form_actions.get_post_data(request), section=section)
-    if form_actions.run_form_action(form, lambda: _save_points(section, user, form)):
-        messages.success(request, _("The points covered by this section are saved."))
-        return redirect("plans:law", section.plan.slug)
-    context = {"section": section, "form": form}
-    return _render_law_page(request, section.plan, "points", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda _data: _save_points(section, user, form),
+        success=_("The points covered by this section are saved."),
+        next_url=reverse("plans:law", args=[section.plan.slug]),
+        template="points",
+        renderer=_build_law_renderer(section.plan),
+        section=section,
+    )
 
 
 def _save_points(section: Section, user: User, form: PointsForm) -> None:
@@ -249,6 +265,10 @@ def _get_editable_section(request: HttpRequest, reference: str) -> tuple[Section
     rules.check_write(section, request.user)
     views.set_plan_context(request, section.plan)
     return section, current_user.get_member(request)
+
+
+def _build_law_renderer(plan: Plan) -> Renderer:
+    return lambda request, name, context, *, status: _render_law_page(request, plan, name, context, status=status)
 
 
 def _render_law_page(

@@ -1,10 +1,12 @@
 """The town's map, with who is exposed in each zone. Its coordinators add and remove zones there."""
 
 from collections.abc import Sequence
+from typing import Any
 
 from django.contrib import messages
 from django.http import HttpResponseBase
-from django.shortcuts import redirect, render
+from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.before.town import views
@@ -31,18 +33,25 @@ def zone_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Show a town's hazard zones and who is in them, or add a zone."""
     town = views.get_town(request, slug)
     form = ZoneForm(form_actions.get_post_data(request), request.FILES or None, territory=town)
-    if form_actions.run_form_action(form, lambda: actions.save_zone(town=town, user=request.user, **form.cleaned_data)):
-        messages.success(request, _("Your changes are saved."))
-        return redirect("town:zones", slug)
-    zones = queries.list_zones(town, is_staff=True)
-    context = {
-        "place": town,
-        "form": form,
-        "map": _draw_town(town, zones),
-        "exposures": census.list_exposures(town, zones),
-        "unmapped": queries.describe_unmapped(town, zones),
-    }
-    return render(request, "town/zones.html", context, status=form_actions.get_form_status(form))
+
+    def get_context() -> dict[str, Any]:
+        zones = queries.list_zones(town, is_staff=True)
+        return {
+            "place": town,
+            "map": _draw_town(town, zones),
+            "exposures": census.list_exposures(town, zones),
+            "unmapped": queries.describe_unmapped(town, zones),
+        }
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: actions.save_zone(town=town, user=request.user, **data),
+        success=_("Your changes are saved."),
+        next_url=reverse("town:zones", args=[slug]),
+        template="town/zones.html",
+        get_context=get_context,
+    )
 
 
 @member_view("GET")

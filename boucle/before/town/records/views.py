@@ -32,10 +32,14 @@ def create_entry(request: MemberRequest, entry_set: EntrySet, next_url: str = ""
     form = build_entry_form(entry_set, form_actions.get_post_data(request))
     if (initial := form.build_preview()) is not None:
         return _render_form(request, build_entry_form(entry_set, initial=initial))
-    if saved := form_actions.run_form_action(form, lambda: _add_from_form(request, form)):
-        messages.success(request, _("“%(name)s” is added.") % {"name": saved.result})
-        return redirect(entry_set.build_url("add") if "more" in request.POST else next_url or entry_set.build_url())
-    return _render_form(request, form, lede=lede)
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda _data: _add_from_form(request, form),
+        success=lambda entry: _("“%(name)s” is added.") % {"name": entry},
+        next_url=entry_set.build_url("add") if "more" in request.POST else next_url or entry_set.build_url(),
+        render_form=lambda: _render_form(request, form, lede=lede),
+    )
 
 
 def _add_from_form(request: MemberRequest, form: EntryForm) -> Entry:

@@ -46,20 +46,26 @@ def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
         return _render_log(request, ctx, EntryForm(initial=_build_initial(request), room=ctx.room))
     form = EntryForm(request.POST, room=ctx.room)
 
-    written: list[LogEntry] = []
-
-    def write() -> None:
+    def write(_data: dict[str, Any]) -> LogEntry:
         draft = form.build_draft(core_attachments.clean_uploads(request.FILES.getlist("files")))
         entry = submit_entry(room=ctx.room, draft=draft, user=ctx.user, role=ctx.role)
-        written.append(entry)
         if "back" in request.GET and ctx.room.messages.filter(external_id=str(entry.uid)).exists():
             messages.warning(request, _("This entry is followed as an emergency. If a life is in danger, call 112."))
+        request.META[KEEPS_SUMMARIES] = _is_plain_note(entry)
+        return entry
 
-    if not form_actions.run_form_action(form, write):
-        return _render_log(request, ctx, form)
-    request.META[KEEPS_SUMMARIES] = _is_plain_note(written[0])
-    if request.GET.get("back") == "overview" and written[0].is_danger_asked:
-        return redirect("crisis:line", ctx.room.pk, written[0].number)  # which asks whether somebody is in danger
+    return form_actions.form_page(
+        request,
+        form,
+        save=write,
+        next_url=lambda entry: _redirect_after_entry(request, ctx, entry),
+        render_form=lambda: _render_log(request, ctx, form),
+    )
+
+
+def _redirect_after_entry(request: HttpRequest, ctx: RoomContext, entry: LogEntry) -> HttpResponse:
+    if request.GET.get("back") == "overview" and entry.is_danger_asked:
+        return redirect("crisis:line", ctx.room.pk, entry.number)  # which asks whether somebody is in danger
     if request.GET.get("back") == "overview":
         messages.success(request, _("Saved in the log."))
         return redirect("crisis:board", ctx.room.pk)

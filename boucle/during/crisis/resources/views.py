@@ -5,13 +5,14 @@ from typing import Any
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
 from boucle.during.crisis.resources import actions, queries
 from boucle.during.crisis.resources.forms import CommitmentForm, ResourceForm
 from boucle.during.crisis.resources.queries import Stock
-from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, build_room_renderer, get_room_context, room_view
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.views import form_actions
 
@@ -35,26 +36,34 @@ def resource_list(request: HttpRequest, number: int) -> HttpResponseBase:
     adding = ResourceForm(post if "name" in post else None, auto_id="new_%s")
     initial = {"quantity": chosen.available or 1} if chosen and chosen.is_team else {}
     form = CommitmentForm(post if chosen and post and not adding.is_bound else None, room=room, initial=initial)
-    if form_actions.run_form_action(
-        adding, lambda: actions.add_resource(room=room, user=ctx.user, **adding.cleaned_data)
-    ):
-        return redirect("crisis:resources", number)
-    if chosen and form_actions.run_form_action(form, lambda: _commit(request, ctx, chosen, form)):
-        return redirect("crisis:resources", number)
+
+    def save(data: dict[str, Any]) -> None:
+        if chosen and form.is_bound:
+            _commit(request, ctx, chosen, form)
+        else:
+            actions.add_resource(room=room, user=ctx.user, **data)
+
+    return form_actions.form_page(
+        request,
+        adding if adding.is_bound else form,
+        save=save,
+        next_url=reverse("crisis:resources", args=[number]),
+        template="crisis/resources/list.html",
+        renderer=build_room_renderer(ctx),
+        get_context=lambda: {"form": form, "adding": adding, "chosen": chosen, **_build_stock_context(ctx, stocks)},
+    )
+
+
+def _build_stock_context(ctx: RoomContext, stocks: list[Stock]) -> dict[str, Any]:
     rows = [_build_row(each, ctx) for each in stocks]
-    context = {
-        "form": form,
-        "adding": adding,
-        "chosen": chosen,
-        "idle": queries.select_idle_commitments(room.pk),
+    return {
+        "idle": queries.select_idle_commitments(ctx.room.pk),
         "groups": [
             (title, listed)
             for title, is_team in ((_("Equipment and vehicles"), False), (_("Teams and volunteers"), True))
             if (listed := [row for row in rows if row["stock"].is_team == is_team])
         ],
     }
-    status = form_actions.get_form_status(adding if adding.is_bound else form)
-    return render_room(request, ctx, "crisis/resources/list.html", context, status=status)
 
 
 def _build_row(stock: Stock, ctx: RoomContext) -> dict[str, Any]:

@@ -3,7 +3,7 @@
 from typing import Any
 
 from django.contrib import messages
-from django.http import Http404, HttpRequest, HttpResponseBase, JsonResponse
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, JsonResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -14,7 +14,7 @@ from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps import address_base, places
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.team import queries as team_queries
-from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, build_room_renderer, get_room_context, room_view
 from boucle.during.crisis.zones import actions, cascade, follow_up
 from boucle.during.crisis.zones import queries as zones_queries
 from boucle.during.crisis.zones.forms import OutageForm, TaskRoleForm, ZoneForm
@@ -37,31 +37,42 @@ def operational_map(request: HttpRequest, number: int) -> HttpResponseBase:
     is_outage = "outage-service" in request.POST
     form = ZoneForm(None if is_outage else data, territory=territory, known=zones_queries.list_known_streets(room))
     outage_form = OutageForm(data if is_outage else None, territory=territory, user=ctx.user)
-    posted, created = outage_form if is_outage else form, list[Zone]()
+    posted = outage_form if is_outage else form
 
-    def save() -> None:
-        draft, is_public = posted.build_draft(), "publish" in request.POST
-        created.append(actions.create_zone(room=room, user=ctx.user, draft=draft, is_public=is_public, role=ctx.role))
-
-    if form_actions.run_form_action(posted, save):
+    def save(_data: dict[str, Any]) -> Zone:
+        is_public = "publish" in request.POST
+        zone = actions.create_zone(
+            room=room, user=ctx.user, draft=posted.build_draft(), is_public=is_public, role=ctx.role
+        )
         for warning in form.warnings:
             messages.warning(request, warning)
-        return _redirect_after_creation(request, created[0])
-    shown = places.list_places(room, queries.list_unmet_needs(room, ctx.user))
-    context = {
-        "form": form,
-        "outage_form": outage_form,
-        "zones": room.zones.filter(ended_at=None).select_related("notice__contribution"),
-        "places": shown,
-        "unlocated": places.list_unlocated(room),
-        "map": places.build_map(territory, shown, places.list_published_coordinates(room)),
-        "shapes": places.list_shapes(shown),
-        "outline": reverse("maps:outline", args=[territory.slug]),
-    }
-    return render_room(request, ctx, "crisis/zones/map.html", context, status=form_actions.get_form_status(posted))
+        return zone
+
+    def get_context() -> dict[str, Any]:
+        shown = places.list_places(room, queries.list_unmet_needs(room, ctx.user))
+        return {
+            "form": form,
+            "outage_form": outage_form,
+            "zones": room.zones.filter(ended_at=None).select_related("notice__contribution"),
+            "places": shown,
+            "unlocated": places.list_unlocated(room),
+            "map": places.build_map(territory, shown, places.list_published_coordinates(room)),
+            "shapes": places.list_shapes(shown),
+            "outline": reverse("maps:outline", args=[territory.slug]),
+        }
+
+    return form_actions.form_page(
+        request,
+        posted,
+        save=save,
+        next_url=lambda zone: _redirect_after_creation(request, zone),
+        template="crisis/zones/map.html",
+        renderer=build_room_renderer(ctx),
+        get_context=get_context,
+    )
 
 
-def _redirect_after_creation(request: HttpRequest, zone: Zone) -> HttpResponseBase:
+def _redirect_after_creation(request: HttpRequest, zone: Zone) -> HttpResponse:
     if request.GET.get("back") != "overview":
         return redirect("crisis:zone", zone.room_id, zone.pk)
     text = _("Notice published: “%(title)s”.") if zone.notice_id else _("Recorded, but not published: “%(title)s”.")
@@ -89,16 +100,23 @@ def zone_detail(request: HttpRequest, number: int, zone_id: int) -> HttpResponse
     ctx = get_room_context(request, number)
     impact = Impact(get_object_or_404(ctx.room.zones, pk=zone_id), ctx.user)
     form = TaskRoleForm(form_actions.get_post_data(request), initial={"role": ctx.role or _("Crisis team")})
-    if form_actions.run_form_action(
+
+    def get_context() -> dict[str, Any]:
+        context: dict[str, Any] = {"zone": impact.zone}
+        if impact.zone.ended_at is None:
+            context |= _build_impact_context(ctx, impact)
+        return context
+
+    return form_actions.form_page(
+        request,
         form,
-        lambda: actions.create_tasks(impact=impact, user=ctx.user, assignee=form.cleaned_data["role"], role=ctx.role),
-    ):
-        messages.success(request, _("The tasks are created. Check that each has somebody to do it."))
-        return redirect("crisis:tasks", number)
-    context = {"zone": impact.zone, "form": form}
-    if impact.zone.ended_at is None:
-        context |= _build_impact_context(ctx, impact)
-    return render_room(request, ctx, "crisis/zones/zone.html", context, status=form_actions.get_form_status(form))
+        save=lambda data: actions.create_tasks(impact=impact, user=ctx.user, assignee=data["role"], role=ctx.role),
+        success=_("The tasks are created. Check that each has somebody to do it."),
+        next_url=reverse("crisis:tasks", args=[number]),
+        template="crisis/zones/zone.html",
+        renderer=build_room_renderer(ctx),
+        get_context=get_context,
+    )
 
 
 def _build_impact_context(ctx: RoomContext, impact: Impact) -> dict[str, Any]:
@@ -129,22 +147,22 @@ def act_on_zone(request: HttpRequest, number: int, zone_id: int) -> HttpResponse
     zone = get_object_or_404(ctx.room.zones, pk=zone_id)
     url = reverse("crisis:zone", args=[number, zone.pk])
 
-    def act() -> None:
-        nonlocal url
+    def act() -> str:
         if "end" in request.POST:
             actions.end_zone(zone=zone, user=ctx.user, role=ctx.role)
             messages.success(request, _("Ended: “%(title)s”.") % {"title": zone.title})
-            url = reverse("crisis:people" if zone.kind == ZoneKind.EVACUATED else "crisis:map", args=[number])
-        elif "publish" in request.POST:
+            return reverse("crisis:people" if zone.kind == ZoneKind.EVACUATED else "crisis:map", args=[number])
+        if "publish" in request.POST:
             actions.publish_zone(zone=zone, user=ctx.user, role=ctx.role)
         elif "call" in request.POST:
             script, with_unlocated = str(CampaignForm.base_fields["script"].initial), "unlocated" in request.POST
             campaign = actions.start_calls(
                 impact=Impact(zone), user=ctx.user, script=script, with_unlocated=with_unlocated
             )
-            url = reverse("crisis:people", args=[number])
             if campaign.situation_id != number:  # they were all waiting in another crisis's calls
-                url = reverse("mutual_aid:campaign", args=[campaign.pk])
+                return reverse("mutual_aid:campaign", args=[campaign.pk])
+            return reverse("crisis:people", args=[number])
+        return url
 
-    form_actions.run_with_message(request, "", act)
-    return redirect(url)
+    saved = form_actions.run_with_message(request, "", act)
+    return redirect(saved.result if saved else url)

@@ -213,16 +213,27 @@ class ContributionPages(ABC):
         except (rules.ForbiddenError, rules.NotAllowedError) as error:
             return self.show(request, own, by, secret, str(error))
         form = self.build_form(request, own)
-        if form_actions.run_form_action(form, lambda: self.save_form(own, form, by)):
-            messages.success(request, self.get_revised_message(contribution))
+
+        def finish(_saved: object) -> HttpResponse:
             if warning := self.get_revision_warning(form):
                 messages.warning(request, warning)
             return redirect(self.build_private_path(secret))
-        status = form_actions.get_form_status(form)
-        if status == form_actions.STATUS_CONFLICT:
-            form.set_seen_version(queries.get_version(contribution))
-        return self.render_with_row(
-            request, "revise", own, secret, {"form": form, **self.get_extra_context(own)}, status=status
+
+        def render_form() -> HttpResponse:
+            status = form_actions.get_form_status(form)
+            if status == form_actions.STATUS_CONFLICT:
+                form.set_seen_version(queries.get_version(contribution))
+            return self.render_with_row(
+                request, "revise", own, secret, {"form": form, **self.get_extra_context(own)}, status=status
+            )
+
+        return form_actions.form_page(
+            request,
+            form,
+            save=lambda _data: self.save_form(own, form, by),
+            success=lambda _saved: self.get_revised_message(contribution),
+            next_url=finish,
+            render_form=render_form,
         )
 
     def get_revision_warning(self, form: Any) -> str:

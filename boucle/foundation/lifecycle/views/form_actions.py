@@ -10,6 +10,7 @@ from django.http import HttpRequest
 
 from boucle.foundation.core import form_pages
 from boucle.foundation.core.errors import NotAllowedError
+from boucle.foundation.core.form_pages import Result, Saved
 
 # Defined in `core`, because `accounts` cannot import this package.
 STATUS_INVALID, STATUS_CONFLICT = form_pages.STATUS_INVALID, form_pages.STATUS_CONFLICT
@@ -24,16 +25,16 @@ def clean_or_refuse(form: BaseForm) -> dict[str, Any]:
     return form.cleaned_data
 
 
-def run_with_message(request: HttpRequest, success_message: str, action: Callable[[], object]) -> bool:
-    """Run an action without a form, flash its success or error message, and return whether it succeeded."""
+def run_with_message(request: HttpRequest, success_message: str, action: Callable[[], Result]) -> Saved[Result] | None:
+    """Run an action without a form, and flash its success or error message. Return None unless it succeeded."""
     try:
-        action()
+        result = action()
     except NotAllowedError as error:
         messages.error(request, str(error))
-        return False
+        return None
     except ValidationError as error:
         messages.error(request, " ".join(error.messages))
-        return False
+        return None
     if success_message:
         messages.success(request, success_message)
-    return True
+    return Saved(result)

@@ -1,7 +1,7 @@
 """Request a panel draw and show its progress and result."""
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, render
 from django.urls import reverse
 
 from boucle.foundation.accounts.models import User
@@ -21,10 +21,18 @@ def draw_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List a consultation's draws and request a new one. The same files and seed give the same draw."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     form = DrawForm(form_actions.get_post_data(request), request.FILES or None, initial={"seed": consultation.seed})
-    if saved := form_actions.run_form_action(form, lambda: _queue_draw_from_form(consultation, user, form)):
-        return redirect(_get_draw_url(consultation, saved.result))
-    context = {"form": form, "draws": draw_files.list_draws(consultation)}
-    return layout.render_page(request, consultation, "facilitate/draw", context)
+
+    def render_form() -> HttpResponse:
+        context = {"form": form, "draws": draw_files.list_draws(consultation)}
+        return layout.render_page(request, consultation, "facilitate/draw", context)
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda _data: _queue_draw_from_form(consultation, user, form),
+        next_url=lambda draw: _get_draw_url(consultation, draw),
+        render_form=render_form,
+    )
 
 
 def _queue_draw_from_form(consultation: Consultation, user: User, form: DrawForm) -> Draw:

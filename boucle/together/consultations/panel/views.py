@@ -111,9 +111,13 @@ def panel_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     form = InviteForm(
         form_actions.get_post_data(request), consultation=consultation, initial={"group": request.GET.get("group")}
     )
-    if saved := form_actions.run_form_action(form, lambda: _invite_from_form(consultation, user, form)):
-        return _redirect_after_invite(request, consultation, saved.result)
-    return render_panel(request, consultation, user, form=form)
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda _data: _invite_from_form(consultation, user, form),
+        next_url=lambda invitation: _redirect_after_invite(request, consultation, invitation),
+        render_form=lambda: render_panel(request, consultation, user, form=form),
+    )
 
 
 def _invite_from_form(consultation: Consultation, user: Any, form: InviteForm) -> actions.Invitation:
@@ -185,12 +189,14 @@ def add_group(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Add a stakeholder group."""
     consultation, user = layout.get_facilitated_or_404(request, reference)
     form = GroupForm(request.POST)
-    if form_actions.run_form_action(
-        form, lambda: setup_consultation.add_group(consultation=consultation, user=user, **form.cleaned_data)
-    ):
-        messages.success(request, _("Group created."))
-        return layout.redirect_to_route("panel", consultation)
-    return render_panel(request, consultation, user, group_form=form)
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: setup_consultation.add_group(consultation=consultation, user=user, **data),
+        success=_("Group created."),
+        next_url=lambda _saved: layout.redirect_to_route("panel", consultation),
+        render_form=lambda: render_panel(request, consultation, user, group_form=form),
+    )
 
 
 @member_view("POST")

@@ -97,10 +97,14 @@ def round_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     all_rounds = list(consultation.rounds.all())
     planned = next((round_ for round_ in all_rounds if round_.opened_at is None), None)
     form = _build_round_form(consultation, all_rounds, planned, form_actions.get_post_data(request))
-    if form_actions.run_form_action(form, lambda: _save_round_from_form(consultation, user, planned, form)):
-        layout.flash_saved(request)
-        return layout.redirect_to_route("rounds", consultation)
-    return _render_rounds(request, consultation, all_rounds, form)
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda _data: _save_round_from_form(consultation, user, planned, form),
+        success=_("Your changes are saved."),
+        next_url=lambda _saved: layout.redirect_to_route("rounds", consultation),
+        render_form=lambda: _render_rounds(request, consultation, all_rounds, form),
+    )
 
 
 def _build_round_form(
@@ -166,12 +170,20 @@ def extend_round(request: MemberRequest, reference: str, number: int) -> HttpRes
     consultation, user = layout.get_facilitated_or_404(request, reference)
     round_ = get_object_or_404(consultation.rounds, number=number)
     form = DeadlineForm(request.POST)
-    if form_actions.run_form_action(form, lambda: schedule.extend_round(round=round_, user=user, **form.cleaned_data)):
-        layout.flash_saved(request)
-        return layout.redirect_to_route("rounds", consultation)
-    all_rounds = list(consultation.rounds.all())
-    return _render_rounds(
-        request, consultation, all_rounds, _build_round_form(consultation, all_rounds, None, None), end_form=form
+
+    def render_form() -> HttpResponse:
+        all_rounds = list(consultation.rounds.all())
+        return _render_rounds(
+            request, consultation, all_rounds, _build_round_form(consultation, all_rounds, None, None), end_form=form
+        )
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: schedule.extend_round(round=round_, user=user, **data),
+        success=_("Your changes are saved."),
+        next_url=lambda _saved: layout.redirect_to_route("rounds", consultation),
+        render_form=render_form,
     )
 
 

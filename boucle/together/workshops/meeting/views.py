@@ -1,12 +1,11 @@
 """Meeting preparation for the facilitator; date poll and calendar file for participants."""
 
 from collections.abc import Callable
-from typing import Any
 
 from django import forms
 from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -47,22 +46,22 @@ def prepare_meeting(request: MemberRequest, reference: str) -> HttpResponseBase:
     if action is not None:
         form_actions.run_with_message(request, "", lambda: _report(request, action(request, workshop, user)))
         return redirect(request.path)
-    if form_actions.run_form_action(
+    return form_actions.form_page(
+        request,
         form,
-        lambda: actions.propose_date(workshop=workshop, user=user, starts_at=form.cleaned_data["starts_at"]),
-    ):
-        return redirect(request.path)
-    context: dict[str, Any] = {
-        "workshop": workshop,
-        "form": form,
-        "dates": dates.list_date_tallies(workshop),
-        "roles": attendance.count_roles(workshop),
-        "wanted": "\n".join(f"{number} {role}" for role, number in workshop.wanted),
-        "needs": workshop.needs.all(),
-        "unsent_emails": emails.list_unsent_emails(workshop),
-        "address": build_shared_url(request, reverse("workshops:take_part", args=[workshop.code])),
-    }
-    return render(request, "workshops/meeting/prepare.html", context, status=form_actions.get_form_status(form))
+        save=lambda data: actions.propose_date(workshop=workshop, user=user, starts_at=data["starts_at"]),
+        next_url=request.path,
+        template="workshops/meeting/prepare.html",
+        get_context=lambda: {
+            "workshop": workshop,
+            "dates": dates.list_date_tallies(workshop),
+            "roles": attendance.count_roles(workshop),
+            "wanted": "\n".join(f"{number} {role}" for role, number in workshop.wanted),
+            "needs": workshop.needs.all(),
+            "unsent_emails": emails.list_unsent_emails(workshop),
+            "address": build_shared_url(request, reverse("workshops:take_part", args=[workshop.code])),
+        },
+    )
 
 
 def _report(request: HttpRequest, result: object) -> None:

@@ -5,7 +5,6 @@ from typing import Any
 from uuid import uuid4
 
 from django import forms
-from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse
@@ -92,19 +91,24 @@ def create_exercise(request: MemberRequest, slug: str) -> HttpResponseBase:
     initial = {"scenario": scenario_id} if scenario_id.isdecimal() else {}
     form = ExerciseForm(form_actions.get_post_data(request), plan=plan, **({"initial": initial} if initial else {}))
     user = request.user
-    if form_actions.run_form_action(
-        form, lambda: exercises.schedule_exercise(plan=plan, user=user, **form.cleaned_data)
-    ):
-        messages.success(request, _("The exercise is planned: it is in the calendar, and you will get a reminder."))
-        return redirect("plans:scenarios", plan.slug)
-    exercise_clocks = [
-        shown_clock
-        for shown_clock in deadlines.list_legal_deadlines(plan, is_staff=True)
-        if shown_clock.requires_exercise
-    ]
-    context = {"plan": plan, "form": form, "clocks": exercise_clocks}
-    return activations.render_activation_page(
-        request, "exercise_form", context, status=form_actions.get_form_status(form)
+
+    def get_context() -> dict[str, Any]:
+        exercise_clocks = [
+            shown_clock
+            for shown_clock in deadlines.list_legal_deadlines(plan, is_staff=True)
+            if shown_clock.requires_exercise
+        ]
+        return {"plan": plan, "clocks": exercise_clocks}
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: exercises.schedule_exercise(plan=plan, user=user, **data),
+        success=_("The exercise is planned: it is in the calendar, and you will get a reminder."),
+        next_url=reverse("plans:scenarios", args=[plan.slug]),
+        template="exercise_form",
+        renderer=activations.render_activation_page,
+        get_context=get_context,
     )
 
 
@@ -133,22 +137,23 @@ def create_lesson_exercise(request: MemberRequest, slug: str) -> HttpResponseBas
         offered=offered,
         initial=_get_exercise_initial(plan, requested, offered[:MAX_LESSONS]),
     )
-    if saved := form_actions.run_form_action(
-        form, lambda: exercises.create_exercise_from_lessons(plan=plan, user=user, **form.get_exercise_fields())
-    ):
-        messages.success(
-            request,
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda _data: exercises.create_exercise_from_lessons(plan=plan, user=user, **form.get_exercise_fields()),
+        success=lambda exercise: (
             _("The exercise is planned for %(day)s. Read its injects again: each comes from a lesson.")
-            % {"day": date_format(saved.result.on, "j F Y")},
-        )
-        return redirect(queries.get_exercise_url(saved.result) + "#injects")
-    context = {
-        "plan": plan,
-        "form": form,
-        "offered": offered,
-        "is_truncated": len(newest) == queries.MAX_OFFERED_LESSONS,
-    }
-    return activations.render_activation_page(request, "rehearse", context, status=form_actions.get_form_status(form))
+            % {"day": date_format(exercise.on, "j F Y")}
+        ),
+        next_url=lambda exercise: queries.get_exercise_url(exercise) + "#injects",
+        template="rehearse",
+        renderer=activations.render_activation_page,
+        get_context=lambda: {
+            "plan": plan,
+            "offered": offered,
+            "is_truncated": len(newest) == queries.MAX_OFFERED_LESSONS,
+        },
+    )
 
 
 def _get_requested_lessons(request: HttpRequest, plan: Plan) -> list[PastLesson]:

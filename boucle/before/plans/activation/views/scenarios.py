@@ -2,7 +2,6 @@
 
 from uuid import uuid4
 
-from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -83,12 +82,16 @@ def edit_scenario(request: MemberRequest, slug: str, number: int) -> HttpRespons
 
 def _handle_scenario_form(request: HttpRequest, plan: Plan, scenario: Scenario | None) -> HttpResponseBase:
     form = ScenarioForm(form_actions.get_post_data(request), plan=plan, initial=get_scenario_initial(scenario))
-    if saved := form_actions.run_form_action(form, lambda: _save_scenario(request, plan, scenario, form)):
-        messages.success(request, _("“%(name)s” has been saved.") % {"name": saved.result.name})
-        return redirect("plans:scenario", plan.slug, saved.result.pk)
-    context = {"plan": plan, "scenario": scenario, "form": form}
-    return activations.render_activation_page(
-        request, "scenario_form", context, status=form_actions.get_form_status(form)
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda _data: _save_scenario(request, plan, scenario, form),
+        success=lambda saved: _("“%(name)s” has been saved.") % {"name": saved.name},
+        next_url=lambda saved: reverse("plans:scenario", args=[plan.slug, saved.pk]),
+        template="scenario_form",
+        renderer=activations.render_activation_page,
+        plan=plan,
+        scenario=scenario,
     )
 
 
@@ -106,22 +109,24 @@ def confirm_activation(request: MemberRequest, slug: str, number: int) -> HttpRe
     scenario = activations.get_scenario_or_404(plan, number)
     form = ActivateForm(form_actions.get_post_data(request), scenario=scenario)
     user = request.user
-    if saved := form_actions.run_form_action(
-        form, lambda: activation_activations.activate_scenario(scenario=scenario, user=user, **form.cleaned_data)
-    ):
-        messages.success(request, _("“%(name)s” is open.") % {"name": saved.result.situation.name})
-        return redirect("plans:board", saved.result.pk)
-    context = {
-        "plan": plan,
-        "scenario": scenario,
-        "form": form,
-        "measures": [each for each in queries.list_active_measures(scenario) if not each.is_standing],
-        "has_injects": queries.list_injects(scenario).exists(),
-        "history": queries.get_scenario_history(scenario),
-        "has_sms_gateway": sms_queries.has_gateway(),
-        "email_count": recipients.count_emails(plan, user),
-    }
-    return activations.render_activation_page(request, "activate", context, status=form_actions.get_form_status(form))
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: activation_activations.activate_scenario(scenario=scenario, user=user, **data),
+        success=lambda activation: _("“%(name)s” is open.") % {"name": activation.situation.name},
+        next_url=lambda activation: reverse("plans:board", args=[activation.pk]),
+        template="activate",
+        renderer=activations.render_activation_page,
+        get_context=lambda: {
+            "plan": plan,
+            "scenario": scenario,
+            "measures": [each for each in queries.list_active_measures(scenario) if not each.is_standing],
+            "has_injects": queries.list_injects(scenario).exists(),
+            "history": queries.get_scenario_history(scenario),
+            "has_sms_gateway": sms_queries.has_gateway(),
+            "email_count": recipients.count_emails(plan, user),
+        },
+    )
 
 
 def _get_inject_or_404(plan: Plan, number: int, inject: int) -> tuple[Scenario, Inject]:
@@ -149,12 +154,17 @@ def _handle_inject_form(
 ) -> HttpResponseBase:
     initial = {"form_key": None if inject else uuid4(), **_get_inject_prefill(request, inject)}
     form = InjectForm(form_actions.get_post_data(request), instance=inject, initial=initial)
-    if form_actions.run_form_action(form, lambda: _save_inject(request, scenario, inject, form)):
-        messages.success(request, _("Your changes are saved."))
-        return redirect(reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects")
-    context = {"plan": plan, "scenario": scenario, "inject": inject, "form": form}
-    return activations.render_activation_page(
-        request, "inject_form", context, status=form_actions.get_form_status(form)
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda _data: _save_inject(request, scenario, inject, form),
+        success=_("Your changes are saved."),
+        next_url=reverse("plans:scenario", args=[plan.slug, scenario.pk]) + "#injects",
+        template="inject_form",
+        renderer=activations.render_activation_page,
+        plan=plan,
+        scenario=scenario,
+        inject=inject,
     )
 
 

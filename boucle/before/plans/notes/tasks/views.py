@@ -4,8 +4,8 @@ from collections.abc import Callable
 from typing import Any
 
 from django.contrib import messages
-from django.http import HttpResponseBase
-from django.shortcuts import redirect, render
+from django.http import HttpResponse, HttpResponseBase
+from django.shortcuts import render
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
@@ -49,22 +49,21 @@ def task_page(
     task = queries.read_task(measure) if measure else _suggest_task(plan, addition, scenario)
     form = TaskForm(form_actions.get_post_data(request), plan=plan, task=task, seen=queries.get_version(measure))
 
-    def propose() -> Note:
-        options = {name: form.cleaned_data[name] for name in ("seen", "accept", "form_key")}
+    def propose(data: dict[str, Any]) -> Note:
+        options = {name: data[name] for name in ("seen", "accept", "form_key")}
+        options["on_created"] = on_created
         return actions.propose_task(
-            plan=plan,
-            user=request.user,
-            source=source,
-            task=form.get_task(),
-            measure=measure,
-            on_created=on_created,
-            **options,
+            plan=plan, user=request.user, source=source, task=form.get_task(), measure=measure, **options
         )
 
-    if saved := form_actions.run_form_action(form, propose):
-        messages.success(request, _format_success(saved.result))
-        return redirect(context["back_url"])
-    return _render_form(request, form, plan, measure, "plans/work/propose_task.html", context)
+    return form_actions.form_page(
+        request,
+        form,
+        save=propose,
+        success=_format_success,
+        next_url=context["back_url"],
+        render_form=lambda: _render_form(request, form, plan, measure, "plans/work/propose_task.html", context),
+    )
 
 
 def _suggest_task(plan: Plan, addition: str, scenario: Scenario | None) -> PlannedTask:
@@ -77,16 +76,17 @@ def decision_page(request: MemberRequest, note: Note) -> HttpResponseBase:
     """Show a proposed task, for a coordinator to amend and apply."""
     assert note.task is not None
     plan, measure = note.section.plan, queries.find_changed_measure(note)
-    data = form_actions.get_post_data(request)
-    form = TaskForm(data, plan=plan, task=PlannedTask(**note.task), seen=queries.get_version(measure))
-    if saved := form_actions.run_form_action(
-        form,
-        lambda: actions.accept_task(note=note, user=request.user, task=form.get_task(), seen=form.cleaned_data["seen"]),
-    ):
-        messages.success(request, _format_success(saved.result))
-        return redirect(reverse("plans:note", args=[note.contribution.reference]))
     context = {"note": note, "title": _("Decide on a proposal"), "lede": plan.name}
-    return _render_form(request, form, plan, measure, "plans/work/accept_task.html", context)
+    posted = form_actions.get_post_data(request)
+    form = TaskForm(posted, plan=plan, task=PlannedTask(**note.task), seen=queries.get_version(measure))
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: actions.accept_task(note=note, user=request.user, task=form.get_task(), seen=data["seen"]),
+        success=_format_success,
+        next_url=reverse("plans:note", args=[note.contribution.reference]),
+        render_form=lambda: _render_form(request, form, plan, measure, "plans/work/accept_task.html", context),
+    )
 
 
 def _format_success(note: Note) -> str:
@@ -97,7 +97,7 @@ def _format_success(note: Note) -> str:
 
 def _render_form(
     request: MemberRequest, form: TaskForm, plan: Plan, measure: Measure | None, template: str, context: dict[str, Any]
-) -> HttpResponseBase:
+) -> HttpResponse:
     if form.is_bound:
         # The page shows the task as it is now, so that sending the form again is an informed choice.
         form.data = copy_with_value(form.data, "seen", queries.get_version(measure))

@@ -3,7 +3,6 @@
 from itertools import zip_longest
 from typing import Any
 
-from django.contrib import messages
 from django.http import HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -76,17 +75,27 @@ def edit_section(request: MemberRequest, reference: str) -> HttpResponseBase:
     initial = waiting.content if waiting else get_section_initial(section.contribution, section)
     last = lifecycle_queries.get_version(section.contribution)
     form = SectionForm(form_actions.get_post_data(request), initial={**initial, "seen": last, "why": ""})
-    if form_actions.run_form_action(form, lambda: _save_revision(section, user, form)):
-        messages.success(request, _get_saved_message(section, user))
-        return views.redirect_to_section(section)
-    context: dict[str, Any] = {
-        "title": _("Edit: %(title)s") % {"title": section.contribution.title},
-        "lede": _get_edit_lede(section, user),
-    }
-    if getattr(form, "status", 0) == form_actions.STATUS_CONFLICT:
-        form.set_seen_version(last)
-        context["pieces"] = moderation_engine.diff_texts(section.contribution.text, form.cleaned_data.get("text", ""))
-    return views.render_section_form(request, form, section, "plans/work/section.html", **context)
+
+    def render_form() -> HttpResponse:
+        context: dict[str, Any] = {
+            "title": _("Edit: %(title)s") % {"title": section.contribution.title},
+            "lede": _get_edit_lede(section, user),
+        }
+        if getattr(form, "status", 0) == form_actions.STATUS_CONFLICT:
+            form.set_seen_version(last)
+            context["pieces"] = moderation_engine.diff_texts(
+                section.contribution.text, form.cleaned_data.get("text", "")
+            )
+        return views.render_section_form(request, form, section, "plans/work/section.html", **context)
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda _data: _save_revision(section, user, form),
+        success=lambda _saved: _get_saved_message(section, user),
+        next_url=lambda _saved: views.redirect_to_section(section),
+        render_form=render_form,
+    )
 
 
 def _save_revision(section: Section, user: User, form: SectionForm) -> Section:
@@ -210,24 +219,31 @@ def edit_staff_text(request: MemberRequest, reference: str) -> HttpResponseBase:
     form = StaffTextForm(
         form_actions.get_post_data(request), initial={"text": last.text if last else "", "seen": number}
     )
-    if form_actions.run_form_action(
-        form,
-        lambda: actions.save_staff_text(
-            section=section, user=user, text=form.cleaned_data["text"], seen=form.cleaned_data["seen"] or 0
-        ),
-    ):
-        views.flash_saved(request)
-        return views.redirect_to_section(section)
-    if form.is_bound:
-        form.set_seen_version(number)
-    return views.render_section_form(
+
+    def render_form() -> HttpResponse:
+        if form.is_bound:
+            form.set_seen_version(number)
+        return views.render_section_form(
+            request,
+            form,
+            section,
+            "plans/work/staff_text.html",
+            title=_("Staff text: %(title)s") % {"title": section.contribution.title},
+            lede=_(
+                "This text accompanies the public text and is visible to the crisis team only. All versions are kept."
+            ),
+            versions=_list_staff_text_versions(section),
+        )
+
+    return form_actions.form_page(
         request,
         form,
-        section,
-        "plans/work/staff_text.html",
-        title=_("Staff text: %(title)s") % {"title": section.contribution.title},
-        lede=_("This text accompanies the public text and is visible to the crisis team only. All versions are kept."),
-        versions=_list_staff_text_versions(section),
+        save=lambda data: actions.save_staff_text(
+            section=section, user=user, text=data["text"], seen=data["seen"] or 0
+        ),
+        success=_("Your changes are saved."),
+        next_url=lambda _saved: views.redirect_to_section(section),
+        render_form=render_form,
     )
 
 

@@ -26,7 +26,14 @@ from boucle.during.crisis.team.actions import members
 from boucle.during.crisis.team.actions import teams as team_actions
 from boucle.during.crisis.team.forms import LinkForm, SendTeamForm, TeamsCommandForm
 from boucle.during.crisis.team.views import feedback
-from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, render_room, room_view
+from boucle.during.crisis.views import (
+    RoomContext,
+    build_page_context,
+    build_room_renderer,
+    get_room_context,
+    render_room,
+    room_view,
+)
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.policy.queries import find_help_phone
 from boucle.foundation.accounts.models import User
@@ -54,19 +61,23 @@ def team_list(request: HttpRequest, number: int) -> HttpResponseBase:
         initial={"phone": room.field_phone or find_help_phone(territory) or ctx.user.phone},
     )
 
-    def give_streets() -> None:
-        team = team_actions.assign_streets(room=room, user=ctx.user, **form.cleaned_data)
+    def give_streets(data: dict[str, Any]) -> None:
+        team = team_actions.assign_streets(room=room, user=ctx.user, **data)
         messages.success(request, _("Streets given."))
         feedback.flash_team_reach(request, team)
 
-    def open_link() -> None:
-        members.open_link(room=room, user=ctx.user, phone=link_form.cleaned_data["phone"])
+    def open_link(data: dict[str, Any]) -> None:
+        members.open_link(room=room, user=ctx.user, phone=data["phone"])
 
-    if form_actions.run_form_action(form, give_streets) or form_actions.run_form_action(link_form, open_link):
-        return redirect("crisis:field_staff", number)
-    context = _build_list_context(request, ctx, streets) | {"form": form, "link_form": link_form}
-    status = form_actions.get_form_status(form if form.is_bound else link_form)
-    return render_room(request, ctx, "crisis/team/teams.html", context, status=status)
+    return form_actions.form_page(
+        request,
+        form if form.is_bound else link_form,
+        save=give_streets if form.is_bound else open_link,
+        next_url=reverse("crisis:field_staff", args=[number]),
+        template="crisis/team/teams.html",
+        renderer=build_room_renderer(ctx),
+        get_context=lambda: _build_list_context(request, ctx, streets) | {"form": form, "link_form": link_form},
+    )
 
 
 @require_http_methods(FORM_METHODS)

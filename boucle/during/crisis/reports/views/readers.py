@@ -1,7 +1,10 @@
 """The pages that readers (a situation report's recipients) open from their email, and the staff page to manage them."""
 
+from typing import Any
+
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.cache import never_cache
@@ -80,36 +83,40 @@ def reader_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     if territory is None:
         raise Http404
     assert isinstance(request.user, User)
-    readers.check_manage_readers(territory, request.user)
+    user = request.user
+    readers.check_manage_readers(territory, user)
     layout.set_page_context(request, territory, None)
     form = ReaderForm(request.POST if request.POST.get("do") == "add" else None, country=territory.country)
-    if request.method == "POST" and _update_reader_list(request, territory, request.user, form):
+    if request.method == "POST" and not form.is_bound:
+        _keep_or_remove_readers(request, territory, user)
         return redirect("crisis:readers", slug)
-    found, shows_contacts = list(readers.select_readers(territory)), "who" in request.GET
-    if shows_contacts:
-        lifecycle_actions.log_contact_access(contacts=[reader.contact for reader in found], reader=request.user)
-    context = {"place": territory, "form": form, "readers": found, "shows_contacts": shows_contacts}
-    return layout.render_page(
-        request, "crisis/reports/readers.html", context, status=form_actions.get_form_status(form)
+
+    def get_context() -> dict[str, Any]:
+        found = list(readers.select_readers(territory))
+        shows_contacts = "who" in request.GET
+        if shows_contacts:
+            lifecycle_actions.log_contact_access(contacts=[reader.contact for reader in found], reader=user)
+        return {"place": territory, "readers": found, "shows_contacts": shows_contacts}
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: readers.add_reader(territory=territory, user=user, **data),
+        next_url=reverse("crisis:readers", args=[slug]),
+        template="crisis/reports/readers.html",
+        renderer=layout.render_page,
+        get_context=get_context,
     )
 
 
-def _update_reader_list(request: HttpRequest, territory: Territory, user: User, form: ReaderForm) -> bool:
-    action = request.POST.get("do", "")
-    if action == "add":
-        return (
-            form_actions.run_form_action(
-                form, lambda: readers.add_reader(territory=territory, user=user, **form.cleaned_data)
-            )
-            is not None
-        )
-    if action == "keep":
+def _keep_or_remove_readers(request: HttpRequest, territory: Territory, user: User) -> None:
+    if request.POST.get("do") == "keep":
         count = readers.confirm_readers(territory=territory, user=user)
         message = ngettext(
             "One address is kept for a year more.", "%(count)d addresses are kept for a year more.", count
         )
         form_actions.run_with_message(request, message % {"count": count}, lambda: None)
-        return True
+        return
     found = Reader.objects.filter(territory=territory, pk=get_post_int(request, "reader")).first()
     if found is not None:
         form_actions.run_with_message(
@@ -117,4 +124,3 @@ def _update_reader_list(request: HttpRequest, territory: Territory, user: User, 
             _("Removed from the list, and the address deleted."),
             lambda: readers.remove_reader(reader=found, user=user),
         )
-    return True

@@ -21,7 +21,7 @@ from boucle.during.crisis.reports.actions import drafts, emails, signatures
 from boucle.during.crisis.reports.exports import edxl, pdf
 from boucle.during.crisis.reports.forms import CONFIDENCES, SEVERITIES, ReportForm
 from boucle.during.crisis.signals import privacy
-from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.crisis.views import RoomContext, build_room_renderer, get_room_context, render_room, room_view
 from boucle.foundation.core import downloads, page_cache
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.actions import contact
@@ -155,14 +155,14 @@ def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
     form = ReportForm(
         form_actions.get_post_data(request), report=report, last=queries.find_last_signed(ctx.room, report)
     )
-    conflicts: list[str] = []
 
-    def write() -> None:
-        conflicts.extend(drafts.update_draft(report=report, user=ctx.user, draft=form.build_draft(request.POST)))
+    def write(_data: dict[str, Any]) -> list[str]:
+        conflicts = list(drafts.update_draft(report=report, user=ctx.user, draft=form.build_draft(request.POST)))
         if request.POST.get("do") == "figures":
             drafts.refresh_figures(report=report, user=ctx.user)
+        return conflicts
 
-    if form_actions.run_form_action(form, write):
+    def finish(conflicts: list[str]) -> HttpResponse:
         for name in conflicts:
             title = sections.BY_NAME[name].title
             message = _("Someone else edited “%(title)s” at the same time. Both texts are shown: keep what is correct.")
@@ -171,17 +171,28 @@ def edit_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
         page = reverse("crisis:report" if is_submitted else "crisis:write_report", args=[number, uid])
         # Tells the browser to drop its local copy.
         return redirect(f"{page}?kept" if request.POST.get("kept") else page)
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=write,
+        next_url=finish,
+        template="crisis/reports/write.html",
+        renderer=build_room_renderer(ctx),
+        get_context=lambda: _build_editor_context(report, form),
+    )
+
+
+def _build_editor_context(report: SituationReport, form: ReportForm) -> dict[str, Any]:
     rows = figures.compare_figures(report, form.last_report)
-    context = {
+    return {
         "report": report,
-        "form": form,
         "parts": list(form.list_editors(queries.list_suggested_entries(report))),
         "people": figures.list_people_figures(rows),
         "communes": communes.build_table(rows),
         "groups": figures.group_figures(rows),
         "has_unreviewed_text": any(each.is_taken for each in form.current.values()),
     }
-    return render_room(request, ctx, "crisis/reports/write.html", context, status=form_actions.get_form_status(form))
 
 
 @require_POST
@@ -190,16 +201,16 @@ def sign_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBas
     """Sign a situation report. It is then emailed to its readers, unless the user unticked that option."""
     ctx = get_room_context(request, number)
     report, version = _get_report_or_404(ctx, uid), get_post_int(request, "version")
-    signed: list[SituationReport] = []
 
-    def sign() -> None:
+    def sign() -> SituationReport:
         reason = request.POST.get("override_reason", "")
-        signed.append(
-            signatures.sign_report(report=report, user=ctx.user, version=version, role=ctx.role, override_reason=reason)
+        return signatures.sign_report(
+            report=report, user=ctx.user, version=version, role=ctx.role, override_reason=reason
         )
 
-    if form_actions.run_with_message(request, _("The report is signed."), sign) and "send" in request.POST:
-        _flash_queued_count(request, emails.send_report(report=signed[0], user=ctx.user))
+    signed = form_actions.run_with_message(request, _("The report is signed."), sign)
+    if signed and "send" in request.POST:
+        _flash_queued_count(request, emails.send_report(report=signed.result, user=ctx.user))
     return redirect("crisis:report", number, uid)
 
 

@@ -6,7 +6,7 @@ from uuid import uuid5
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import get_object_or_404, redirect, render
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
@@ -22,7 +22,13 @@ from boucle.during.crisis.shelters.actions import opening, register
 from boucle.during.crisis.shelters.forms import EditShelterForm, SearchForm, ShelterForm
 from boucle.during.crisis.shelters.registry import find_shelter
 from boucle.during.crisis.shelters.views.register import get_hosted_shelter
-from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, render_room, room_view
+from boucle.during.crisis.views import (
+    RoomContext,
+    build_page_context,
+    build_room_renderer,
+    get_room_context,
+    room_view,
+)
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.params import get_post_int
 from boucle.foundation.core.shortcuts import build_shared_url, or_404
@@ -47,25 +53,32 @@ def shelter_list(request: HttpRequest, number: int) -> HttpResponseBase:
         return redirect("crisis:board" if "overview" in post else "crisis:shelters", number)
     form = ShelterForm(post if "name" in post else None, country=room.situation.territory.country)
 
-    def open_from_form() -> None:
+    def open_from_form(data: dict[str, Any]) -> None:
         draft = form.build_draft()
-        key = uuid5(form.cleaned_data["form_key"], f"{number} {draft}")
+        key = uuid5(data["form_key"], f"{number} {draft}")
         _flash_opening(request, *opening.open_shelter(room=room, user=ctx.user, draft=draft, form_key=key))
 
-    if form_actions.run_form_action(form, open_from_form):
-        return redirect("crisis:shelters", number)
-    shelters = sorted(
-        queries.select_shelters(room).select_related("refuge__town"), key=lambda each: each.closed_at is not None
+    def get_context() -> dict[str, Any]:
+        shelters = sorted(
+            queries.select_shelters(room).select_related("refuge__town"), key=lambda each: each.closed_at is not None
+        )
+        readable = [each for each in shelters if each.room_id == room.pk or rules.can_enter(each.room, ctx.user)]
+        return {
+            "shelters": shelters,
+            "readable": readable,
+            "refuges": queries.list_unopened_refuges(room),
+            **_search(SearchForm(post if "query" in post else None), readable, ctx),
+        }
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=open_from_form,
+        next_url=reverse("crisis:shelters", args=[number]),
+        template="crisis/shelters/list.html",
+        renderer=build_room_renderer(ctx),
+        get_context=get_context,
     )
-    readable = [each for each in shelters if each.room_id == room.pk or rules.can_enter(each.room, ctx.user)]
-    context = {
-        "form": form,
-        "shelters": shelters,
-        "readable": readable,
-        "refuges": queries.list_unopened_refuges(room),
-        **_search(SearchForm(post if "query" in post else None), readable, ctx),
-    }
-    return render_room(request, ctx, "crisis/shelters/list.html", context, status=form_actions.get_form_status(form))
 
 
 def _flash_opening(request: HttpRequest, shelter: Shelter, is_new: bool) -> None:
@@ -124,25 +137,33 @@ def _serve_settings(
         return redirect(request.path)
     form = EditShelterForm(form_actions.get_post_data(request), shelter=shelter)
 
-    def save() -> None:
-        opening.update_shelter(shelter=shelter, user=user, draft=form.build_draft(), point=form.cleaned_data["point"])
+    def save(data: dict[str, Any]) -> None:
+        opening.update_shelter(shelter=shelter, user=user, draft=form.build_draft(), point=data["point"])
 
-    if form_actions.run_form_action(form, save):
-        messages.success(request, _("Details updated."))
-        return redirect(next_url)
-    can_manage = shelters_rules.can_manage(shelter, user)
-    has_link = can_manage and register.has_valid_link(shelter)
-    link = has_link and build_shared_url(request, reverse("crisis:shelter_link", args=[shelter.pk, shelter.link_key]))
-    context = context | {
-        "shelter": shelter,
-        "form": form,
-        "destinations": destinations,
-        "can_manage": can_manage,
-        "can_edit": shelters_rules.can_edit(shelter, user),
-        "link": link,
-        "accesses": shelter.accesses.select_related("user")[:MAX_ACCESSES],
-    }
-    return render(request, template, context, status=form_actions.get_form_status(form))
+    def get_context() -> dict[str, Any]:
+        can_manage = shelters_rules.can_manage(shelter, user)
+        has_link = can_manage and register.has_valid_link(shelter)
+        link = has_link and build_shared_url(
+            request, reverse("crisis:shelter_link", args=[shelter.pk, shelter.link_key])
+        )
+        return context | {
+            "shelter": shelter,
+            "destinations": destinations,
+            "can_manage": can_manage,
+            "can_edit": shelters_rules.can_edit(shelter, user),
+            "link": link,
+            "accesses": shelter.accesses.select_related("user")[:MAX_ACCESSES],
+        }
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=save,
+        success=_("Details updated."),
+        next_url=next_url,
+        template=template,
+        get_context=get_context,
+    )
 
 
 def _find_command(

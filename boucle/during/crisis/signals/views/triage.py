@@ -59,15 +59,13 @@ def act_on_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
     """End, reopen, merge or split a signal, assign a task or log a message. The POST field `do` selects the action."""
     ctx = get_room_context(request, number)
     found, data = get_signal_or_404(request, ctx, signal), CommandForm.parse(request)
-    handler, shown = or_404(HANDLERS.get(data["do"])), [found]
-
-    def do() -> None:
-        shown.append(handler(request, ctx, found, data) or found)
-
-    is_done = form_actions.run_with_message(request, _("Your changes are saved."), do)
-    if not is_done and (data["do"] == "end" or data["to"]):
+    handler = or_404(HANDLERS.get(data["do"]))
+    saved = form_actions.run_with_message(
+        request, _("Your changes are saved."), lambda: handler(request, ctx, found, data) or found
+    )
+    if not saved and (data["do"] == "end" or data["to"]):
         return render_signal(request, ctx, signal, refused=data, status=form_actions.STATUS_CONFLICT)
-    return redirect("crisis:signal", number, shown[-1].pk)
+    return redirect("crisis:signal", number, saved.result.pk if saved else found.pk)
 
 
 def _get_message(signal: Signal, data: Data) -> Message:

@@ -1,6 +1,8 @@
 """Sign up for alerts, confirm and unsubscribe, without an account."""
 
-from django.http import Http404, HttpRequest, HttpResponseBase
+from typing import Any
+
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
@@ -37,24 +39,29 @@ def sign_up(request: HttpRequest, slug: str) -> HttpResponseBase:
     territory = get_watched_territory(slug)
     layout.set_page_territory(request, territory)
     form = SignUpForm(form_actions.get_post_data(request), territory=territory)
-    created: list[AlertSubscriber] = []
 
-    def save() -> None:
+    def save(_data: dict[str, Any]) -> AlertSubscriber:
         if not guard_actions.allow_request(request, scope="alerts", limit=MAX_SIGN_UPS_AN_HOUR):
             raise NotAllowedError(_("Too many requests came from your network this hour. Try again later."))
-        created.append(subscriptions.sign_up(form.get_details()))
+        return subscriptions.sign_up(form.get_details())
 
-    if form_actions.run_form_action(form, save):
-        if created[0].confirmed_at:
-            return redirect(queries.build_manage_path(created[0].pk))
-        return redirect("crisis:confirm_subscription", queries.PENDING_SIGNER.sign(created[0].pk))
-    context = {
-        "form": form,
-        "place": territory,
-        "push_key": web_push.get_public_key(),
-        "is_sms_blocked": _is_sms_blocked(territory.pk),
-    }
-    return render(request, "crisis/subscribers/sign_up.html", context, status=form_actions.get_form_status(form))
+    def finish(subscriber: AlertSubscriber) -> HttpResponse:
+        if subscriber.confirmed_at:
+            return redirect(queries.build_manage_path(subscriber.pk))
+        return redirect("crisis:confirm_subscription", queries.PENDING_SIGNER.sign(subscriber.pk))
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=save,
+        next_url=finish,
+        template="crisis/subscribers/sign_up.html",
+        get_context=lambda: {
+            "place": territory,
+            "push_key": web_push.get_public_key(),
+            "is_sms_blocked": _is_sms_blocked(territory.pk),
+        },
+    )
 
 
 @never_cache
@@ -66,16 +73,22 @@ def confirm_subscription(request: HttpRequest, token: str) -> HttpResponseBase:
         return render(request, "messages/expired.html", status=404)
     layout.set_page_territory(request, subscriber.territory)
     form = CodeForm(form_actions.get_post_data(request), initial={"code": request.GET.get("code", "")[:6]})
-    if form_actions.run_form_action(
-        form, lambda: subscriptions.confirm_code(subscriber=subscriber, code=form.cleaned_data["code"])
-    ):
-        return redirect(queries.build_manage_path(subscriber.pk))
-    key = f"alert-code:{subscriber.pk}"
-    sms, email = OutgoingSms.objects.filter(batch=key).first(), OutgoingEmail.objects.filter(dedupe=key).first()
-    is_held = sms and sms.status == Status.QUEUED and _is_sms_blocked(subscriber.territory_id)
-    has_failed = is_held or (sms and sms.needs_call) or (email and email.delivery_state == "failed")
-    context = {"form": form, "subscriber": subscriber, "has_failed": has_failed}
-    return render(request, "crisis/subscribers/confirm.html", context, status=form_actions.get_form_status(form))
+
+    def get_context() -> dict[str, Any]:
+        key = f"alert-code:{subscriber.pk}"
+        sms, email = OutgoingSms.objects.filter(batch=key).first(), OutgoingEmail.objects.filter(dedupe=key).first()
+        is_held = sms and sms.status == Status.QUEUED and _is_sms_blocked(subscriber.territory_id)
+        has_failed = is_held or (sms and sms.needs_call) or (email and email.delivery_state == "failed")
+        return {"subscriber": subscriber, "has_failed": has_failed}
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: subscriptions.confirm_code(subscriber=subscriber, code=data["code"]),
+        next_url=lambda _saved: queries.build_manage_path(subscriber.pk),
+        template="crisis/subscribers/confirm.html",
+        get_context=get_context,
+    )
 
 
 @csrf_exempt  # RFC 8058: mail clients post without cookies; the signed URL authenticates

@@ -1,8 +1,10 @@
 """The tasks page of a workspace."""
 
+from typing import Any
+
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
@@ -24,11 +26,17 @@ def task_board(request: HttpRequest, number: int) -> HttpResponseBase:
     refused = situation.tasks.filter(pk=again, is_refused=True).values("title", "place").first() if again else None
     form = TaskForm(form_actions.get_post_data(request), initial=refused or {})
 
-    def add() -> None:
+    def add(_data: dict[str, Any]) -> None:
         task = tasks.add_task(room=ctx.room, user=ctx.user, draft=form.build_draft(situation.territory), role=ctx.role)
         messages.success(request, _("Task assigned: %(title)s") % {"title": task.title})
         feedback.flash_task_reach(request, task)
 
-    if form_actions.run_form_action(form, add):
-        return redirect("crisis:tasks", number)
-    return render_board(request, situation, getattr(situation, "activation", None), is_staff=True, task_form=form)
+    return form_actions.form_page(
+        request,
+        form,
+        save=add,
+        next_url=reverse("crisis:tasks", args=[number]),
+        render_form=lambda: render_board(
+            request, situation, getattr(situation, "activation", None), is_staff=True, task_form=form
+        ),
+    )

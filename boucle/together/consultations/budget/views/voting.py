@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 from django import forms
 from django.core.exceptions import NON_FIELD_ERRORS
 from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import redirect, render
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
@@ -164,17 +164,25 @@ def fill_ballot(request: HttpRequest, participant: Participant, code: str) -> Ht
         return base.render_overview(request, participant, code, message=str(base.NOT_ASKED_ERROR), status=404)
     form = BallotForm(form_actions.get_post_data(request), progress=progress, consultation=participant.consultation)
 
-    def save() -> None:
+    def save(_data: dict[str, Any]) -> None:
         answers.save_option_answers(participant=participant, values=form.get_values())
         if "send" in request.POST:
             answers.submit_ballot(participant=participant, code=code)
 
-    if form_actions.run_form_action(form, save):
-        return redirect("consultations:take_part", code)
-    consultation = layout.set_page_context(request, participant.consultation)
-    context = {"row": consultation, "code": code, "form": form, "progress": progress, "round": round_}
-    if consultation.method == Method.BUDGET:
-        images = ItemImage.objects.filter(item__consultation=consultation)
-        context["illustrated"] = set(images.values_list("item", flat=True))
-        context["has_places"] = any("point" in line.item.settings for line in progress.options)
-    return render(request, "consultations/participate/ballot.html", context, status=form_actions.get_form_status(form))
+    def get_context() -> dict[str, Any]:
+        consultation = layout.set_page_context(request, participant.consultation)
+        context: dict[str, Any] = {"row": consultation, "code": code, "progress": progress, "round": round_}
+        if consultation.method == Method.BUDGET:
+            images = ItemImage.objects.filter(item__consultation=consultation)
+            context["illustrated"] = set(images.values_list("item", flat=True))
+            context["has_places"] = any("point" in line.item.settings for line in progress.options)
+        return context
+
+    return form_actions.form_page(
+        request,
+        form,
+        save=save,
+        next_url=reverse("consultations:take_part", args=[code]),
+        template="consultations/participate/ballot.html",
+        get_context=get_context,
+    )

@@ -6,7 +6,7 @@ from typing import Any
 
 from django import forms
 from django.contrib import messages
-from django.http import HttpRequest, HttpResponseBase
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -113,20 +113,30 @@ def codebook(request: MemberRequest, reference: str) -> HttpResponseBase:
     posted = {command["do"]: request.POST}  # only the form whose button was pressed is bound
     form = CodeForm(posted.get("code"))
     item_form = ItemForm(posted.get("item"), codes=queries.list_codes(consultation))
-    if form_actions.run_form_action(
-        form, lambda: codebook_actions.add_code(consultation=consultation, user=user, **form.cleaned_data)
-    ):
-        messages.success(request, _("The code is added."))
-        return layout.redirect_to_route("coding", consultation)
-    if saved := form_actions.run_form_action(item_form, lambda: _save_new_item(consultation, user, item_form)):
-        messages.success(request, _("Proposal created: choose the quotes to go with it."))
-        return redirect("consultations:quotes", consultation.contribution.reference, saved.result.number)
     if command["do"] in ("coder", "no-coder"):
         _add_or_remove_coder(request, consultation, user, command)
         return layout.redirect_to_route("coding", consultation)
 
-    return layout.render_page(
-        request, consultation, "coding/coding", _build_codebook_context(consultation, user, form, item_form)
+    def render_form() -> HttpResponse:
+        context = _build_codebook_context(consultation, user, form, item_form)
+        return layout.render_page(request, consultation, "coding/coding", context)
+
+    if item_form.is_bound:
+        return form_actions.form_page(
+            request,
+            item_form,
+            save=lambda _data: _save_new_item(consultation, user, item_form),
+            success=_("Proposal created: choose the quotes to go with it."),
+            next_url=lambda item: redirect("consultations:quotes", consultation.contribution.reference, item.number),
+            render_form=render_form,
+        )
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda data: codebook_actions.add_code(consultation=consultation, user=user, **data),
+        success=_("The code is added."),
+        next_url=lambda _saved: layout.redirect_to_route("coding", consultation),
+        render_form=render_form,
     )
 
 

@@ -44,20 +44,23 @@ def edit_synthesis(request: MemberRequest, reference: str) -> HttpResponseBase:
     rows = _list_quote_rows(consultation, request.POST)
     form = SynthesisForm(form_actions.get_post_data(request), initial={"text": themes.get_synthesis(consultation)})
 
-    def save() -> None:
+    def save(data: dict[str, Any]) -> None:
         quotes = {row["id"]: row["text"] if row["is_shown"] else "" for row in rows}
-        synthesis_actions.save_synthesis(consultation=consultation, user=user, quotes=quotes, **form.cleaned_data)
+        synthesis_actions.save_synthesis(consultation=consultation, user=user, quotes=quotes, **data)
 
-    if form_actions.run_form_action(form, save):
-        layout.flash_saved(request)
-        return layout.redirect_to_route("synthesis", consultation)
-    context = {
-        "form": form,
-        "table": themes.build_theme_table(consultation),
-        "quote_rows": rows,
-        "email_body": synthesis_actions.format_email_body(consultation),
-    }
-    return layout.render_page(request, consultation, "coding/synthesis", context)
+    return layout.form_page(
+        request,
+        consultation,
+        "coding/synthesis",
+        form,
+        save=save,
+        next_route="synthesis",
+        get_context=lambda: {
+            "table": themes.build_theme_table(consultation),
+            "quote_rows": rows,
+            "email_body": synthesis_actions.format_email_body(consultation),
+        },
+    )
 
 
 def _send_and_report(request: HttpRequest, consultation: Consultation, user: User) -> None:

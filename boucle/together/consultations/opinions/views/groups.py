@@ -3,7 +3,6 @@
 from dataclasses import dataclass
 from typing import Any
 
-from django.contrib import messages
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.utils.translation import gettext as _
 
@@ -31,13 +30,17 @@ class NamedGroup:
 def group_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     """List and name the opinion groups. Names that no longer match a group are listed too."""
     consultation, user = layout.get_facilitated_or_404(request, reference, Method.OPINIONS)
-    bound_form = forms.GroupNameForm(request.POST, consultation=consultation) if request.method == "POST" else None
-    if bound_form is not None and form_actions.run_form_action(
-        bound_form, lambda: _name_group_from_form(consultation, user, bound_form)
-    ):
-        messages.success(request, _("The group is named. It keeps the name as long as it stays similar."))
-        return layout.redirect_to_route("groups", consultation)
-    return _render_groups(request, consultation, bound_form)
+    if request.method != "POST":
+        return _render_groups(request, consultation, None)
+    bound_form = forms.GroupNameForm(request.POST, consultation=consultation)
+    return form_actions.form_page(
+        request,
+        bound_form,
+        save=lambda _data: _name_group_from_form(consultation, user, bound_form),
+        success=_("The group is named. It keeps the name as long as it stays similar."),
+        next_url=lambda _saved: layout.redirect_to_route("groups", consultation),
+        render_form=lambda: _render_groups(request, consultation, bound_form),
+    )
 
 
 def _name_group_from_form(consultation: Consultation, user: User, form: forms.GroupNameForm) -> None:

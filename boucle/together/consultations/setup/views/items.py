@@ -4,11 +4,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from django import forms
-from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.db.models import Exists, OuterRef, QuerySet
-from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import get_object_or_404, redirect
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.shortcuts import get_object_or_404
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
@@ -233,15 +232,19 @@ def item_list(request: MemberRequest, reference: str) -> HttpResponseBase:
     consultation, user = layout.get_facilitated_or_404(request, reference)
     type_ = _parse_item_type(consultation, ItemCommandForm.parse(request)["type"] or request.GET.get("type", ""))
     form = _build_item_form(consultation, type_, form_actions.get_post_data(request), request.FILES or None)
-    if form_actions.run_form_action(form, lambda: _save_item(consultation, user, form)):
-        messages.success(request, _("Added. You can add more."))
-        return redirect(reverse("consultations:items", args=[reference]) + f"?type={type_}#ajouter")
-    return _render_items(request, consultation, type_, form, ImportItemsForm())
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda _data: _save_item(consultation, user, form),
+        success=_("Added. You can add more."),
+        next_url=reverse("consultations:items", args=[reference]) + f"?type={type_}#ajouter",
+        render_form=lambda: _render_items(request, consultation, type_, form, ImportItemsForm()),
+    )
 
 
 def _render_items(
     request: HttpRequest, consultation: Consultation, type_: ItemType, form: ItemForm, import_form: ImportItemsForm
-) -> HttpResponseBase:
+) -> HttpResponse:
     context = {
         "items": list(_list_items(consultation)[:MAX_LISTED]),
         "types": [ItemType(item_type) for item_type in ITEM_TYPES_BY_METHOD[Method(consultation.method)]],
@@ -258,16 +261,23 @@ def import_items(request: MemberRequest, reference: str) -> HttpResponseBase:
     consultation, user = layout.get_facilitated_or_404(request, reference)
     type_ = _parse_item_type(consultation, ItemCommandForm.parse(request)["type"])
     form = ImportItemsForm(request.POST)
-    if not (saved := form_actions.run_form_action(form, lambda: _import_from_form(consultation, user, type_, form))):
-        return _render_items(request, consultation, type_, _build_item_form(consultation, type_), form)
-    created, duplicates = len(saved.result.created), len(saved.result.duplicates)
+    return form_actions.form_page(
+        request,
+        form,
+        save=lambda _data: _import_from_form(consultation, user, type_, form),
+        success=lambda result: _format_import_counts(len(result.created), len(result.duplicates)),
+        next_url=lambda _saved: layout.redirect_to_route("items", consultation),
+        render_form=lambda: _render_items(request, consultation, type_, _build_item_form(consultation, type_), form),
+    )
+
+
+def _format_import_counts(created: int, duplicates: int) -> str:
     message = ngettext("%(count)s line added.", "%(count)s lines added.", created) % {"count": created}
     if duplicates:
         message += " " + ngettext("%(count)s was there already.", "%(count)s were there already.", duplicates) % {
             "count": duplicates
         }
-    messages.success(request, message)
-    return layout.redirect_to_route("items", consultation)
+    return message
 
 
 def _import_from_form(

@@ -261,13 +261,19 @@ def edit_rule(request: MemberRequest, reference: str) -> HttpResponseBase:
     data = form_actions.get_post_data(request)
     form = FORMS_BY_METHOD[Method(consultation.method)](None if is_json else data, rule=consultation.rule)
     json_form = RuleJSONForm(data if is_json else None, initial={"letter": consultation.rule})
-    if data is not None and form_actions.run_form_action(
-        json_form if is_json else form, lambda: _update_rule_from_form(consultation, user, json_form, form)
-    ):
-        layout.flash_saved(request)
-        return layout.redirect_to_route("rule", consultation)
-    context = {"form": form, "json_form": json_form, "rule_description": rule_text.describe_rule(consultation)}
-    return layout.render_page(request, consultation, "facilitate/rule", context)
+    return layout.form_page(
+        request,
+        consultation,
+        "facilitate/rule",
+        json_form if is_json else form,
+        save=lambda _data: _update_rule_from_form(consultation, user, json_form, form),
+        next_route="rule",
+        get_context=lambda: {
+            "form": form,
+            "json_form": json_form,
+            "rule_description": rule_text.describe_rule(consultation),
+        },
+    )
 
 
 def _update_rule_from_form(consultation: Consultation, user: Any, json_form: RuleJSONForm, form: RuleForm) -> None:

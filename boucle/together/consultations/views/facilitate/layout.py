@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Any
 
-from django.contrib import messages
 from django.forms import BaseForm
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
@@ -148,10 +147,6 @@ def _build_step(label: Any, parts: tuple[Tab, ...]) -> Tab:
 
 def redirect_to_route(route: str, consultation: Consultation) -> HttpResponse:
     return redirect(f"consultations:{route}", consultation.contribution.reference)
-
-
-def flash_saved(request: HttpRequest) -> None:
-    messages.success(request, _("Your changes are saved."))
 
 
 def get_coordinated_territory(request: HttpRequest, slug: str) -> tuple[Territory, User]:
