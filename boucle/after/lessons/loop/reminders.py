@@ -93,11 +93,16 @@ def send_reminders() -> int:
 
 @transaction.atomic
 def _send_reminder_email(person: User, stalled_lessons: list[StalledLesson], key: str) -> None:
-    messages_actions.enqueue_email(
-        template=Template.LESSONS_WAITING,
-        user=person,
-        dedupe=key,
-        context={"fiches": [_serialize_stalled_lesson(stalled) for stalled in stalled_lessons[:MAX_LESSONS_PER_EMAIL]]},
+    messages_actions.notify(
+        to=[person],
+        key=key,
+        email=messages_actions.Email(
+            template=Template.LESSONS_WAITING,
+            context={
+                "fiches": [_serialize_stalled_lesson(stalled) for stalled in stalled_lessons[:MAX_LESSONS_PER_EMAIL]]
+            },
+            is_key_personal=True,
+        ),
     )
 
 

@@ -306,6 +306,10 @@ def _notify_author(note: Note) -> None:
         messages_actions.notify_author(contribution=row, template=template, dedupe=dedupe, context=context)
     elif row.author and row.author != note.answered_by and notes_rules.can_see(note, row.author):
         context |= messages_actions.build_contribution_context(row)
-        messages_actions.enqueue_email(
-            template=template, dedupe=dedupe, user=row.author, context=context, language=row.language
+        messages_actions.notify(
+            to=[row.author],
+            key=dedupe,
+            email=messages_actions.Email(
+                template=template, context=context, language=row.language, is_key_personal=True
+            ),
         )

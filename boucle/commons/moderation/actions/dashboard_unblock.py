@@ -58,21 +58,24 @@ def remind(*, contribution: Contribution, by: User) -> int:
 
 def _remind_author(contribution: Contribution) -> int:
     contact = contribution.contacts.authors().with_email().order_by("id").first()
-    if contact is None and contribution.author is None:
+    author = contact or contribution.author
+    if author is None:
         return 0
     last = queries.get_last_transition(contribution)
-    messages_actions.enqueue_email(
-        template=Template.RETURNED,
-        dedupe=_build_dedupe_key(contribution, "author"),
-        contact=contact,
-        user=None if contact else contribution.author,
-        context={
-            **messages_actions.build_contribution_context(contribution),
-            "note": last.note if last else "",
-            "reason": "",
-        },
-        once={"private_path": queries.build_private_path(contribution)},
-        language=contribution.language,
+    messages_actions.notify(
+        to=[author],
+        key=_build_dedupe_key(contribution, "author"),
+        email=messages_actions.Email(
+            template=Template.RETURNED,
+            context={
+                **messages_actions.build_contribution_context(contribution),
+                "note": last.note if last else "",
+                "reason": "",
+            },
+            once={"private_path": queries.build_private_path(contribution)},
+            language=contribution.language,
+            is_key_personal=True,
+        ),
     )
     return 1
 
@@ -94,11 +97,10 @@ def _email_referent(contribution: Contribution, person: User) -> None:
         **messages_actions.build_contribution_context(contribution),
         "path": reverse("moderation:item", args=[contribution.reference]),
     }
-    messages_actions.enqueue_email(
-        template=Template.ESCALATION,
-        dedupe=_build_dedupe_key(contribution, str(person.pk)),
-        user=person,
-        context=context,
+    messages_actions.notify(
+        to=[person],
+        key=_build_dedupe_key(contribution, str(person.pk)),
+        email=messages_actions.Email(template=Template.ESCALATION, context=context, is_key_personal=True),
     )
 
 

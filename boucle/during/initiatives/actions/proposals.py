@@ -17,6 +17,7 @@ from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
 
@@ -128,17 +129,20 @@ def create_pending_proposal(
 
 
 def _send_confirmation_email(pending: PendingProposal, secret: str) -> None:
-    messages_actions.enqueue_email(
-        template="confirm_proposal",
-        dedupe=f"confirm-proposal:{pending.form_key}",
-        contact=pending.contact,
-        context={
-            "title": pending.content["title"],
-            "territory": pending.territory.name,
-            "territory_id": pending.territory_id,
-        },
-        once={"private_path": reverse("initiatives:confirm", args=[secret])},
-        language=pending.content["language"],
+    messages_actions.notify(
+        to=[pending.contact],
+        key=f"confirm-proposal:{pending.form_key}",
+        email=messages_actions.Email(
+            template=Template.CONFIRM_PROPOSAL,
+            context={
+                "title": pending.content["title"],
+                "territory": pending.territory.name,
+                "territory_id": pending.territory_id,
+            },
+            once={"private_path": reverse("initiatives:confirm", args=[secret])},
+            language=pending.content["language"],
+            is_key_personal=True,
+        ),
     )
 
 

@@ -20,6 +20,7 @@ from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.messages.enums import Template
 from boucle.foundation.territories import actions as territories_actions
 
 SENDER_RETENTION = timedelta(days=7)
@@ -78,17 +79,20 @@ def relay_message(*, contribution: Contribution, text: str, email: str, form_key
     if contact is None:
         return False
     sender = save_sender(contribution, email) if email else None
-    outgoing = messages_actions.enqueue_email(
-        template="relay",
-        dedupe=f"relay:{form_key}",
-        contact=contact,
-        context=messages_actions.build_contribution_context(contribution),
-        once={"message": text},
-        reply_to=sender,
-        language=contribution.language,
+    notified = messages_actions.notify(
+        to=[contact],
+        key=f"relay:{form_key}",
+        email=messages_actions.Email(
+            template=Template.RELAY,
+            context=messages_actions.build_contribution_context(contribution),
+            once={"message": text},
+            reply_to=sender,
+            language=contribution.language,
+            is_key_personal=True,
+        ),
     )
     # The form was resubmitted, and the queued email already has a sender.
-    if sender is not None and outgoing.reply_to_id != sender.pk:
+    if sender is not None and notified.emails[0].reply_to_id != sender.pk:
         sender.delete()
     return True
 
@@ -152,13 +156,16 @@ def approve_claim(*, claim: Claim, user: User) -> str:
     contribution.secret_hash, contribution.author = ids.hash_secret(secret), None
     contribution.save(update_fields=["secret_hash", "author"])
     _save_decision(locked, user, is_approved=True)
-    messages_actions.enqueue_email(
-        template="claim_approved",
-        dedupe=f"claim:{locked.form_key}",
-        contact=contact,
-        context=messages_actions.build_contribution_context(contribution),
-        once={"private_path": reverse("initiatives:follow", args=[secret])},
-        language=contribution.language,
+    messages_actions.notify(
+        to=[contact],
+        key=f"claim:{locked.form_key}",
+        email=messages_actions.Email(
+            template=Template.CLAIM_APPROVED,
+            context=messages_actions.build_contribution_context(contribution),
+            once={"private_path": reverse("initiatives:follow", args=[secret])},
+            language=contribution.language,
+            is_key_personal=True,
+        ),
     )
     return secret
 

@@ -115,17 +115,23 @@ def decide_call(*, call: InterestCall) -> None:
         application.is_chosen = application.is_picked
         application.save(update_fields=["is_chosen"])
         if application.contact is not None and application.contact.email:
-            messages_actions.enqueue_email(
-                template=Template.HELP,
-                dedupe=f"interest:{application.pk}",
-                contact=application.contact,
-                context={
-                    "event": "decided",
-                    "title": locked.title,
-                    "is_chosen": application.is_chosen,
-                    "territory_id": locked.territory_id,
-                },
-                once={"words": application.reason, "private_path": reverse("mutual_aid:interest", args=[locked.pk])},
+            messages_actions.notify(
+                to=[application.contact],
+                key=f"interest:{application.pk}",
+                email=messages_actions.Email(
+                    template=Template.HELP,
+                    context={
+                        "event": "decided",
+                        "title": locked.title,
+                        "is_chosen": application.is_chosen,
+                        "territory_id": locked.territory_id,
+                    },
+                    once={
+                        "words": application.reason,
+                        "private_path": reverse("mutual_aid:interest", args=[locked.pk]),
+                    },
+                    is_key_personal=True,
+                ),
             )
     locked.decided_at = clock.now()
     locked.save(update_fields=["decided_at"])

@@ -42,13 +42,17 @@ def email_actor(to: Actor, template: Template, dedupe: str, *, once: dict[str, A
 
     `once` holds the template's private values, which are deleted after sending.
     """
-    contact = lookups.find_actor_contact(to)
-    messages_actions.enqueue_email(
-        template=template,
-        dedupe=dedupe,
-        contact=contact,
-        user=None if contact is not None else to.contribution.author,
-        context={"name": to.contribution.title, **messages_actions.build_contribution_context(about.contribution)},
-        once=once,
-        language=to.contribution.language or settings.LANGUAGE_CODE,
+    mailbox = lookups.find_actor_contact(to) or to.contribution.author
+    if mailbox is None:
+        return
+    messages_actions.notify(
+        to=[mailbox],
+        key=dedupe,
+        email=messages_actions.Email(
+            template=template,
+            context={"name": to.contribution.title, **messages_actions.build_contribution_context(about.contribution)},
+            once=once,
+            language=to.contribution.language or settings.LANGUAGE_CODE,
+            is_key_personal=True,
+        ),
     )

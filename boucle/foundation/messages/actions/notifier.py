@@ -45,6 +45,9 @@ class Email:
     template: Template = Template.PRERENDERED
     context: Mapping[str, Any] = field(default_factory=dict)  # public values
     once: Mapping[str, Any] = field(default_factory=dict)  # private values, erased after sending
+    language: str = ""  # by default, the active one
+    reply_to: Contact | None = None
+    is_key_personal: bool = False  # the key serves one recipient only, so their id is not added to it
 
 
 @dataclass
@@ -54,12 +57,12 @@ class Notified:
     unreached: list[Person] = field(default_factory=list)  # to be phoned
 
 
-@transaction.atomic
+@transaction.atomic(savepoint=False)
 def notify(
     *,
     to: Iterable[Person],
     key: str,
-    territory: Territory,
+    territory: Territory | None = None,  # the sender; no SMS is queued without one
     text: str = "",
     path: str = "",
     email: Email | None = None,
@@ -78,20 +81,20 @@ def notify(
     mark = f"{_('EXERCISE.')} " if situation is not None and situation.nature not in PUBLIC_NATURES else ""
     url = settings.ORIGIN.rstrip("/") + path if path else ""
     notified, numbers = Notified(), []
-    email = email and replace(email, context={**email.context, "territory_id": territory.pk})
+    if email and territory:
+        email = replace(email, context={**email.context, "territory_id": territory.pk})
     for person in dict.fromkeys(to):
         mailbox = person.mailbox if isinstance(person, Addressee) else person
         if by is not None and mailbox == by:
             continue
-        has_email = False
-        if email is not None and mailbox is not None and mailbox.email:
-            has_email = True
+        has_email = bool(email and mailbox and mailbox.email)
+        if email and mailbox and has_email:
             notified.emails.append(_queue_email(mailbox, key, email, mark, f"{text} {url}".strip(), valid_for))
-        mobiles = list_mobiles(person.phone, territory) if text and sms_queries.has_gateway() else []
+        mobiles = list_mobiles(person.phone, territory) if text and territory and sms_queries.has_gateway() else []
         numbers += mobiles if is_urgent else [] if has_email else mobiles[:1]
         if not (has_email or mobiles):
             notified.unreached.append(person)
-    if numbers:
+    if numbers and territory:
         options = {"expires_at": clock.now() + valid_for if valid_for else None, "ignores_opt_out": is_reply}
         notified.sms = _queue_sms(numbers, key, mark + _compose_sms(text, url), territory, is_urgent, options)
     return notified
@@ -132,11 +135,14 @@ def _queue_email(
 ) -> OutgoingEmail:
     content = {"subject": mark + email.subject, "text": mark + text} if email.subject else {}
     expiry = {"expires_at": (clock.now() + valid_for).isoformat()} if valid_for else {}
+    suffix = f":{mailbox.pk}" if isinstance(mailbox, User) else f":to:{mailbox.pk}"
     return enqueue_email(
         template=email.template,
-        dedupe=f"{key}:{mailbox.pk}" if isinstance(mailbox, User) else f"{key}:to:{mailbox.pk}",
+        dedupe=key if email.is_key_personal else key + suffix,
         user=mailbox if isinstance(mailbox, User) else None,
         contact=mailbox if isinstance(mailbox, Contact) else None,
         context={**email.context, **expiry},
         once={**content, **email.once},
+        reply_to=email.reply_to,
+        language=email.language,
     )

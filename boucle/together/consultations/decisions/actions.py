@@ -101,10 +101,13 @@ def _send_decision_email(consultation: Consultation, contacts: list[Contact]) ->
     """Send one email that names all the people who share its address."""
     contact = contacts[0]
     names = dict.fromkeys(each.name for each in contacts if each.name)
-    messages_actions.enqueue_email(
-        template=Template.PANEL_DECISION,
-        dedupe=f"{Template.PANEL_DECISION}:{consultation.pk}:{contact.pk}",
-        contact=contact,
-        once={"name": ", ".join(names)},
-        context=messages_actions.build_contribution_context(consultation.contribution),
+    messages_actions.notify(
+        to=[contact],
+        key=f"{Template.PANEL_DECISION}:{consultation.pk}:{contact.pk}",
+        email=messages_actions.Email(
+            template=Template.PANEL_DECISION,
+            once={"name": ", ".join(names)},
+            context=messages_actions.build_contribution_context(consultation.contribution),
+            is_key_personal=True,
+        ),
     )

@@ -55,13 +55,16 @@ def _send_panel_email(
         **(context or {}),
     }
     link = {"private_path": reverse(route, args=[code])} if code else {}
-    messages_actions.enqueue_email(
-        template=template,
-        dedupe=f"{template}:{panellist.pk}:{dedupe_key}",
-        contact=contact,
-        context=email_context,
-        once={"name": contact.name, **link},  # a household may share the address
-        language=consultation.contribution.language,
+    messages_actions.notify(
+        to=[contact],
+        key=f"{template}:{panellist.pk}:{dedupe_key}",
+        email=messages_actions.Email(
+            template=template,
+            context=email_context,
+            once={"name": contact.name, **link},  # a household may share the address
+            language=consultation.contribution.language,
+            is_key_personal=True,
+        ),
     )
 
 

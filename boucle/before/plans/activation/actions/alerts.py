@@ -24,6 +24,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.identity import MAILBOX_ONLY, score_match
 from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import ErrorType, Template
 from boucle.foundation.messages.models import OutgoingEmail
@@ -64,7 +65,7 @@ def alert_people(*, activation: Activation, measures: Sequence[Measure], measure
             pages = {"private_path": reverse("plans:board", args=[activation.pk])}
             pages |= {"pack_path": reverse("plans:documents", args=[plan.slug])} if plan else {}
             recipient.email = _send_alert(
-                recipient, email_context, [task for _measure, task in measure_tasks], pages, user=recipient.user
+                recipient, email_context, [task for _measure, task in measure_tasks], pages, to=recipient.user
             )
     Recipient.objects.bulk_update(recipients, ["email", "call_at", "stands_in_for", "answer", "arrives_at"])
     call_out.advance_call_out(activation)
@@ -131,7 +132,7 @@ def _assign_and_alert(
         return None
     public_path = reverse("plans:plan", args=[plan.slug]) if plan and plan.is_public else "/"
     once = {"private_path": tasks_queries.build_contact_path(contact) if own_tasks else public_path, "is_link": True}
-    return _send_alert(recipient, email_context, own_tasks, once, contact=contact)
+    return _send_alert(recipient, email_context, own_tasks, once, to=contact)
 
 
 def _build_email_context(activation: Activation) -> dict[str, Any]:
@@ -149,22 +150,26 @@ def _build_email_context(activation: Activation) -> dict[str, Any]:
 
 
 def _send_alert(
-    recipient: Recipient, context: dict[str, Any], own_tasks: Iterable[Task], once: dict[str, Any], **to: Any
-) -> OutgoingEmail:
+    recipient: Recipient, context: dict[str, Any], own_tasks: Iterable[Task], once: dict[str, Any], to: User | Contact
+) -> OutgoingEmail | None:
     """Queue the activation email for one recipient.
 
     `context` holds the template's public values. `once` holds its private values, which are erased after sending. Task
     details are added to the private values, because they may be staff-only.
     """
     task_lines = [messages_actions.build_task_context(task) for task in own_tasks]
-    (recipient_key,) = (f"{kind}:{row.pk}" for kind, row in to.items())
+    kind = "user" if isinstance(to, User) else "contact"
     if recipient.call_at and not recipient.answer:
         once = {**once, "answer_path": call_out.build_answer_path(recipient)}
-    return messages_actions.enqueue_email(
-        template=Template.PLAN_ACTIVATED,
-        dedupe=f"activated:{recipient.activation_id}:{recipient_key}",
-        context={**context, "territory_id": recipient.activation.situation.territory_id},
-        once={"tasks": task_lines[:MAX_TASKS_PER_EMAIL], "more": len(task_lines[MAX_TASKS_PER_EMAIL:]), **once},
-        language=settings.LANGUAGE_CODE,
-        **to,
+    notified = messages_actions.notify(
+        to=[to],
+        key=f"activated:{recipient.activation_id}:{kind}:{to.pk}",
+        email=messages_actions.Email(
+            template=Template.PLAN_ACTIVATED,
+            context={**context, "territory_id": recipient.activation.situation.territory_id},
+            once={"tasks": task_lines[:MAX_TASKS_PER_EMAIL], "more": len(task_lines[MAX_TASKS_PER_EMAIL:]), **once},
+            language=settings.LANGUAGE_CODE,
+            is_key_personal=True,
+        ),
     )
+    return next(iter(notified.emails), None)

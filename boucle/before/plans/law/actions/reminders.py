@@ -151,11 +151,14 @@ def _claim_reminder(due: DueItem) -> Reminder | None:
 
 def _send_reminder_email(person: User, items: list[ClaimedReminder]) -> None:
     """Send one email that lists all of a person's reminders."""
-    messages_actions.enqueue_email(
-        template=Template.PLAN_DUE,
-        user=person,
-        dedupe=f"plan_due:{person.pk}:{items[0].reminder.pk}",
-        context={"fiches": [_serialize_deadline(claimed_reminder.due) for claimed_reminder in items]},
+    messages_actions.notify(
+        to=[person],
+        key=f"plan_due:{person.pk}:{items[0].reminder.pk}",
+        email=messages_actions.Email(
+            template=Template.PLAN_DUE,
+            context={"fiches": [_serialize_deadline(claimed_reminder.due) for claimed_reminder in items]},
+            is_key_personal=True,
+        ),
     )
 
 

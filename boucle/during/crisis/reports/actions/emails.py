@@ -68,18 +68,21 @@ def send_report(*, report: SituationReport, user: User) -> int:
         context = _build_email_context(report)
         for reader in unsent:
             token = readers.sign_token(reader, report)
-            messages_actions.enqueue_email(
-                template=Template.SITUATION_REPORT,
-                dedupe=_build_dedupe_key(report, reader),
-                contact=reader.contact,
-                context={"territory_id": reader.territory_id},
-                once={
-                    **context,
-                    "path": reverse("crisis:read_report", args=[token]),
-                    "pdf_path": reverse("crisis:read_report_file", args=[token, "pdf"]),
-                    "leave_path": reverse("crisis:unsubscribe_reports", args=[token]),
-                },
-                language=settings.LANGUAGE_CODE,
+            messages_actions.notify(
+                to=[reader.contact],
+                key=_build_dedupe_key(report, reader),
+                email=messages_actions.Email(
+                    template=Template.SITUATION_REPORT,
+                    context={"territory_id": reader.territory_id},
+                    once={
+                        **context,
+                        "path": reverse("crisis:read_report", args=[token]),
+                        "pdf_path": reverse("crisis:read_report_file", args=[token, "pdf"]),
+                        "leave_path": reverse("crisis:unsubscribe_reports", args=[token]),
+                    },
+                    language=settings.LANGUAGE_CODE,
+                    is_key_personal=True,
+                ),
             )
     readers.extend_retention(Reader.objects.filter(pk__in=[reader.pk for reader in unsent]))
     SituationReport.objects.filter(pk=report.pk).update(sent_to=F("sent_to") + len(unsent))

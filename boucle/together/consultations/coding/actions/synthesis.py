@@ -61,12 +61,15 @@ def send_synthesis(*, consultation: Consultation, user: User) -> int:
         raise NotAllowedError(_("There is nothing to send: write a synthesis or code some answers."))
     panel = Contact.objects.filter(panellist__consultation=consultation, panellist__is_struck=False).with_email()
     for contact in panel.filter(panellist__left_on=None):
-        messages_actions.enqueue_email(
-            template=Template.PANEL_SYNTHESIS,
-            dedupe=f"synthesis:{contact.pk}:{hashlib.sha256(body.encode()).hexdigest()[:16]}",
-            contact=contact,
-            context=messages_actions.build_contribution_context(consultation.contribution),
-            once={"name": contact.name, "body": body},
-            language=language,
+        messages_actions.notify(
+            to=[contact],
+            key=f"synthesis:{contact.pk}:{hashlib.sha256(body.encode()).hexdigest()[:16]}",
+            email=messages_actions.Email(
+                template=Template.PANEL_SYNTHESIS,
+                context=messages_actions.build_contribution_context(consultation.contribution),
+                once={"name": contact.name, "body": body},
+                language=language,
+                is_key_personal=True,
+            ),
         )
     return panel.count()

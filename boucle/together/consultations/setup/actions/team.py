@@ -40,12 +40,15 @@ def add_coder(*, consultation: Consultation, user: User, email: str, is_facilita
         row.save(update_fields=["is_facilitator"])
     task = "facilitate" if is_facilitator else "coding"
     path = reverse(f"consultations:{task}", args=[locked.contribution.reference])
-    messages_actions.enqueue_email(
-        template=Template.PANEL_INVITATION,
-        dedupe=f"{task}:{row.pk}",
-        user=member,
-        context={**messages_actions.build_contribution_context(locked.contribution), "path": path, task: True},
-        language=locked.contribution.language,
+    messages_actions.notify(
+        to=[member],
+        key=f"{task}:{row.pk}",
+        email=messages_actions.Email(
+            template=Template.PANEL_INVITATION,
+            context={**messages_actions.build_contribution_context(locked.contribution), "path": path, task: True},
+            language=locked.contribution.language,
+            is_key_personal=True,
+        ),
     )
     return row
 
