@@ -9,11 +9,13 @@ become HTML attributes, with hyphens for underscores. A target that would refuse
 import re
 from collections.abc import Iterable, Sequence
 from typing import Any
+from urllib.parse import urlsplit
 
 from django import template
 from django.core.paginator import Page
 from django.forms import BaseForm, BoundField
 from django.forms.utils import flatatt
+from django.http import QueryDict
 from django.template import Context
 from django.urls import reverse
 from django.utils.html import conditional_escape, format_html, format_html_join, strip_tags
@@ -200,18 +202,22 @@ def pager(*, previous: str = "", following: str = "", summary: Text = "", label:
 
 
 @register.simple_tag(takes_context=True)
-def paginator(context: Context, page: "Page[Any]", parameter: str = "page") -> SafeString:
-    """Render the pager of a Django `Page`. Its links keep the rest of the query string."""
+def paginator(
+    context: Context, page: "Page[Any]", parameter: str = "page", *, url: str = "", summary: Text = "", label: Text = ""
+) -> SafeString:
+    """Render the pager of a Django `Page`. Its links keep the rest of `url`, or else of the request's query string."""
 
     def link(number: int) -> str:
-        query = context["request"].GET.copy()
-        query[parameter] = number
-        return f"?{query.urlencode()}"
+        parts = urlsplit(url)
+        query = QueryDict(parts.query, mutable=True) if url else context["request"].GET.copy()
+        query[parameter] = str(number)
+        return parts._replace(query=query.urlencode()).geturl()
 
     return pager(
         previous=link(page.number - 1) if page.has_previous() else "",
         following=link(page.number + 1) if page.has_next() else "",
-        summary=f"{page.start_index()}–{page.end_index()} / {page.paginator.count}",
+        summary=summary or f"{page.start_index()}–{page.end_index()} / {page.paginator.count}",
+        label=label,
     )
 
 

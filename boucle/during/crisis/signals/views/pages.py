@@ -74,8 +74,7 @@ def _build_queue_context(request: HttpRequest, ctx: RoomContext) -> dict[str, An
         "all_address": filters.to_query_string(reading=""),
         "unheld_address": filters.to_query_string(held="nobody"),
         "choices": _build_filter_fields(filters),
-        "previous": f"?{filters.to_query_string(page=page.page - 1)}" if page.page > 1 else "",
-        "following": f"?{filters.to_query_string(page=page.page + 1)}" if page.page < page.pages else "",
+        "queue_page": Paginator(range(page.pages), 1).page(page.page),
     }
 
 
