@@ -15,6 +15,7 @@ from boucle.commons.search.indexing.actions import update
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.slugs import build_unique_slug
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
@@ -42,7 +43,7 @@ def create_plan(
     row = Plan.objects.filter(form_key=form_key).first() if form_key else None
     if row is not None:
         return row
-    name = text.clean_line(name)[:120]
+    name = fit(Plan, "name", text.clean_line(name))
     if not name:
         raise NotAllowedError(_("Enter the plan name."))
     taken = [*RESERVED_SLUGS, *Plan.objects.values_list("slug", flat=True)]
@@ -129,7 +130,7 @@ def add_milestone(
     if on > clock.today():
         raise NotAllowedError(_("This date is in the future: record it once the step is complete."))
     fields = {"is_confirmed": is_confirmed, "written_at": clock.now(), "written_by": user}
-    fields |= {"note": text.clean_line(note)[:300]} if note else {}
+    fields |= {"note": fit(Milestone, "note", text.clean_line(note))} if note else {}
     row, _new = Milestone.objects.get_or_create(plan=plan, type=MilestoneType(type), on=on, defaults=fields)
     if is_confirmed and not row.is_confirmed:
         Milestone.objects.filter(pk=row.pk).update(**fields)

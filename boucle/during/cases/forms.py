@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.core.languages import site_gettext
 
@@ -56,7 +57,7 @@ class OutcomeForm(forms.Form):
 
     def build_report(self, source: StatusSource = StatusSource.STAFF, **author: Any) -> Report | None:
         """Return what the answer adds to their history, if anything. A search that found nobody sets no status."""
-        answer, place = self.answer, self.cleaned_data.get("place", "")[:200]
+        answer, place = self.answer, fit(Case, "place", self.cleaned_data.get("place", ""))
         if self.cleaned_data.get("status") == NO_NEWS:
             return Report(source=source, place=place, details=site_gettext("No news of them") + ".", **author)
         if answer not in SETTLED:

@@ -15,6 +15,7 @@ from boucle.after.lessons.models import Testimony
 from boucle.after.lessons.testimonies import rules as testimonies_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.documents import engine as documents_engine
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
@@ -60,7 +61,7 @@ def submit_testimony(
             **_build_public_content(cleaned, may_quote),
             **_build_origin_content(event, channel, seen_on),
             "speaker": Speaker(speaker),
-            "pseudonym": text.clean_line(pseudonym)[:60],
+            "pseudonym": fit(Testimony, "pseudonym", text.clean_line(pseudonym)),
             "may_quote": may_quote,
         },
         by=by,
@@ -138,7 +139,11 @@ def correct_testimony(
     if locked.may_quote and not may_quote and locked.contribution.is_public:
         raise NotAllowedError(_("Your testimony is public. To hide it immediately, withdraw it."))
     public = _build_public_content(cleaned, may_quote)
-    own = {"speaker": Speaker(speaker), "pseudonym": text.clean_line(pseudonym)[:60], "may_quote": may_quote}
+    own = {
+        "speaker": Speaker(speaker),
+        "pseudonym": fit(Testimony, "pseudonym", text.clean_line(pseudonym)),
+        "may_quote": may_quote,
+    }
     content = {**public, **own, "seen_on": seen_on.isoformat() if seen_on else ""}
     contribution = lifecycle_actions.revise(
         contribution=locked.contribution, content=content, by=by, note=text.clean(note), seen=seen

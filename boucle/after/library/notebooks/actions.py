@@ -14,6 +14,7 @@ from boucle.after.library.notebooks import presets
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -114,7 +115,10 @@ def add_entry(
     if contribution.nature not in PUBLIC_NATURES:
         raise NotAllowedError(_("Exercise content cannot be added to a notebook."))
     last = locked.entries.aggregate(last=Max("position"))["last"] or 0
-    fields = {"chapter": text.clean_line(chapter)[:120], "why": text.clean_line(why)[:500]}
+    fields = {
+        "chapter": fit(Entry, "chapter", text.clean_line(chapter)),
+        "why": fit(Entry, "why", text.clean_line(why)),
+    }
     entry, is_new = Entry.objects.get_or_create(
         notebook=locked, contribution=contribution, defaults={**fields, "ages": list(ages), "position": last + 1}
     )

@@ -15,6 +15,7 @@ from boucle.after.library.models import Article, Check
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Origin, Verb
@@ -68,7 +69,7 @@ def publish_if_allowed(contribution: Contribution, by: lifecycle_rules.Principal
 
 def _build_source_key(territory: Territory, item: Item) -> str:
     identity = str(item.get("DOI", "")).lower() or "|".join(items.get_fingerprint(item))
-    return f"{territory.code}:{identity}"[:200]
+    return fit(Contribution, "source_key", f"{territory.code}:{identity}")
 
 
 def _build_reference_content(territory: Territory, item: Item) -> dict[str, object]:
@@ -84,7 +85,7 @@ def _build_reference_content(territory: Territory, item: Item) -> dict[str, obje
         "variety": ArticleType.REFERENCE.value,
         "licence": Licence.NOT_GIVEN.value,
         "authors": item.get("author", []),
-        "keywords": str(item.get("keyword", ""))[:300],
+        "keywords": fit(Article, "keywords", str(item.get("keyword", ""))),
         "link": _get_reference_url(item),
         "item": {name: value for name, value in item.items() if name != "note"},
     }

@@ -18,7 +18,9 @@ from boucle.after.library.reports.actions import drafts, publish
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import DateField, textarea
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
@@ -111,7 +113,7 @@ class DraftForm(forms.Form):
 
     def __init__(self, data: QueryDict | None, *, draft: Draft) -> None:
         saved = {name: draft.found.get(name, "") for name in ("preface", "licence")}
-        super().__init__(data, initial={"title": draft.title[:120], **saved})
+        super().__init__(data, initial={"title": fit(Contribution, "title", draft.title), **saved})
         self.sessions = [
             SessionForm(data, number=number, session=session) for number, session in enumerate(draft.found["sessions"])
         ]

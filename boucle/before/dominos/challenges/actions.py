@@ -20,6 +20,7 @@ from boucle.before.dominos.queries.figures import FigureSource
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import State
@@ -62,7 +63,7 @@ def submit_challenge(
         "figure": figure,
         "former": figures.serialize_figures(row)[figure],
         "value": value,
-        "source": core_text.clean_line(source)[:300],
+        "source": fit(Challenge, "source", core_text.clean_line(source)),
     }
     return lifecycle_actions.propose(
         kind="challenge",
@@ -98,7 +99,7 @@ def answer_challenge(*, challenge: Challenge, user: User, resolution: str, reaso
     rules.check_manage(inventory, user)
     if challenge.contribution.state != State.PUBLISHED:
         raise NotAllowedError(_("Referents must publish it before it can be answered."))
-    reason = core_text.clean_line(reason)[:1000]
+    reason = fit(Challenge, "answer", core_text.clean_line(reason))
     if not reason or resolution not in (Resolution.KEPT, Resolution.CHANGED):
         raise NotAllowedError(_("Give the author a reason."))
     if resolution == Resolution.CHANGED:

@@ -11,10 +11,11 @@ from boucle.before.dominos.engine.model import Dependencies, Services
 from boucle.before.dominos.engine.table_reader import Problem
 from boucle.before.dominos.enums import Confidence
 from boucle.before.dominos.inventory import queries as inventory_queries
-from boucle.before.dominos.models import Dependency, Inventory, Service
+from boucle.before.dominos.models import Dependency, Inventory, Provenance, Service
 from boucle.before.dominos.models.provenance import DEPENDENCY_FIGURES
 from boucle.before.dominos.queries.figures import FigureSource
 from boucle.foundation.core import errors
+from boucle.foundation.core.columns import fit
 from boucle.foundation.files.cells import dates
 from boucle.foundation.files.cells.kinds import find_kind
 
@@ -114,7 +115,7 @@ def parse_source(name: str, cell: dict[str, str], figures: Collection[str]) -> F
     dated_on = dates.parse_date(cell.get("date", ""))
     if dated_on.is_unclear:
         raise errors.TranslatableError(INVALID_DATE, value=cell["date"])
-    return FigureSource((cell.get("source") or name)[:300], confidence, dated_on.value, figures)
+    return FigureSource(fit(Provenance, "source", cell.get("source") or name), confidence, dated_on.value, figures)
 
 
 def parse_choice(values: Iterable[str], value: str, message: str) -> str:
@@ -210,7 +211,7 @@ def _build_dependency(
     fields = {
         "gate": model.GATES[arrays.gate[row]],
         "need": max(1, int(arrays.need[row])),
-        "group": group[:40],
+        "group": fit(Dependency, "group", group),
         "failure": float(arrays.failure[row]),
         **{name: int(getattr(arrays, name)[row]) for name in ("low", "likely", "high", "refill")},
     }

@@ -12,6 +12,7 @@ from boucle.before.dominos.engine.table_reader import Problem
 from boucle.before.dominos.files.parsed_rows import INVALID_DATE, NewCut, NewOutageSchedule, ParsedFiles
 from boucle.before.dominos.models import Inventory, Schedule, Service
 from boucle.foundation.core import errors, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.cells import dates, statuses, weekly_hours
 
@@ -163,7 +164,7 @@ def _parse_time_span(cell: dict[str, str]) -> TimeSpan:
 
 
 def _get_or_add_schedule(known_schedules: list[KnownSchedule], cell: dict[str, str]) -> KnownSchedule:
-    name = text.clean_line(cell["event"])[:120]
+    name = fit(Schedule, "name", text.clean_line(cell["event"]))
     if not name:
         raise errors.TranslatableError(MISSING_NAME)
     day = _parse_day(cell["day"])
@@ -178,7 +179,7 @@ def _get_or_add_schedule(known_schedules: list[KnownSchedule], cell: dict[str, s
         return same[0]
     if day is None:
         raise errors.TranslatableError(MISSING_DAY, value=name)
-    new_schedule = KnownSchedule(NewOutageSchedule(name, day, text.clean_line(cell["season"])[:60]))
+    new_schedule = KnownSchedule(NewOutageSchedule(name, day, fit(Schedule, "season", text.clean_line(cell["season"]))))
     known_schedules.append(new_schedule)
     return new_schedule
 

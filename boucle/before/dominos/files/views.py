@@ -20,7 +20,7 @@ from boucle.before.dominos.files import actions, parsed_rows, parser, schedule_p
 from boucle.before.dominos.files.forms import UploadForm
 from boucle.before.dominos.files.report import build_report
 from boucle.before.dominos.inventory import access
-from boucle.before.dominos.models import Inventory
+from boucle.before.dominos.models import Inventory, Provenance
 from boucle.commons.imports import sheets
 from boucle.commons.imports import views as imports_views
 from boucle.commons.imports.forms import SAMPLE_ROWS, ChoicesForm
@@ -28,6 +28,7 @@ from boucle.commons.imports.importer import ListReader
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.errors import NotAllowedError, gettext_noop
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.lifecycle.views import form_actions
@@ -87,7 +88,7 @@ def upload_files(request: MemberRequest, slug: str) -> HttpResponseBase:
         )
     uploads, token = {name: file for name, file in form.cleaned_data.items() if file}, secrets.token_urlsafe(16)
     cached = {name: file.read() for name, file in uploads.items()}
-    cached["source"] = ", ".join(file.name for file in uploads.values())[:300]
+    cached["source"] = fit(Provenance, "source", ", ".join(file.name for file in uploads.values()))
     cache.set(_get_cache_key(inventory, user, token), cached, UPLOAD_TTL_SECONDS)  # too large to be posted again
     return access.redirect_to("import_check", inventory, token)
 

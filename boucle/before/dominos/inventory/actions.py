@@ -21,6 +21,7 @@ from boucle.commons.search.indexing.actions import update
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text, tiles
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.slugs import build_unique_slug
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
@@ -57,7 +58,7 @@ def create_inventory(
 
 
 def _clean_name(name: str) -> str:
-    name = text.clean_line(name)[:120]
+    name = fit(Inventory, "name", text.clean_line(name))
     if not name:
         raise NotAllowedError(_("Enter the inventory name."))
     return name
@@ -117,7 +118,7 @@ def save_service(
     Raises NotAllowedError for invalid values.
     """
     rules.check_manage(inventory, user)
-    code = text.clean_line(code)[:40]
+    code = fit(Service, "code", text.clean_line(code))
     service = Service.objects.filter(inventory=inventory, code=code).first() or Service(inventory=inventory, code=code)
     previous = None if service._state.adding else figures.serialize_figures(service)
     for name in SERVICE_FIELDS:
@@ -150,7 +151,7 @@ def save_dependencies(
     """
     rules.check_manage(inventory, user)
     check_own_services(inventory, service, *suppliers)
-    fields["group"] = text.clean_line(fields.get("group", ""))[:40]
+    fields["group"] = fit(Dependency, "group", text.clean_line(fields.get("group", "")))
     result = [
         _save_dependency(service, supplier, figure_source or _build_manual_source(), user, fields)
         for supplier in suppliers
@@ -222,7 +223,7 @@ def record_provenance(
             **holder,
             figure=figure,
             value=value,
-            source=text.clean_line(figure_sources[Figure(figure)].source)[:300],
+            source=fit(Provenance, "source", text.clean_line(figure_sources[Figure(figure)].source)),
             confidence=figure_sources[Figure(figure)].confidence,
             dated_on=figure_sources[Figure(figure)].dated_on,
             written_at=clock.now(),

@@ -12,8 +12,9 @@ from boucle.before.dominos import wording
 from boucle.before.dominos.engine import cells
 from boucle.before.dominos.enums import HOME_KINDS, VITAL_KINDS, Confidence, Gate, Kind, Vulnerability
 from boucle.before.dominos.inventory import library
-from boucle.before.dominos.models import Inventory, Service
+from boucle.before.dominos.models import Dependency, Inventory, Service
 from boucle.before.dominos.queries.figures import FigureSource
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.territories import queries as territories_queries
@@ -147,7 +148,11 @@ class ServiceForm(GeocodingMixin, SourcedForm):
             self.initial = {**_build_service_initial(service), **self.initial}
 
     def clean_code(self) -> str:
-        code = str(self.cleaned_data["code"]).strip() or slugify(self.data.get("name", ""))[:40] or "service"
+        code = (
+            str(self.cleaned_data["code"]).strip()
+            or fit(Service, "code", slugify(self.data.get("name", "")))
+            or "service"
+        )
         if self.service is None and self.inventory.services.filter(code=code).exists():
             raise forms.ValidationError(_("Another service has this code already."))
         return code
@@ -290,7 +295,7 @@ class DependencyForm(SourcedForm):
             **entered["times"],
             "gate": entered["gate"],
             "need": entered["need"] or 1,
-            "group": "+".join(entered["suppliers"])[:40] if is_joined else "",
+            "group": fit(Dependency, "group", "+".join(entered["suppliers"])) if is_joined else "",
             "failure": entered["failure"] or 0,
             "refill": entered["refill"] or 0,
         }

@@ -11,6 +11,7 @@ from boucle.before.dominos.inventory.actions import bump_revision, check_own_ser
 from boucle.before.dominos.models import Dependency, Inventory, Measure, Part, Service
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_HOURS = 366 * 24
@@ -39,12 +40,12 @@ def save_measure(
 ) -> Measure:
     """Create or update the measure with this name, replacing all of its changes."""
     rules.check_manage(inventory, user)
-    name = text.clean_line(name)[:120]
+    name = fit(Measure, "name", text.clean_line(name))
     if not name:
         raise NotAllowedError(_("Enter the measure name."))
     for planned_change in changes:
         _validate_change(inventory, planned_change)
-    values = {"cost": cost, "delay": text.clean_line(delay)[:60]}
+    values = {"cost": cost, "delay": fit(Measure, "delay", text.clean_line(delay))}
     saved, _new = Measure.objects.update_or_create(inventory=inventory, name=name, defaults=values)
     saved.parts.all().delete()
     Part.objects.bulk_create(

@@ -12,6 +12,7 @@ from boucle.before.dominos.inventory.actions import bump_revision
 from boucle.before.dominos.models import Cut, Inventory, Schedule, Service
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import formatting, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.slugs import build_unique_slug
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
@@ -23,7 +24,7 @@ DAY_MINUTES = 24 * 60
 @transaction.atomic
 def create_schedule(*, inventory: Inventory, user: User, name: str, day: date, season: str = "") -> Schedule:
     rules.check_manage(inventory, user)
-    name = text.clean_line(name)[:120]
+    name = fit(Schedule, "name", text.clean_line(name))
     if not name:
         raise NotAllowedError(_("Enter the schedule name."))
     taken = [*RESERVED_SLUGS, *inventory.schedules.values_list("slug", flat=True)]
@@ -32,7 +33,7 @@ def create_schedule(*, inventory: Inventory, user: User, name: str, day: date, s
         slug=build_unique_slug(name, taken, default="horaire"),
         name=name,
         day=day,
-        season=text.clean_line(season)[:60],
+        season=fit(Schedule, "season", text.clean_line(season)),
     )
     bump_revision(inventory)
     return created
@@ -49,7 +50,7 @@ def add_cut(
     """
     inventory = schedule.inventory
     rules.check_manage(inventory, user)
-    tranche = "" if service is not None else text.clean_line(tranche)[:40]
+    tranche = "" if service is not None else fit(Cut, "tranche", text.clean_line(tranche))
     _check_cut_target(inventory, tranche, service)
     if end <= start:
         raise NotAllowedError(_("A cut ends after it begins."))

@@ -16,6 +16,7 @@ from boucle.before.plans.notes import actions as notes_actions
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.models import Contribution
@@ -86,9 +87,9 @@ def build_note_key(attachment: Attachment, section: Section, risk: str) -> UUID:
 def create_risk_section(*, section: Section, user: User, risk: str) -> Section:
     """Create a draft subsection about a knock-on risk, unless it exists. The plan's staff then write its text."""
     rules.check_manage(section.plan, user)
-    existing = section.children.filter(contribution__title=risk[:120]).first()
+    existing = section.children.filter(contribution__title=fit(Contribution, "title", risk)).first()
     if existing is not None:
         return existing
     return sections_actions.add_section(
-        plan=section.plan, user=user, title=risk[:120], parent=section, hazard=section.hazard
+        plan=section.plan, user=user, title=fit(Contribution, "title", risk), parent=section, hazard=section.hazard
     )

@@ -20,11 +20,12 @@ from boucle.before.plans.entries import types
 from boucle.before.plans.enums import Channel, Hazard
 from boucle.before.plans.importing.engine import markdown
 from boucle.before.plans.importing.engine.outline import Chapter
-from boucle.before.plans.models import Measure
+from boucle.before.plans.models import Measure, Section
 from boucle.before.plans.models.section import PHASE_LABELS
 from boucle.before.plans.templatetags.plans_active import after_start
 from boucle.before.town.enums import Content, Discipline, Ownership
 from boucle.before.town.records.types import EntryType
+from boucle.foundation.core.columns import fit
 from boucle.foundation.files.engine.documents.blocks import Block, Paragraph, Table, list_texts
 from boucle.foundation.lifecycle.models import Contact
 
@@ -88,7 +89,9 @@ def _read_chapter(chapter: ExportedChapter, content: list[Block]) -> ExportedCha
             tags, hazard=Hazard.choices, phase=PHASE_LABELS.items(), discipline=Discipline.choices
         )
         owner = _squeeze(_("Owner: %(name)s") % {"name": ""})
-        chapter.fields["holder"] = next((it[len(owner) :].strip()[:120] for it in tags if it.startswith(owner)), "")
+        chapter.fields["holder"] = next(
+            (fit(Section, "holder", it[len(owner) :].strip()) for it in tags if it.startswith(owner)), ""
+        )
         content = content[1:]
     starts = [at for at, each in enumerate(content) if _opens_list(each)]
     chapter.blocks = content[: starts[0] if starts else None]

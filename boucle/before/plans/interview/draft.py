@@ -12,8 +12,10 @@ from boucle.before.plans.interview import model_text, queries
 from boucle.before.plans.interview.imported import ImportedPlan
 from boucle.before.town.enums import Content, StakeType
 from boucle.before.town.exposure.queries import list_disasters
+from boucle.before.town.models import Risk
 from boucle.before.town.review import queries as review_queries
 from boucle.foundation.core import sms
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
@@ -112,7 +114,7 @@ class Draft:
         for risk in self.known_risks:
             row = by_label.pop(risk.label.casefold(), None) or by_hazard.get(risk.hazard)
             if row is None:
-                rows.append(row := {"hazard": risk.hazard or Hazard.OTHER, "label": risk.label[:160]})
+                rows.append(row := {"hazard": risk.hazard or Hazard.OTHER, "label": fit(Risk, "label", risk.label)})
             row |= {"code": risk.code, "source": source}
         return [row | {"territory": self.territory} for row in rows if not self._is_recorded(row)]
 

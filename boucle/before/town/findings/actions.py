@@ -17,6 +17,7 @@ from boucle.before.town.records.actions import editing, locking
 from boucle.before.town.records.sets import TownEntries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.situations.enums import Hazard
 from boucle.foundation.territories.models import Territory
@@ -104,7 +105,7 @@ def _choose_model(kind: FindingKind) -> type[Target]:
 
 def _build_draft(model: type[Target], line: Suggestion, facts: Facts) -> editing.EntryDraft:
     """Sensitive sites are private, as in the questionnaire. Residents need to know the shelters."""
-    fields = _build_fields(model, facts) | {"source": line.source[:200], "is_open": model is Refuge}
+    fields = _build_fields(model, facts) | {"source": fit(Stake, "source", line.source), "is_open": model is Refuge}
     fields["is_distinct"] = any(each.reference for each in line.findings)  # a school's sites share its name
     if model is Stake:
         fields["variety"] = queries.VARIETIES[line.kind]
@@ -113,7 +114,7 @@ def _build_draft(model: type[Target], line: Suggestion, facts: Facts) -> editing
 
 def _build_fields(model: type[Target], facts: Facts) -> dict[str, Any]:
     if model is Person:
-        service = {"function": facts.get("name", "")[:120], "public_phone": facts.get("phone")}
+        service = {"function": fit(Person, "function", facts.get("name", "")), "public_phone": facts.get("phone")}
         return {name: value for name, value in service.items() if value}
     lat, lon = facts.get("point", (None, None))
     people = facts.get("people") if model is Stake else None

@@ -9,8 +9,10 @@ from boucle.before.town.importing.corrections import CONTACT_PARTS, Correction
 from boucle.before.town.importing.row_parser import ParsedRow
 from boucle.before.town.models import Entry, Person
 from boucle.before.town.records.actions.editing import EntryDraft
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.foundation.lifecycle.models import Contact
 
 Contacts = Mapping[frozenset[str], ContactDetails]
 Holders = Mapping[frozenset[str], set[str]]
@@ -41,8 +43,8 @@ def index_holders(people: Iterable[tuple[str, ContactDetails]]) -> dict[frozense
 def build_deputy(principal: Entry, cell: str, contacts: Contacts) -> EntryDraft:
     """Build the entry of the deputy named in `cell`. A deputy who has their own row reuses its contact details."""
     name, numbers = split_deputy(cell)
-    own = contacts.get(frozenset(tokenize(name)), ContactDetails(name=name[:80]))
-    phone = numbers[:100] or own.phone
+    own = contacts.get(frozenset(tokenize(name)), ContactDetails(name=fit(Contact, "name", name)))
+    phone = fit(Contact, "phone", numbers) or own.phone
     fields = {"function": _format_deputy_function(principal), "stands_in_for": principal}
     return EntryDraft(fields, ContactDetails(name=own.name, phone=phone, email=own.email))
 

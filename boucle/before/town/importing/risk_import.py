@@ -9,12 +9,14 @@ from typing import Any, BinaryIO
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from boucle.before.town.models import Risk
 from boucle.before.town.records.actions import editing, locking
 from boucle.before.town.records.sets import EntrySet
 from boucle.commons.imports import sheets
 from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.columns import fit
 from boucle.foundation.files.engine.headers import normalize_header
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
@@ -164,5 +166,9 @@ class RiskImporter:
         return ""
 
     def build_draft(self, row: RiskRow) -> editing.EntryDraft:
-        fields = {"territory": self.communes[row.commune], "code": row.code[:20], "label": row.label[:160]}
+        fields = {
+            "territory": self.communes[row.commune],
+            "code": fit(Risk, "code", row.code),
+            "label": fit(Risk, "label", row.label),
+        }
         return editing.EntryDraft({**fields, "hazard": row.hazard, "source": GASPAR_SOURCE})

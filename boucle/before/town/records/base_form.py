@@ -16,8 +16,10 @@ from boucle.before.town.records.actions.contacts import is_same_person
 from boucle.before.town.records.sets import EntrySet
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import PhoneField
 from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.engine import points
 from boucle.foundation.territories.forms import GeocodingMixin
 
@@ -161,7 +163,7 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
             return None
         name, phone, email = (text.clean_line(self.cleaned_data[field]) for field in CONTACT_FIELDS)
         if member := self.cleaned_data.get("member"):
-            name, phone, email = name or member.name[:80], phone or member.phone, email or member.email
+            name, phone, email = name or fit(Contact, "name", member.name), phone or member.phone, email or member.email
         if self.is_typed and name and not (phone or email):
             known = queries.find_contact_by_name(self.entry_set.town, name, self.instance.contact_id)
             if known is not None:

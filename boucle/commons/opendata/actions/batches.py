@@ -17,6 +17,7 @@ from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.commons.opendata.queries import imports
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, wakeup
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 
 BATCH_SIZE = 300  # rows per transaction, so that other writers do not wait long
@@ -129,7 +130,7 @@ def _try_import_row(importer: RowImporter, row: ImportRow) -> RowResult:
 
 def _set_row_result(row: ImportRow, result: RowResult) -> None:
     row.outcome, row.sentence = result.outcome, result.message[:MAX_MESSAGE_LENGTH]
-    row.title, row.contribution = result.title[:120], result.contribution
+    row.title, row.contribution = fit(ImportRow, "title", result.title), result.contribution
 
 
 def _save_unknown_places(run: ImportRun, unknown: Mapping[str, str]) -> None:

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from boucle.commons.opendata.enums import Stage
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.foundation.core import ids, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Origin, Purpose
 from boucle.foundation.lifecycle.models import Contact, Contribution
@@ -19,10 +20,10 @@ from boucle.foundation.messages import actions as messages_actions
 
 def build_details(cells: Mapping[str, str]) -> lifecycle_actions.ContactDetails:
     return lifecycle_actions.ContactDetails(
-        name=cells.get("name", "")[:80],
+        name=fit(Contact, "name", cells.get("name", "")),
         email=next(filter(_is_email, re.findall(r"[^\s,;/<>]+", cells.get("email", ""))), ""),
-        phone=cells.get("phone", "")[:100],
-        street=cells.get("street", "")[:200],
+        phone=fit(Contact, "phone", cells.get("phone", "")),
+        street=fit(Contact, "street", cells.get("street", "")),
     )
 
 

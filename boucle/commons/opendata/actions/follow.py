@@ -20,6 +20,7 @@ from boucle.commons.opendata.models import FollowedFile, ImportRun
 from boucle.commons.opendata.queries import followed as followed_queries
 from boucle.commons.opendata.queries import imports
 from boucle.foundation.core import background, clock, http_client, http_errors
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories import actions as territories_actions
 
@@ -59,8 +60,8 @@ def _download(followed: FollowedFile) -> bytes | None:
     if response.status == HTTPStatus.NOT_MODIFIED:
         return None
     previous, followed.digest = followed.digest, hashlib.sha256(response.content).hexdigest()
-    followed.etag = response.headers.get("etag", "")[:300]
-    followed.last_modified = response.headers.get("last-modified", "")[:100]
+    followed.etag = fit(FollowedFile, "etag", response.headers.get("etag", ""))
+    followed.last_modified = fit(FollowedFile, "last_modified", response.headers.get("last-modified", ""))
     return None if followed.digest == previous else response.content
 
 
@@ -94,7 +95,7 @@ def refresh_due_files() -> None:
             try:
                 _refresh(followed)
             except rules.ImportRefusedError as error:
-                rows.update(error=str(error)[:500])
+                rows.update(error=fit(FollowedFile, "error", str(error)))
             except Exception:  # one partner's file must not stop the others
                 logger.exception("a followed file could not be imported")
                 rows.update(error=_("The file could not be imported. It will be tried again."))

@@ -9,6 +9,7 @@ from boucle.commons.opendata import rules
 from boucle.commons.opendata.models import ApiCall, ApiKey
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, fast_select, ids, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.territories.models import Territory
 
@@ -23,7 +24,7 @@ INCREMENT_CALLS_SQL = (
 def create_key(*, name: str, territory: Territory | None = None, per_hour: int = 60, by: User | None = None) -> str:
     """Create a key and return its secret; only a hash is stored. Raises ImportRefusedError on a duplicate name."""
     secret = PREFIX + ids.generate_secret()
-    name = text.clean_line(name)[:80]
+    name = fit(ApiKey, "name", text.clean_line(name))
     if not name or per_hour < 1:
         raise rules.ImportRefusedError(_("A key needs a name, and may write at least once an hour."))
     try:

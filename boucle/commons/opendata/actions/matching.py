@@ -19,6 +19,7 @@ from boucle.commons.opendata.engine import cells
 from boucle.commons.opendata.engine.drafts import Draft
 from boucle.commons.opendata.models import ImportRow, ImportRun
 from boucle.foundation.core import text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.enums import Origin
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories import queries as territories_queries
@@ -60,7 +61,7 @@ class FicheMatcher:
         return Q(title__in=titles) & (Q(title__in=titles - shared) | Q(address__in=addresses))
 
     def get_source(self, draft: Draft) -> str:
-        return draft.source[:200] or self.run.source
+        return fit(Contribution, "source", draft.source) or self.run.source
 
     def choose_key(self, draft: Draft) -> str:
         """Return the `source_key` for a new fiche: `draft.key`, or `draft.spare_key` if another fiche has that key."""

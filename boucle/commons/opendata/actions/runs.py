@@ -20,6 +20,7 @@ from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.files.cells import confidentiality
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -73,11 +74,11 @@ def create_run(
             situation=situation,
             kind=kind,
             user=user,
-            file_name=text.clean_line(PurePath(name).name)[:200],
+            file_name=fit(ImportRun, "file_name", text.clean_line(PurePath(name).name)),
             encoding=table.encoding,
             delimiter=table.delimiter,
             columns=table.columns,
-            source=text.clean_line(PurePath(name).stem)[:200],
+            source=fit(ImportRun, "source", text.clean_line(PurePath(name).stem)),
             licence=_guess_licence(table.licence),
             created_at=clock.now(),
         )
@@ -172,7 +173,7 @@ def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
     run.publishes, run.publishes_personal_data = choices.publishes, choices.publishes_personal_data
     theme_names = imports.list_theme_names(run.situation)
     categories, run.namesakes = imports.find_categories_and_duplicates(run)
-    run.source = text.clean_line(choices.source)[:200] or _guess_source(run)
+    run.source = fit(ImportRun, "source", text.clean_line(choices.source)) or _guess_source(run)
     guessed = {raw: mapping.guess_theme(raw, theme_names) for raw in categories}
     if "theme" not in run.mapping.values():
         guessed[""] = imports.guess_default_theme(run, theme_names)

@@ -13,6 +13,7 @@ from boucle.during.cases.enums import CaseKind
 from boucle.during.cases.models import Case
 from boucle.foundation.core import phones, text
 from boucle.foundation.core.actions import bulk_insert
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
 
@@ -26,10 +27,10 @@ def describe(situation: Situation, name: str, numbers: Iterable[str], address: s
     country = situation.territory.country
     dialable = (each for written in numbers if written for each in _read_numbers(written, country))
     return {
-        "name": text.clean_line(name)[:160],
+        "name": fit(Case, "name", text.clean_line(name)),
         "name_key": build_name_key(name) if name else "",
         "phones": "\n".join(dict.fromkeys(dialable)),
-        "address": address[:200],
+        "address": fit(Case, "address", address),
         "remarks": remarks,
         "is_fragile": bool(remarks and LIFE_SUPPORT.search(text.fold(remarks))),
     }

@@ -13,6 +13,7 @@ from boucle.during.crisis.models.neighbour_sites import REQUEST_VARIETIES
 from boucle.during.crisis.neighbour_sites import engine
 from boucle.during.crisis.resources.forms import MAX_QUANTITY
 from boucle.foundation.core import http_client
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import IdField, LineField, PhoneField
 from boucle.foundation.core.forms import ButtonForm
 
@@ -34,7 +35,7 @@ class SiteForm(forms.Form):
     is_on = forms.BooleanField(label=_("Follow this site and exchange requests with it"), required=False, initial=True)
 
     def clean_url(self) -> str:
-        url = engine.find_home_url(http_client.normalize_url(self.cleaned_data["url"])[:400])
+        url = engine.find_home_url(fit(NeighbourSite, "url", http_client.normalize_url(self.cleaned_data["url"])))
         # Each request carries the shared key, so a site served over HTTPS must not send requests over plain HTTP.
         if not url or (url.startswith("http:") and settings.ORIGIN.startswith("https:")):
             raise forms.ValidationError(_("Enter a URL like the example, with https and /t/."))

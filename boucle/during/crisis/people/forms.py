@@ -18,6 +18,7 @@ from boucle.during.crisis.people.actions.new_cases import CaseDraft
 from boucle.during.crisis.people.display import DISPLACED, HABITABLE, OTHER_LABELS, UNANSWERED
 from boucle.during.crisis.shelters.head_counts import parse_head_count
 from boucle.during.mutual_aid.calls.views import CampaignForm
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import LineField, TextField, UncheckedPhoneField, textarea
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.guard.forms import HelpRequestForm
@@ -67,7 +68,9 @@ class StatusForm(forms.Form):
             is_displaced={DISPLACED: True, HABITABLE: False}.get(data["status"]),
             seen_at=data["seen_at"],
             # The field is prefilled with the last known place, which says nothing of somebody who is missing.
-            place=data["place"][:200] if "place" in self.changed_data or data["status"] in engine.OUT else "",
+            place=fit(Case, "place", data["place"])
+            if "place" in self.changed_data or data["status"] in engine.OUT
+            else "",
             note=data["note"][:MAX_NOTE_LENGTH],
             **{"source": data["source"] or StatusSource.STAFF, **author},
         )
@@ -244,7 +247,7 @@ class DeclarationForm(HelpRequestForm):
             note = f"{question} {note}".strip()
         elif not data["size"].isdecimal():
             details = data["size"][:200]  # such as "2 adults and a baby"
-        place = data["place"][:200]
+        place = fit(Case, "place", data["place"])
         return Report(
             source=StatusSource.SELF, status=status, place=place, note=note[:MAX_NOTE_LENGTH], details=details
         )

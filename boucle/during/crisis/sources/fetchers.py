@@ -14,6 +14,7 @@ from boucle.during.crisis.models import Source
 from boucle.during.crisis.sources.engine import cap, feeds, mastodon
 from boucle.during.crisis.sources.engine.feeds import Entry
 from boucle.foundation.core import http_client, ids
+from boucle.foundation.core.columns import fit
 
 is_allowed_address: http_client.AddressFilter = http_client.is_public_ip  # tests replace it to allow their own server
 TIMEOUT_SECONDS = 20.0  # per response
@@ -108,7 +109,7 @@ def _extract_validators(response: http_client.Response) -> CacheValidators:
     etag = response.headers.get("etag", "")
     return CacheValidators(
         etag=etag if len(etag) <= 200 else "",
-        modified=response.headers.get("last-modified", "")[:60],
+        modified=fit(Source, "modified", response.headers.get("last-modified", "")),
         redirect_url=response.url if response.is_moved and len(response.url) <= 500 else "",
     )
 

@@ -12,9 +12,11 @@ from django.utils.translation import gettext as _
 
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.maps import streets
+from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers import consent
 from boucle.during.mutual_aid.register import columns, labels, parser
 from boucle.foundation.core import phones, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.files.cells import refusals, scalars
 
 EMAIL = re.compile(r"(?<![\w.+'-])[\w.+'-]{1,64}@(?:[a-z\d-]{1,60}\.){1,3}[a-z]{2,20}(?![\w@-])")
@@ -184,7 +186,7 @@ def _parse_cell(row: Row, column: str, value: str, country: str) -> None:
     elif _is_broken_number(column, value, country):
         row.problems.append(_("“%(value)s” is not a complete phone number") % {"value": value})
     elif not column and not row.address and _is_address(value):
-        row.address = value[:200]
+        row.address = fit(AlertSubscriber, "address", value)
 
 
 def _is_address(value: str) -> bool:

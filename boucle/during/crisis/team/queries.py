@@ -13,6 +13,7 @@ from boucle.during.crisis.models import Message, Room, Seat, Team
 from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.live.summaries import Reader
 from boucle.foundation.situations.models import Situation
@@ -30,7 +31,7 @@ def list_roles(room: Room) -> list[str]:
         *select_teams(room.situation).values_list("name", flat=True),
         *room.situation.tasks.order_by("id").values_list("role", flat=True),
         *room.roles,
-        *(person.function[:60] for person in recipients.list_town_people(room.situation.territory)),
+        *(fit(Task, "role", person.function) for person in recipients.list_town_people(room.situation.territory)),
     ]
     return sorted({text.fold(role): role for role in reversed(roles) if role}.values(), key=text.fold)
 

@@ -12,8 +12,10 @@ from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import clock
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.tasks.actions import TaskDraft
+from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.enums import Level
 
 TASK_DELAY, MIN_TASK_DELAY = timedelta(hours=1), timedelta(minutes=15)
@@ -46,11 +48,11 @@ def list_task_drafts(impact: Impact, role: str) -> list[TaskDraft]:
 
     def build(key: str, title: str, place: str = "", point: Any = None, due_at: datetime | None = None) -> TaskDraft:
         return TaskDraft(
-            title=title[:160],
+            title=fit(Task, "title", title),
             role=role,
             due_at=due_at or now + TASK_DELAY,
             detail=zone.title,
-            place=place[:200],
+            place=fit(Task, "place", place),
             point=point if point and point[0] is not None else None,
             form_key=uuid5(zone.uid, key),
         )

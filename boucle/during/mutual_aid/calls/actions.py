@@ -29,6 +29,7 @@ from boucle.during.mutual_aid.queries.callees import (
 )
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -55,7 +56,7 @@ def start_campaign(
     situation: Situation | None = None,
 ) -> Campaign:
     """Start a campaign, or add the people to the running campaign with that name. Nobody is added twice."""
-    name, people = text.clean_line(name)[:120], list(people)
+    name, people = fit(Campaign, "name", text.clean_line(name)), list(people)
     if not people:
         raise NotAllowedError(_("The register is empty: choose a file, or add people to the register first."))
     running = Campaign.objects.filter(territory=territory, name=name, ended_at=None)
@@ -153,7 +154,7 @@ def record_call(
     else:
         locked.attempts.create(user=user, outcome=outcome, is_unanswered=is_unanswered, note=note, at=clock.acted_at())
         _apply_outcome(locked, outcome, note, is_unanswered=is_unanswered, knows_emergency=knows_emergency)
-        locked.heard, locked.calls = note[:500] or locked.heard, locked.calls + 1
+        locked.heard, locked.calls = fit(Callee, "heard", note) or locked.heard, locked.calls + 1
         _schedule_next_call(locked, hours, is_unanswered=is_unanswered)
         locked.taken_by = locked.taken_until = None
         locked.save()
@@ -235,7 +236,7 @@ def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
         return locked
     if locked.callees.filter(URGENT_CALLEE | TO_VISIT).exists():
         raise NotAllowedError(_("Somebody still needs a visit or help. Record what was done for them first."))
-    counts, locked.handed_to = count_outcomes(locked), text.clean_line(handed_to)[:120]
+    counts, locked.handed_to = count_outcomes(locked), fit(Campaign, "handed_to", text.clean_line(handed_to))
     if counts[Outcome.WAITING] + counts[Outcome.AGAIN] and not locked.handed_to:
         raise NotAllowedError(_("Some people have not been reached: continue the calls, or say who takes over."))
     locked.counts, locked.ended_at = counts, clock.now()

@@ -12,6 +12,7 @@ from boucle.during.mutual_aid.actions import flag_circle_note, forward_circle_re
 from boucle.during.mutual_aid.models import Circle, CircleNote, Member
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.personal_data.actions import endings
@@ -24,7 +25,7 @@ MAX_MEMBERS, MAX_NOTE_LENGTH = 300, 1000
 @transaction.atomic
 def create_circle(*, territory: Territory, name: str, nickname: str) -> tuple[Circle, str]:
     """Create a circle whose moderator is its creator. Return the circle and the creator's member secret."""
-    clean_name = core_text.clean_line(name)[:80]
+    clean_name = fit(Circle, "name", core_text.clean_line(name))
     if not clean_name:
         raise NotAllowedError(_("Enter the building, street or village."))
     code = "".join(secrets.choice(ids.ALPHABET) for _each in range(CODE_LENGTH))
@@ -35,7 +36,7 @@ def create_circle(*, territory: Territory, name: str, nickname: str) -> tuple[Ci
 @transaction.atomic
 def join_circle(*, circle: Circle, nickname: str, is_moderator: bool = False) -> str:
     """Add a member and return the secret to store on their device."""
-    name = core_text.clean_line(nickname)[:40]
+    name = fit(Member, "nickname", core_text.clean_line(nickname))
     if not name:
         raise NotAllowedError(_("Choose a name that your neighbours know."))
     if circle.members.count() >= MAX_MEMBERS:

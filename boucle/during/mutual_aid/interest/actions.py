@@ -13,6 +13,7 @@ from boucle.during.mutual_aid.models import Application, InterestCall
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
@@ -72,7 +73,7 @@ def submit_application(
     return Application.objects.create(
         call=call,
         contact=contact,
-        organisation=core_text.clean_line(organisation)[:120],
+        organisation=fit(Application, "organisation", core_text.clean_line(organisation)),
         answers=[core_text.clean(answer)[:MAX_ANSWER_LENGTH] for answer in answers],
         marks=[0] * len(call.criteria),
         form_key=form_key,
@@ -91,7 +92,9 @@ def save_scores(
     for application in call.applications.filter(is_chosen=None):
         scores = list(marks.get(application.pk, application.marks))[: len(call.criteria)]
         application.marks = [min(MAX_SCORE, max(0, score)) for score in scores]
-        application.reason = core_text.clean_line(reasons.get(application.pk, application.reason))[:500]
+        application.reason = fit(
+            Application, "reason", core_text.clean_line(reasons.get(application.pk, application.reason))
+        )
         application.is_picked = application.pk in picked
         application.save(update_fields=["marks", "reason", "is_picked"])
 

@@ -21,6 +21,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, page_cache
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import (
     DateField,
     EmailField,
@@ -34,6 +35,7 @@ from boucle.foundation.guard import rules as guard_rules
 from boucle.foundation.guard.forms import GuardedForm
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
 
@@ -130,7 +132,7 @@ def call_detail(request: HttpRequest, number: int) -> HttpResponseBase:
             organisation=submitted["organisation"],
             answers=[submitted[name] for name in form.questions],
             details=ContactDetails(
-                name=submitted["organisation"][:80], email=submitted["email"], phone=submitted["phone"]
+                name=fit(Contact, "name", submitted["organisation"]), email=submitted["email"], phone=submitted["phone"]
             ),
             form_key=submitted["key"],
         )

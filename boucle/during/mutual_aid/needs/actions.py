@@ -24,6 +24,7 @@ from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, fast_select, phones, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.text import join_address
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -60,7 +61,7 @@ def submit_need(
     """
     alarm = alarm or (content["text"] if detector.may_be_in_danger(content["text"]) else "")
     if territory.has_left and not is_by_agent:  # nobody would read it there, so the group gets it
-        contact = replace(contact, street=join_address(contact.street, territory.name)[:200])
+        contact = replace(contact, street=fit(Contact, "street", join_address(contact.street, territory.name)))
         territory = find_group(territory)
         content = {**content, "territory": territory.code}
 

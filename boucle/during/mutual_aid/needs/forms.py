@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.during.mutual_aid.enums import ANY_TIME_SLOT, NOT_SENSITIVE, Sensitivity, TimeSlot
 from boucle.during.mutual_aid.needs.emergency import EmergencyForm
 from boucle.foundation.core import clock
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import (
     DateField,
     EmailField,
@@ -22,6 +23,7 @@ from boucle.foundation.core.fields import (
 from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.forms import VersionedForm
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.territories.forms import AddressChoiceForm, GeocodingMixin, HelpPlaceForm, PlaceForm
 from boucle.foundation.territories.models import Territory
@@ -174,7 +176,7 @@ class NeedDetailsForm(SensitivitiesForm, TimeSlotsForm):
     def format_title(self, place: Territory) -> str:
         """Return the need's title. It quotes none of the requester's words, because titles appear in emails."""
         theme = self.themes.get(self.cleaned_data["theme"]) or _("Request for help")
-        return f"{theme}, {place.name}"[:120]
+        return fit(Contribution, "title", f"{theme}, {place.name}")
 
     def get_details(self) -> dict[str, Any]:
         form_data = self.cleaned_data

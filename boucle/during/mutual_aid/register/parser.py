@@ -13,9 +13,11 @@ from django.utils.translation import gettext as _
 from boucle.during.mutual_aid.register import columns, labels, names
 from boucle.foundation import files
 from boucle.foundation.core import clock, phones, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.files.cells import dates, refusals, scalars
 from boucle.foundation.files.engine.readers import MAX_TABLE_BYTES
 from boucle.foundation.files.queries import describe_sections
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_PEOPLE = 5000
@@ -291,7 +293,7 @@ def _parse_row_in_street(
     person = _parse_row(cells, roles, source, country)
     number, comma, rest = person.address.partition(",")
     is_lone = street and HOUSE_NUMBER.fullmatch(number) and not STREET_HEADING.search(text.fold(rest))
-    return replace(person, address=f"{number} {street}{comma}{rest}"[:200]) if is_lone else person
+    return replace(person, address=fit(Contact, "street", f"{number} {street}{comma}{rest}")) if is_lone else person
 
 
 def _format_cell(column: str, cell: str) -> str:
@@ -372,7 +374,7 @@ def _parse_row(raw: dict[str, str], roles: dict[str, str], source: str, country:
     overflow = [value for value, limit in ((name, 80), (address, 200)) if len(value) > limit]
     return ListedPerson(
         name=name[:80] or _("No name (%(source)s)") % {"source": source},
-        address=address[:200],
+        address=fit(Contact, "street", address),
         phones=tuple({phones.normalize(phone, country): phone for phone in parts["phone"]}.values()),
         remarks="\n".join(parts["remarks"] + parts["other"] + overflow),
         source=source,

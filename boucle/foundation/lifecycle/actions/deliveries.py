@@ -5,6 +5,7 @@ import traceback
 from datetime import timedelta
 
 from boucle.foundation.core import clock
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.models import Delivery
 
 logger = logging.getLogger("boucle.work")
@@ -23,7 +24,7 @@ def schedule_retry(delivery: Delivery, error: Exception) -> None:
     delivery.attempts += 1
     wait = min(MAX_DELAY_SECONDS, 2 ** min(delivery.attempts, MAX_BACKOFF_EXPONENT))
     delivery.next_at = clock.now() + timedelta(seconds=wait)
-    delivery.error = _format_error_location(error)[:300]
+    delivery.error = fit(Delivery, "error", _format_error_location(error))
     delivery.save()
     logger.warning(
         "job failed",

@@ -10,6 +10,7 @@ from django.db.models import F
 from django.http import HttpRequest
 
 from boucle.foundation.core import clock, counters, logs
+from boucle.foundation.core.columns import fit
 from boucle.foundation.server.models import Failure
 
 FAILURES_COUNTER = "failures"
@@ -23,7 +24,15 @@ def record_failure(sender: object, request: HttpRequest | None = None, **kwargs:
     match = request.resolver_match if request is not None else None
     route = (match.view_name or match.route) if match else "none"
     place = next(reversed(logs.list_traceback_locations(error.__traceback__)), "")
-    counters.increment(FAILURES_COUNTER, (clock.today(), route[:80], type(error).__name__[:80], place[:120]))
+    counters.increment(
+        FAILURES_COUNTER,
+        (
+            clock.today(),
+            fit(Failure, "route", route),
+            fit(Failure, "error", type(error).__name__),
+            fit(Failure, "place", place),
+        ),
+    )
 
 
 @transaction.atomic

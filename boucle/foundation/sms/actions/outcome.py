@@ -7,6 +7,7 @@ from django.db import connection, transaction
 
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, fast_select, wakeup
+from boucle.foundation.core.columns import fit
 from boucle.foundation.sms import backends, events, queries
 from boucle.foundation.sms.actions import enqueue
 from boucle.foundation.sms.backends.base import GatewayError
@@ -97,7 +98,7 @@ def record_outcomes(outcomes: Iterable[Outcome]) -> None:
             continue
         if not (state.error in LATE_ERRORS and state.paused_until and state.paused_until > clock.now()):
             state.error, state.detail, state.error_since = "", "", None
-        message.gateway_id = result[:64]
+        message.gateway_id = fit(OutgoingSms, "gateway_id", result)
         accepted.append(message)
     _mark_sent(accepted)
     if vars(state) != before:
@@ -168,7 +169,7 @@ def retry_accepted(message: OutgoingSms, error_type: ErrorType) -> bool:
 def pause_gateway(state: GatewayState, error: GatewayError) -> None:
     """Record the error on `state` and pause sending. The caller must lock that row first and save it afterwards."""
     seconds = min(MAX_PAUSE_SECONDS, error.retry_after or PAUSE_SECONDS[error.error_type])
-    state.error, state.detail = error.error_type, error.detail[:60]
+    state.error, state.detail = error.error_type, fit(GatewayState, "detail", error.detail)
     state.error_since = state.error_since or clock.now()
     state.paused_until = clock.now() + timedelta(seconds=seconds)
 
@@ -182,7 +183,7 @@ def record_gateway_error(error: GatewayError) -> None:
 
 def record_reply_error(error: GatewayError | None) -> None:
     """Record why replies cannot be fetched, or that they can. It writes only a change, as it runs at every poll."""
-    found = (error.error_type.value, error.detail[:60]) if error else ("", "")
+    found = (error.error_type.value, fit(GatewayState, "detail", error.detail)) if error else ("", "")
     state = queries.get_gateway_state()
     if found != (state.reply_error, state.reply_detail):
         with transaction.atomic():

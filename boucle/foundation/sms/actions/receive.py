@@ -8,13 +8,14 @@ from datetime import timedelta
 from django.db import transaction
 
 from boucle.foundation.core import clock, phones, text, wakeup
+from boucle.foundation.core.columns import fit
 from boucle.foundation.personal_data import suppressions
 from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.sms import backends, events, queries
 from boucle.foundation.sms.actions import enqueue, outcome, rehearse
 from boucle.foundation.sms.backends.base import GatewayError, Incoming, Receipt
 from boucle.foundation.sms.enums import FINAL_ERRORS, ErrorType, Status
-from boucle.foundation.sms.models import IncomingSms, OptOut, OutgoingSms
+from boucle.foundation.sms.models import GatewayState, IncomingSms, OptOut, OutgoingSms
 from boucle.foundation.territories import queries as territories_queries
 
 logger = logging.getLogger(__name__)
@@ -76,11 +77,13 @@ def _is_settled(message: OutgoingSms, receipt: Receipt) -> bool:
 @transaction.atomic
 def _record_incoming(incoming: Incoming) -> None:
     home = territories_queries.list_open_territories().first()
-    number = phones.to_e164(incoming.number, home.country if home else "FR") or text.clean_line(incoming.number)[:30]
+    number = phones.to_e164(incoming.number, home.country if home else "FR") or fit(
+        IncomingSms, "number", text.clean_line(incoming.number)
+    )
     message = IncomingSms(
         number=number,
         text=text.clean(str(incoming.text))[:MAX_TEXT_LENGTH],
-        gateway_id=text.clean_line(str(incoming.gateway_id))[:64],
+        gateway_id=fit(IncomingSms, "gateway_id", text.clean_line(str(incoming.gateway_id))),
         received_at=clock.now(),
         next_at=clock.now(),
     )
@@ -102,7 +105,9 @@ def register_webhook() -> bool:
 @transaction.atomic
 def _save_webhook_error(error: GatewayError | None) -> None:
     state = outcome.lock_gateway_state()
-    state.webhook_error, state.webhook_detail = (error.error_type, error.detail[:60]) if error else ("", "")
+    state.webhook_error, state.webhook_detail = (
+        (error.error_type, fit(GatewayState, "webhook_detail", error.detail)) if error else ("", "")
+    )
     state.save()
 
 

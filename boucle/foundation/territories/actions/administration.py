@@ -8,6 +8,7 @@ from django.db.models.functions import Greatest
 from django.utils.text import slugify
 
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.images import EncodedImage
 from boucle.foundation.territories import events
 from boucle.foundation.territories.engine import names
@@ -28,8 +29,8 @@ def save_basin(*, name: str, communes: Collection[Territory]) -> Territory:
 
     The basin is placed inside every territory that contains all of its communes, so that its items can escalate there.
     """
-    name = text.clean_line(name)[:120]
-    slug = slugify(names.fold(name))[:80]
+    name = fit(Territory, "name", text.clean_line(name))
+    slug = fit(Territory, "slug", slugify(names.fold(name)))
     members = {commune.pk: commune for commune in communes if commune.level == Level.COMMUNE}
     if not slug or not members or len(members) != len({commune.pk for commune in communes}):
         raise InvalidBasinError
@@ -45,7 +46,7 @@ def save_basin(*, name: str, communes: Collection[Territory]) -> Territory:
 
 def _create_basin(name: str, slug: str, country: str) -> Territory:
     if Territory.objects.filter(slug=slug).exists():
-        slug = f"bassin-{slug}"[:80]
+        slug = fit(Territory, "slug", f"bassin-{slug}")
     basin = Territory.objects.create(
         code=_build_unique_code(slug), slug=slug, name=name, level=Level.BASIN, country=country
     )

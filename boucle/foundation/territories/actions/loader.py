@@ -9,6 +9,7 @@ from django.db.models import QuerySet
 from django.utils.text import slugify
 
 from boucle.foundation.core import actions as core_actions
+from boucle.foundation.core.columns import fit
 from boucle.foundation.territories.engine import names
 from boucle.foundation.territories.engine.places import Place
 from boucle.foundation.territories.enums import Level
@@ -114,7 +115,7 @@ def _assign_slugs(new: Sequence[Place]) -> list[tuple[Place, str]]:
     taken = set(Territory.objects.values_list("slug", flat=True))
     slugged = []
     for place in new:
-        slug = (place.slug or slugify(names.fold(place.name)))[:80]
+        slug = fit(Territory, "slug", place.slug or slugify(names.fold(place.name)))
         if slug in taken or not slug:
             slug = f"{slug[:59]}-{slugify(place.code)}".strip("-")
         taken.add(slug)

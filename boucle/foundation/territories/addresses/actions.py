@@ -11,6 +11,7 @@ from django.db.models import Max, Model
 
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.territories import actions
 from boucle.foundation.territories.addresses import files, house_numbers, tokens
 from boucle.foundation.territories.engine import codes, names
@@ -181,11 +182,17 @@ def _merge_spellings(
         commune, postal_code, locality, street_names = key
         if commune not in territories:
             continue
-        postal_code = _clean_code(postal_code, 5 if commune[0] == "FR" else 4)[:10]
+        postal_code = fit(Street, "postal_code", _clean_code(postal_code, 5 if commune[0] == "FR" else 4))
         old_name = content.communes[commune][0]
         place = locality or (old_name if old_name in report.merged else "")
         street_tokens = "\n".join(" ".join(tokens.tokenize_street(name)) for name in street_names)
-        street = (territories[commune], postal_code, place[:80], street_tokens, key in content.hamlets)
+        street = (
+            territories[commune],
+            postal_code,
+            fit(Street, "locality", place),
+            street_tokens,
+            key in content.hamlets,
+        )
         before = keys.setdefault(street, key)
         if before != key:
             longest = max(before, key, key=lambda one: len(one[-1][0]))

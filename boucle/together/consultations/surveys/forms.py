@@ -9,6 +9,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import DateField, LineField, TextField, textarea
 from boucle.together.consultations.models import Interview, InterviewAnswer, Passage, Survey, SurveyQuestion, SurveySite
 from boucle.together.consultations.surveys import queries
@@ -182,7 +183,7 @@ class PassageForm(forms.Form):
         initial = {
             "code": passage.code,
             "is_quoted": bool(passage.quote),
-            "quote": passage.quote or passage.excerpt[:600],
+            "quote": passage.quote or fit(Passage, "quote", passage.excerpt),
         }
         super().__init__(initial=initial, **options)
         if not passage.answer.interview.may_quote:

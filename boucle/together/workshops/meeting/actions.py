@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.formatting import format_datetime
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.actions import notifier
@@ -31,7 +32,7 @@ MAX_DATES = 20
 def change_meeting(*, workshop: Workshop, user: User, held_at: datetime | None, where: str) -> news.Reach:
     """Set the date and the venue. If either changes, tell the participants, the invited panel and the facilitators."""
     locked = lock_workshop(workshop, user)
-    where = text.clean_line(where)[:200]
+    where = fit(Workshop, "where", text.clean_line(where))
     if (_drop_seconds(held_at), where) == (_drop_seconds(locked.held_at), locked.where):
         return news.Reach(0, [])
     locked.held_at, locked.where = held_at, where

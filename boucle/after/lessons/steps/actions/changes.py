@@ -12,6 +12,7 @@ from boucle.after.lessons.steps.actions import stages
 from boucle.before.plans.models import Note
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
@@ -160,7 +161,7 @@ def record_check(
     locked = stages.lock_lesson(lesson, user)
     clean_evidence = text.clean(evidence)[:MAX_EVIDENCE_LENGTH]
     stages.check_can_verify(locked, clean_evidence)
-    clean_measure = text.clean_line(measure)[:120]
+    clean_measure = fit(Check, "measure", text.clean_line(measure))
     if (before is None) != (after is None) or bool(clean_measure) != (before is not None):
         raise NotAllowedError(_("An indicator needs a name, a value before and a value after."))
     created = Check.objects.create(

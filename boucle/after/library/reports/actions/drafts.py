@@ -13,6 +13,7 @@ from boucle.after.library.models import Draft
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, isolation, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
 
@@ -42,7 +43,7 @@ def create_draft(*, territory: Territory, user: User, words: str, form_key: UUID
         return Draft.objects.filter(form_key=form_key).first() or Draft.objects.create(
             territory=territory,
             user=user,
-            title=report.title or report.sessions[0].title[:200],
+            title=report.title or fit(Draft, "title", report.sessions[0].title),
             text=text.clean(words),
             found=report_data,
             total=report_articles.count_articles(report_data),
@@ -63,7 +64,7 @@ def correct_draft(
     """
     locked = lock_draft(draft, user)
     report_data = locked.found
-    report_data["title"] = locked.title = text.clean_line(title)[:200] or locked.title
+    report_data["title"] = locked.title = fit(Draft, "title", text.clean_line(title)) or locked.title
     report_data["preface"] = text.clean(preface)
     report_data["licence"] = licence
     for session, correction in zip(report_data["sessions"], sessions, strict=True):

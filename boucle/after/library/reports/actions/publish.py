@@ -22,6 +22,7 @@ from boucle.after.library.reports.actions import drafts as reports_drafts
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, wakeup
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import LinkType, Origin
@@ -85,7 +86,7 @@ def publish_next_session(*, draft_id: int) -> int:
 def return_to_review(*, draft_id: int, problem: str) -> None:
     """Record the problem and unqueue the draft; articles already published stay."""
     queued = Draft.objects.filter(pk=draft_id, stage=DraftStage.WAITING)
-    queued.update(stage=DraftStage.CHECKING, problem=problem[:500])
+    queued.update(stage=DraftStage.CHECKING, problem=fit(Draft, "problem", problem))
 
 
 def plan_draft(draft: Draft) -> report_articles.ImportPlan:
@@ -137,7 +138,7 @@ def _publish_session(draft: Draft, user: User) -> None:
 class SessionPublisher:
     def __init__(self, draft: Draft, by: rules.Principal, session: PlannedSession) -> None:
         self.draft, self.by, self.planned = draft, by, session
-        self.source = draft.found["name"][:200]
+        self.source = fit(Contribution, "source", draft.found["name"])
         self.known = self.find_existing(session.articles)
 
     def find_existing(self, articles: Iterable[PlannedArticle]) -> dict[str, Contribution]:

@@ -8,6 +8,7 @@ from boucle.before.town.enums import EntryVerb, StakeType
 from boucle.before.town.models import Entry, Stake
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.columns import fit
 
 MAX_LOGGED_VALUE_LENGTH = 500
 
@@ -22,7 +23,7 @@ def log_changes(
             section=section,
             content=types.BY_MODEL[type(entry)].content,
             entry=entry.pk,
-            name="" if _is_sensitive(entry) else str(entry)[:160],
+            name="" if _is_sensitive(entry) else fit(EntryChange, "name", str(entry)),
             verb=verb,
             changed=names_only if _is_sensitive(entry) else values,
             at=clock.now(),

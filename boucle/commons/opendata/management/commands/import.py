@@ -17,6 +17,7 @@ from boucle.commons.opendata.models import ImportRun
 from boucle.commons.opendata.queries import imports
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import progress, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -111,7 +112,7 @@ def _start_run(options: dict[str, Any]) -> ImportRun:
     if options["resume"] or options["undo"]:
         name, territory = options["file"].name, _resolve_territory(options["territory"])
         started = ImportRun.objects.exclude(stage__in=(Stage.READ, Stage.DRY_RUNNING, Stage.DRY_RUN_DONE, Stage.UNDONE))
-        run = started.filter(territory=territory, file_name=text.clean_line(name)[:200]).first()
+        run = started.filter(territory=territory, file_name=fit(ImportRun, "file_name", text.clean_line(name))).first()
         if run is None:
             raise CommandError(_("%(file)s has no import here.") % {"file": name})
         (undo.start_undo if options["undo"] else batches.resume_import)(run=run)

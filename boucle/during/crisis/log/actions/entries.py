@@ -16,6 +16,7 @@ from boucle.during.crisis.models import LogEntry, LogFile, Room, Signal
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.core.attachments import Attachment
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
@@ -97,12 +98,12 @@ def _build_entry(room: Room, draft: EntryDraft) -> LogEntry:
         written_at=now,
         direction=draft.direction,
         channel=draft.channel,
-        sender=text.clean_line(draft.sender)[:120],
-        recipient=text.clean_line(draft.recipient)[:120],
-        text=text.clean(draft.text)[:4000],
+        sender=fit(LogEntry, "sender", text.clean_line(draft.sender)),
+        recipient=fit(LogEntry, "recipient", text.clean_line(draft.recipient)),
+        text=fit(LogEntry, "text", text.clean(draft.text)),
         priority=draft.priority,
-        reason=text.clean_line(draft.reason)[:1000],
-        rests_on=text.clean_line(draft.rests_on)[:500],
+        reason=fit(LogEntry, "reason", text.clean_line(draft.reason)),
+        rests_on=fit(LogEntry, "rests_on", text.clean_line(draft.rests_on)),
         due_at=draft.due_at,
         asked_roles=normalize_roles(room, draft.asked_roles),
         settles=draft.settles,

@@ -20,6 +20,7 @@ from boucle.during.crisis.log.forms import EntryForm
 from boucle.during.crisis.models import LogEntry, Room
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.files.cells import dates, datetimes
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
@@ -126,7 +127,7 @@ class LogImporter(Importer[entries.EntryDraft]):
     def _save_row(self, row: Row[entries.EntryDraft], settles: object) -> LogEntry:
         draft = self._build_draft(row, settles) if settles else row.record
         # The importing user becomes the entry's author, so the original author's name is appended to the role.
-        role = text.clean_line(", ".join(filter(None, (row["role"], row["author"]))))[:60]
+        role = fit(LogEntry, "role", text.clean_line(", ".join(filter(None, (row["role"], row["author"])))))
         save = entries.create_entry if row["struck"] else submit_entry  # a struck entry raises no alarm
         entry = save(room=self.room, draft=draft, user=self.user, role=role or self.role)
         if not row["struck"] and entry.is_danger_asked:  # its author is not here to be asked

@@ -12,6 +12,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.columns import fit
 from boucle.foundation.situations.models import Situation
 
 SAME_READING = timedelta(minutes=10)  # a page that refreshes itself is logged once in this time
@@ -20,7 +21,7 @@ SAME_READING = timedelta(minutes=10)  # a page that refreshes itself is logged o
 def log_access(
     *, situation: Situation, cases: Iterable[Case], user: User | None, team: str = "", period: timedelta = SAME_READING
 ) -> None:
-    team = team[:60]
+    team = fit(CaseAccess, "team", team)
     named = [case for case in cases if case.name or case.phones]
     if not named:
         return

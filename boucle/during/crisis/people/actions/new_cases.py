@@ -20,6 +20,7 @@ from boucle.during.mutual_aid.matching.identity import find_author_contact
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -86,7 +87,7 @@ def add_rows(*, situation: Situation, rows: list[Case]) -> list[Case]:
 
 def change_address(*, row: Case, address: str) -> None:
     """Correct a row's address, and so its door. Only a member takes somebody out of a zone."""
-    row.address, row.street, row.number = address[:200], "", 0
+    row.address, row.street, row.number = fit(Case, "address", address), "", 0
     addresses.EvacuatedZones(row.situation).place(row)
     row.save(update_fields=["address", "zone", "instruction", "street", "number"])
     status.refresh([row.pk])

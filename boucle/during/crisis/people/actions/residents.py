@@ -15,6 +15,7 @@ from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.situations.models import Situation
 
 CARE_SITES = (StakeType.CARE, StakeType.HOSPITAL, StakeType.VULNERABLE)  # their people cannot leave alone
@@ -89,7 +90,7 @@ def _has_phone_too(subscriber: AlertSubscriber) -> bool:
 
 def build_site_key(name: str, address: str) -> str:
     """By name, so that a site that was entered twice is evacuated once."""
-    return f"site:{text.fold(f'{name} {address}')}"[:240]
+    return fit(Case, "key", f"site:{text.fold(f'{name} {address}')}")
 
 
 def build_site(room: Room, site: Stake, *, is_unlocated: bool) -> Case:

@@ -28,6 +28,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
 from boucle.foundation.accounts.rules import DENIED_MESSAGES
 from boucle.foundation.core import clock, ids
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.core.text import tokenize
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -169,7 +170,7 @@ def _save_and_publish(shelter: Shelter, user: User) -> Shelter:
     if shelter.lat is None:
         _geocode_address(shelter)
     _assign_commune(shelter)
-    shelter.phone = shelter.phone or find_help_phone(shelter.territory)[:30]
+    shelter.phone = shelter.phone or fit(Shelter, "phone", find_help_phone(shelter.territory))
     shelter.opened_at = clock.now()
     shelter.save()
     events.shelter_placed.send(Shelter, shelter=shelter, user=user)

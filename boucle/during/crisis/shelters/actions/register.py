@@ -19,7 +19,7 @@ from boucle.during.cases.rules import NAME_RETENTION
 from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.enums import Channel, Direction, Origin
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import Household, RegisterAccess, Shelter
+from boucle.during.crisis.models import Household, Message, RegisterAccess, Shelter
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters import queries
 from boucle.during.crisis.shelters.actions import publication
@@ -27,10 +27,12 @@ from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals.actions import ingest, triage
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Purpose
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.actions.situation import invalidate_pages
 
@@ -156,7 +158,9 @@ def report_unsaved_danger(*, shelter: Shelter, drafts: Sequence[HouseholdDraft])
 
 def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID, user: User | None = None) -> None:
     """Send a check-in note to the crisis room as an urgent message, with the household's contact details."""
-    details = lifecycle_actions.ContactDetails(name=draft.name[:80], phone=draft.phone[:30], street=draft.address[:200])
+    details = lifecycle_actions.ContactDetails(
+        name=fit(Contact, "name", draft.name), phone=draft.phone[:30], street=fit(Contact, "street", draft.address)
+    )
     contact = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
     if contact is not None:
         contact.keep_until = max(shelter.room.situation.end_review_on, clock.today()) + NAME_RETENTION
@@ -165,7 +169,7 @@ def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID, user: Us
         text=f"{draft.needs or site_gettext('Somebody may be in danger.')}\n({shelter.name})",
         origin=Origin.FIELD,
         external_id=signals_queries.build_message_id(key),
-        place=draft.address[:200],
+        place=fit(Message, "place", draft.address),
         contact=contact,
         is_urgent=True,
         entered_by=user,

@@ -24,6 +24,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
@@ -115,7 +116,7 @@ def analyse_draft(
     room: Room, draft: MessageDraft, text: str, classification: classifier.Classification
 ) -> AnalysedDraft:
     """Geocode a classified draft and extract its features. `text` is its cleaned text."""
-    place_text = core_text.clean_line(draft.place)[:200]
+    place_text = fit(Message, "place", core_text.clean_line(draft.place))
     if draft.lat is not None and draft.lon is not None:
         place: GeocodedPlace | None = GeocodedPlace(place_text, draft.lat, draft.lon, is_exact=True)
     elif place_text:
@@ -132,7 +133,7 @@ def analyse_draft(
 
 
 def fill_signal_location(signal: Signal, item: AnalysedDraft) -> None:
-    signal.place = signal.place or item.draft.place or (item.place.name[:200] if item.place else "")
+    signal.place = signal.place or item.draft.place or (fit(Signal, "place", item.place.name) if item.place else "")
     if signal.lat is None and item.place:
         signal.lat, signal.lon = item.place.lat, item.place.lon
 
@@ -183,7 +184,7 @@ def _lock(room: Room) -> None:
 
 def _analyse_drafts(room: Room, drafts: Sequence[MessageDraft]) -> list[AnalysedDraft]:
     """Classify and geocode the drafts. This is the slowest step, so it runs before the room is locked."""
-    texts = [core_text.clean(draft.text)[:4000] or _("Photo with no text") for draft in drafts]
+    texts = [fit(Message, "text", core_text.clean(draft.text)) or _("Photo with no text") for draft in drafts]
     return [
         analyse_draft(room, *each) for each in zip(drafts, texts, classifier.classify_with_danger(texts), strict=True)
     ]

@@ -19,6 +19,7 @@ from boucle.during.crisis.signals.actions.indexing import index_signals
 from boucle.during.crisis.signals.locks import lock_signal
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -223,8 +224,11 @@ def correct_message(
     room = actions.lock_room(Room(pk=message.room_id))
     signal = Signal.objects.select_for_update(of=("self",)).get(pk=message.signal_id)
     signal.room = room
-    former, former_place, has_moved, message.text = message.text, signal.place, message.place != place[:200], text
-    message.place, message.lat, message.lon = place[:200], lat, lon
+    former = message.text
+    former_place = signal.place
+    has_moved = message.place != fit(Message, "place", place)
+    message.text = text
+    message.place, message.lat, message.lon = fit(Message, "place", place), lat, lon
     message.save(update_fields=["text", "place", "lat", "lon"])
     if has_moved and signal.messages_count > 1:  # the message was grouped with the others because of its old address
         signal = _split_off(signal, message, [message.pk])

@@ -21,6 +21,7 @@ from boucle.during.crisis.team.queries import match_role
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.tasks.models import Task
@@ -170,7 +171,7 @@ def end_signal(*, signal: Signal, user: User, role: str = "", outcome: str = "")
 
 def save_end(locked: Signal, *, user: User | None, role: str = "", outcome: str) -> Signal:
     """End a signal whose room is locked, and log it."""
-    locked.ended_at, locked.outcome = clock.now(), core_text.clean_line(outcome)[:300]
+    locked.ended_at, locked.outcome = clock.now(), fit(Signal, "outcome", core_text.clean_line(outcome))
     locked.save(update_fields=["ended_at", "outcome"])
     _sync_shelter_needs(locked)
     text = _("Signal dealt with: “%(title)s”.") % {"title": locked.title}

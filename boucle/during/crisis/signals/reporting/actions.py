@@ -17,6 +17,7 @@ from boucle.during.crisis.signals.actions import ingest, membership
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.images import EncodedImage
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries as lifecycle_queries
@@ -108,7 +109,7 @@ def _build_draft(
 def _format_place(contribution: Contribution, situation: Situation) -> str:
     commune = contribution.territory.name
     is_known = contribution.territory_id == situation.territory_id or commune in contribution.address
-    return ", ".join(filter(None, [contribution.address, "" if is_known else commune]))[:200]
+    return fit(Message, "place", ", ".join(filter(None, [contribution.address, "" if is_known else commune])))
 
 
 @transaction.atomic

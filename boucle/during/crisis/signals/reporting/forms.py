@@ -9,12 +9,14 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import EmailField, ImageField, PhoneField, TextField
 from boucle.foundation.danger import detector
 from boucle.foundation.danger.forms import DangerForm
 from boucle.foundation.guard.forms import HelpRequestForm, copy_with_value
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.forms import VersionedForm
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.forms import AddressChoiceForm, HelpPlaceForm, PlaceForm
@@ -90,7 +92,7 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
             elif name in ("commune", "email", "phone") and value:
                 remarks.append(f"{self.fields[name].label}: {value[:200]}")
             if name not in ("lat", "lon"):
-                cleaned[name] = {"photo": None, "address": value[:200]}.get(name, "")
+                cleaned[name] = {"photo": None, "address": fit(Contribution, "address", value)}.get(name, "")
         remark = "".join(f"\n{line}" for line in remarks)
         text = self._get_input("text") or _("Somebody is in danger (no details given).")
         available = MAX_TEXT_LENGTH - len(remark)

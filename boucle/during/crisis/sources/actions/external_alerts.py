@@ -21,6 +21,7 @@ from boucle.during.crisis.signals import rooms
 from boucle.during.crisis.sources import footprints, queries
 from boucle.during.crisis.sources.engine import areas, cap
 from boucle.foundation.core import clock
+from boucle.foundation.core.columns import fit
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories import queries as territories_queries
 
@@ -74,7 +75,9 @@ def _detach_reused_urls(source: Source, alerts: Sequence[tuple[str, cap.Alert | 
     Otherwise the old alert would seem to be still in the feed, and would never be withdrawn.
     """
     url_by_identifier = {
-        alert.identifier[:300]: address for address, alert in alerts if address and alert and alert.identifier
+        fit(ExternalAlert, "identifier", alert.identifier): address
+        for address, alert in alerts
+        if address and alert and alert.identifier
     }
     if url_by_identifier:
         source.alerts.filter(address__in=set(url_by_identifier.values())).exclude(
@@ -85,14 +88,16 @@ def _detach_reused_urls(source: Source, alerts: Sequence[tuple[str, cap.Alert | 
 def _save_placeholder(source: Source, address: str) -> bool:
     """Record a URL that holds no public alert, so that it is not fetched again."""
     fields = {"address": address, "sent_at": clock.now(), "is_here": False, "is_over": True}
-    ExternalAlert.objects.get_or_create(source=source, identifier=address[:300], defaults=fields)
+    ExternalAlert.objects.get_or_create(
+        source=source, identifier=fit(ExternalAlert, "identifier", address), defaults=fields
+    )
     return False
 
 
 @transaction.atomic
 def _save_alert(*, source: Source, alert: cap.Alert, address: str, footprint: areas.Footprint) -> bool:
     """Save an alert and return whether it is new. If an update reuses an identifier, the later version is kept."""
-    identifier = alert.identifier[:300]
+    identifier = fit(ExternalAlert, "identifier", alert.identifier)
     existing = ExternalAlert.objects.select_for_update().filter(source=source, identifier=identifier).first()
     fields = _build_alert_fields(alert, footprint)
     if existing is not None and not _supersedes(fields, existing):
@@ -152,9 +157,13 @@ def _end_referenced_alerts(source: Source, alert: cap.Alert) -> list[ExternalAle
     for each in alert.references if alert.type in ("Update", "Cancel") else ():
         if each.identifier == alert.identifier:
             continue
-        placeholder = {"sender": each.sender[:200], "sent_at": each.sent_at or alert.sent_at, "is_here": False}
+        placeholder = {
+            "sender": fit(ExternalAlert, "sender", each.sender),
+            "sent_at": each.sent_at or alert.sent_at,
+            "is_here": False,
+        }
         earlier = ExternalAlert.objects.get_or_create(
-            source=source, identifier=each.identifier[:300], defaults=placeholder
+            source=source, identifier=fit(ExternalAlert, "identifier", each.identifier), defaults=placeholder
         )[0]
         earlier.is_over, earlier.absences = True, 0
         earlier.save(update_fields=["is_over", "absences"])
@@ -171,7 +180,7 @@ def _build_alert_fields(alert: cap.Alert, footprint: areas.Footprint) -> dict[st
     is_clear = bool(infos) and all(map(_is_all_clear, infos))
     return {
         **merged,
-        "sender": alert.sender[:200],
+        "sender": fit(ExternalAlert, "sender", alert.sender),
         "status": alert.status[:8],
         "type": alert.type[:8],
         "sent_at": alert.sent_at,
@@ -208,7 +217,7 @@ def _merge_infos(infos: Sequence[cap.Info], sent_at: datetime) -> dict[str, Any]
         "expires_at": max(ends, default=sent_at + DEFAULT_DURATION),
         "severity": max(severities, key=SEVERITY_RANKS.__getitem__, default=CapSeverity.UNKNOWN),
         "texts": _merge_texts(infos, sent_at),
-        "area": ", ".join(descriptions)[:500],
+        "area": fit(ExternalAlert, "area", ", ".join(descriptions)),
         "shape": areas.build_geojson(infos),
         "codes": areas.list_territory_codes(infos),
         "phenomena": sorted({name for info in infos for name in info.phenomena}),

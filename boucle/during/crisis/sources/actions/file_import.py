@@ -19,6 +19,7 @@ from boucle.during.crisis.signals.actions import ingest
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting, ids
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.text import clean_line
 from boucle.foundation.files.cells import dates, datetimes, numbers
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -97,13 +98,13 @@ class MessageImporter(Importer[MessageDraft]):
             row.doubts.append(_("The coordinates are incomplete or invalid, and are left out."))
         link = values["link"]
         return MessageDraft(
-            text=text[:4000],
+            text=fit(Message, "text", text),
             origin=Origin.FILE,
             said_at=min(at.value, clock.now()) if at and at.value else None,
             external_id=ids.hash_secret("\n".join([values["id"], text, values["author"], raw_date])),
             author=values["author"],
             address=link if link.startswith(("http://", "https://")) and len(link) <= 500 else "",
-            place=values["place"][:200],
+            place=fit(Message, "place", values["place"]),
             lat=lat,
             lon=lon,
         )

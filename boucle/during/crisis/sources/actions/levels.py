@@ -20,6 +20,7 @@ from boucle.during.crisis.sources import footprints, presets
 from boucle.during.crisis.sources.actions import external_alerts
 from boucle.during.crisis.sources.engine import areas, awareness, ecowatt, vigicrues, vigilance, warning_zones
 from boucle.foundation.core import clock, ids
+from boucle.foundation.core.columns import fit
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 
@@ -91,7 +92,7 @@ def save_flood_levels(*, source: Source, bulletin: vigicrues.Bulletin) -> str:
             sent_at=issued_at,
             expires_at=issued_at + vigicrues.VALIDITY,
             is_open_ended=True,
-            area=section.name[:500],
+            area=fit(ExternalAlert, "area", section.name),
             shape=areas.simplify_to_geojson(section.course.buffer(vigicrues.REACH_DEGREES)),
             phenomena=[Phenomenon.FLOOD],
             texts=_translate(partial(_describe_flood, section.level), issued_at),
@@ -104,7 +105,9 @@ def save_flood_levels(*, source: Source, bulletin: vigicrues.Bulletin) -> str:
     # Keep the alert of a section that is missing from the bulletin: its level is unknown, not green.
     unknown |= {*source.alerts.filter(is_over=False).values_list("subject", flat=True)} - {each.code for each in near}
     _replace_alerts(source, alerts, unchanged=unknown)
-    Source.objects.filter(pk=source.pk).update(rivers=", ".join(sorted({each.name for each in near}))[:500])
+    Source.objects.filter(pk=source.pk).update(
+        rivers=fit(Source, "rivers", ", ".join(sorted({each.name for each in near})))
+    )
     return "partial" if unknown else ""
 
 

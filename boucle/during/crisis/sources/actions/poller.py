@@ -16,7 +16,7 @@ from django.db.models import Exists, Min, OuterRef, Q, QuerySet
 from django.db.models.functions import Left
 
 from boucle.during.crisis.enums import OFFICIAL_SOURCE_TYPES, WARNING_SOURCE_TYPES, Origin, SourceType
-from boucle.during.crisis.models import ServiceQuota, Source
+from boucle.during.crisis.models import Message, ServiceQuota, Source
 from boucle.during.crisis.signals import rooms
 from boucle.during.crisis.signals.actions import ingest
 from boucle.during.crisis.sources import clients, coverage, fetchers, footprints
@@ -27,6 +27,7 @@ from boucle.during.crisis.sources.fetchers import FetchError, FetchResult
 from boucle.during.crisis.sources.gauges import actions as gauges_actions
 from boucle.during.crisis.sources.proposals import actions as proposals_actions
 from boucle.foundation.core import clock, encryption, ids, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.territories import actions as territories_actions
 
 logger = logging.getLogger("boucle.work")
@@ -275,7 +276,7 @@ def _build_message_draft(source: Source, entry: Entry) -> ingest.MessageDraft | 
         return None
     now = clock.now()
     return ingest.MessageDraft(
-        text=entry.full_text[:4000],
+        text=fit(Message, "text", entry.full_text),
         origin=Origin.WATCHED,
         said_at=min(entry.said_at, now) if entry.said_at else None,
         external_id=ids.hash_secret(entry.key)[:64],

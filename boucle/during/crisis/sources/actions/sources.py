@@ -13,6 +13,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, encryption, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
@@ -41,7 +42,7 @@ def add_source(
     return Source.objects.create(
         territory=territory,
         type=type_,
-        name=text.clean_line(name)[:120] or address[:120],
+        name=fit(Source, "name", text.clean_line(name)) or fit(Source, "name", address),
         address=address,
         query=query,
         next_at=clock.now(),

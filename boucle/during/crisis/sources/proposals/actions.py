@@ -25,6 +25,7 @@ from boucle.during.crisis.sources.engine import awareness
 from boucle.during.crisis.sources.proposals import on_call, queries
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, sms, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations.models import Situation
@@ -149,7 +150,9 @@ def decline_proposals(*, scenario: Scenario, user: User, reason: str, latest_see
     if undecided.filter(pk__gt=latest_seen).exists():
         raise NotAllowedError(_("A new warning or measurement has just arrived. Read it before you decide."))
     undecided.filter(pk__lte=latest_seen).update(
-        declined_at=clock.now(), declined_by=user, decline_reason=text.clean_line(reason)[:300]
+        declined_at=clock.now(),
+        declined_by=user,
+        decline_reason=fit(Proposal, "decline_reason", text.clean_line(reason)),
     )
 
 

@@ -24,6 +24,7 @@ from boucle.during.crisis.sources.engine import awareness, vigilance
 from boucle.during.crisis.sources.gauges import queries as gauges_queries
 from boucle.during.crisis.sources.proposals import on_call
 from boucle.foundation.core import formatting
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import queries as territories_queries
@@ -84,7 +85,7 @@ def build_match(warning: ExternalAlert, phenomenon: str = "") -> Match:
         content.sender[:60],
         formatting.format_compact_datetime(content.begins_at),
     ]
-    return Match(cause[:120], LEVELS.get(warning.severity, 0), " · ".join(filter(None, parts)))
+    return Match(fit(Proposal, "cause", cause), LEVELS.get(warning.severity, 0), " · ".join(filter(None, parts)))
 
 
 def match_gauge(trigger: Trigger) -> list[Match] | None:

@@ -21,6 +21,7 @@ from boucle.during.mutual_aid.models.needs import WEEK
 from boucle.during.mutual_aid.policy.queries import get_required_trust, get_required_trust_for_text
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 WEEKLY_CHECK_DELAY = 3 * WEEK  # so that only one visit in four needs confirming
@@ -50,7 +51,7 @@ def propose_match(*, need: Need, offer: Offer, user: User | None, summary: str =
                 offer=offer,
                 proposed_at=clock.now(),
                 proposed_by=user,
-                summary=text.clean_line(summary)[:300],
+                summary=fit(Match, "summary", text.clean_line(summary)),
             )
     except IntegrityError as error:
         raise NotAllowedError(_("A volunteer has since been asked: check the request again.")) from error
@@ -261,7 +262,7 @@ def reset_consent(match: Match) -> None:
 def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = "", user: User | None = None) -> Need:
     """Close a need as met, referred to `service`, or unmet. `outcome` is the answer that the requester will read."""
     locked = lock_need(need)
-    service, outcome = text.clean_line(service)[:120], text.clean_line(outcome)[:500]
+    service, outcome = fit(Need, "service", text.clean_line(service)), fit(Need, "outcome", text.clean_line(outcome))
     if locked.stage not in OPEN_STAGES:
         raise NotAllowedError(_("This request is already closed."))
     if locked.is_urgent and stage != Stage.REFERRED:

@@ -14,6 +14,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, ids, wakeup
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.server.backups import archive
 from boucle.foundation.territories.enums import Dataset, LoadStatus
@@ -77,7 +78,9 @@ class _ProgressRecorder:
             self.save(LoadStatus.RUNNING, message)
 
     def save(self, status: LoadStatus, message: str) -> None:
-        DatasetLoad.objects.filter(pk=self.dataset).update(status=status, message=message[:500], updated_at=clock.now())
+        DatasetLoad.objects.filter(pk=self.dataset).update(
+            status=status, message=fit(DatasetLoad, "message", message), updated_at=clock.now()
+        )
 
 
 def run_next_load() -> bool:

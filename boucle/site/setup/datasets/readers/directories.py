@@ -8,6 +8,8 @@ from typing import Any
 from boucle.before.town.enums import FindingKind
 from boucle.before.town.findings.engine import Found
 from boucle.foundation.core import text
+from boucle.foundation.core.columns import fit
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.models import Territory
 from boucle.site.setup.datasets import publishers
 from boucle.site.setup.datasets.readers.communes import Communes, build_facts, parse_point
@@ -94,6 +96,6 @@ def _read_service(row: Row, communes: Communes) -> Iterator[tuple[Territory, Fou
             facts = build_facts(commune, name=name, phone=phone)
             email = get_text(row, "adresse courriel").split(";")[0].strip()
             if kind == FindingKind.TOWN_HALL and "@" in email:  # some give the URL of a contact form instead
-                facts["email"] = email[:254]
+                facts["email"] = fit(Contact, "email", email)
             if name and "phone" in facts:
                 yield commune, Found(key or name[:80], str(kind), facts, publishers.SERVICES, key[:40])

@@ -6,6 +6,7 @@ from datetime import date
 
 from boucle.before.town.importing import risk_import
 from boucle.before.town.models import Disaster
+from boucle.foundation.core.columns import fit
 from boucle.foundation.files.cells import dates
 from boucle.foundation.territories.models import KnownRisk
 from boucle.site.setup.datasets.readers.communes import Communes
@@ -24,7 +25,12 @@ def iter_risks(rows: Iterable[Row], communes: Communes) -> Iterator[KnownRisk]:
         for code, label in _list_risks(row) if commune else ():
             label, hazard = risk_import.resolve_risk_code(code, label)
             if hazard:
-                yield KnownRisk(territory=commune, code=code[:20], label=label[:160], hazard=hazard)
+                yield KnownRisk(
+                    territory=commune,
+                    code=fit(KnownRisk, "code", code),
+                    label=fit(KnownRisk, "label", label),
+                    hazard=hazard,
+                )
 
 
 def _list_risks(row: Row) -> list[tuple[str, str]]:
@@ -43,7 +49,7 @@ def iter_disasters(rows: Iterable[Row], communes: Communes) -> Iterator[Disaster
             raise UnexpectedDataError
         yield Disaster(
             town=commune,
-            label=_repair_accents(label).capitalize()[:160],
+            label=fit(Disaster, "label", _repair_accents(label).capitalize()),
             started_on=started_on,
             ended_on=_parse_day(get_text(row, *END)) or started_on,
             published_on=_parse_day(get_text(row, *PUBLICATION)),

@@ -20,6 +20,7 @@ from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import formatting
+from boucle.foundation.core.columns import fit
 from boucle.foundation.files.forms import SpreadsheetField
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.ballots import validators
@@ -102,7 +103,7 @@ class BallotImporter(FileImporter):
 
     def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
         validators.require_open_round(self.open_round)
-        self.name = name[:120]
+        self.name = fit(PaperImport, "name", name)
         return ballot_files.read_sheet(file, self.items, worksheet)
 
     def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]:

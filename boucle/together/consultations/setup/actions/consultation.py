@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import LinkType, Origin
@@ -101,7 +102,9 @@ def add_group(*, consultation: Consultation, user: User, name: str, population: 
         raise NotAllowedError(_("Enter the group name."))
     position = consultation.groups.count()
     group, _made = Group.objects.get_or_create(
-        consultation=consultation, name=name[:80], defaults={"position": position, "population": population}
+        consultation=consultation,
+        name=fit(Group, "name", name),
+        defaults={"position": position, "population": population},
     )
     return group
 
@@ -134,7 +137,9 @@ def create_item(consultation: Consultation, type: ItemType, text: str, **fields:
     if not cleaned:
         raise NotAllowedError(_("Enter the question text."))
     last = consultation.items.aggregate(last=Max("number"))["last"] or 0
-    return Item.objects.create(consultation=consultation, number=last + 1, type=type, text=cleaned[:600], **fields)
+    return Item.objects.create(
+        consultation=consultation, number=last + 1, type=type, text=fit(Item, "text", cleaned), **fields
+    )
 
 
 @transaction.atomic

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 from boucle.together.workshops import rules
@@ -164,7 +165,9 @@ def move_card(*, card: Card, user: rules.Leader, place: Place, seen_lane: int) -
 def set_aside(*, card: Card, user: rules.Leader, reason: str = "", is_aside: bool = True) -> None:
     """Hide a card, with a reason, or show it again if `is_aside` is false."""
     _save_and_broadcast(
-        _lock_for_leader(card, user), is_aside=is_aside, reason=core_text.clean_line(reason)[:300] if is_aside else ""
+        _lock_for_leader(card, user),
+        is_aside=is_aside,
+        reason=fit(Card, "reason", core_text.clean_line(reason)) if is_aside else "",
     )
 
 

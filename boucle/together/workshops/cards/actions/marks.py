@@ -9,6 +9,7 @@ from django.db.models import F, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations.engine import ballots
 from boucle.together.workshops import rules
@@ -124,7 +125,7 @@ def save_placement(board: Board, step: Step, participant: Participant, card_id: 
 
 
 def _clean_reason(reason: str) -> str:
-    return text.clean_line(reason)[:500]
+    return fit(Mark, "reason", text.clean_line(reason))
 
 
 def _lock_vote(step: Step, participant: Participant, step_type: StepType) -> tuple[Step, Board]:

@@ -11,7 +11,9 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import formatting, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.models import Task
 from boucle.together.workshops import rules
 from boucle.together.workshops.cards import projects
 from boucle.together.workshops.cards.actions import cards, wording
@@ -55,11 +57,11 @@ def confirm_project(*, step: Step, user: User, edit: SheetEdit, owner: User | No
     due_on = card.project.get("due_on")
     lines = [f"**{line.label}** {card.project[line.name]}" for line in PROJECT_FIELDS if line.name in card.project]
     draft = tasks_actions.TaskDraft(
-        title=card.text[:160],
-        role=card.project.get("carrier", "")[:60],
+        title=fit(Task, "title", card.text),
+        role=fit(Task, "role", card.project.get("carrier", "")),
         owner=owner,
         due_at=timezone.make_aware(datetime.combine(datetime.fromisoformat(due_on), DUE_TIME)) if due_on else None,
-        detail="\n\n".join(lines)[:2000],
+        detail=fit(Task, "detail", "\n\n".join(lines)),
         origin=workshop,
     )
     if card.task is not None:

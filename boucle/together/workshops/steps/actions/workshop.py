@@ -14,6 +14,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Origin, State
@@ -69,7 +70,9 @@ def create_workshop(
     )
     workshop = Workshop.objects.select_related("contribution__territory").get(pk=created.contribution.pk)
     if created.is_new:
-        workshop.facilitator, workshop.held_at, workshop.where = user, held_at, core_text.clean_line(where)[:200]
+        workshop.facilitator = user
+        workshop.held_at = held_at
+        workshop.where = fit(Workshop, "where", core_text.clean_line(where))
         workshop.save()
         if chain:
             editing.create_format_steps(workshop, chain)
