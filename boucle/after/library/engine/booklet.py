@@ -52,10 +52,6 @@ class Booklet:
     chapters: Sequence[Chapter]
     figures: Sequence[Figure] = ()
 
-    @property
-    def figures_by_name(self) -> dict[str, Figure]:
-        return {figure.name: figure for figure in self.figures}
-
 
 def rewrite_image_refs(text: str, figures: Sequence[Figure]) -> str:
     """Rename one article's image references, so that they are unique in the booklet.

@@ -88,10 +88,6 @@ class ListRow:
         return self.contribution.theme
 
     @property
-    def theme_slug(self) -> str:
-        return str(self.value("h.slug") or "")
-
-    @property
     def verified_at(self) -> datetime:
         found: datetime = self.value("c.verified_at")
         return found
