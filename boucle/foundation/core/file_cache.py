@@ -2,20 +2,19 @@
 
 import itertools
 
-from django.core.cache.backends.filebased import FileBasedCache
+from boucle.foundation.core import django_internals
 
 WRITES_PER_CULL = 1000
 
 _writes = itertools.count()
 
 
-class FileCache(FileBasedCache):
+class FileCache(django_internals.OccasionalCull):
     """Culls old entries once every WRITES_PER_CULL writes.
 
     Django lists the whole cache directory at every write. That is slow when thousands of visitors each have a
     rate-limit counter.
     """
 
-    def _cull(self) -> None:
-        if next(_writes) % WRITES_PER_CULL == 0:
-            super()._cull()  # type: ignore[misc]  # private in Django's stubs
+    def is_cull_due(self) -> bool:
+        return next(_writes) % WRITES_PER_CULL == 0

@@ -7,6 +7,7 @@ from django.core.exceptions import BadRequest
 from django.db import models
 from django.http import HttpRequest
 
+from boucle.foundation.core import django_internals
 from boucle.foundation.core.fields import DateField, LineField, TextField
 
 FIELD_CLASSES = {models.CharField: LineField, models.TextField: TextField, models.DateField: DateField}
@@ -43,11 +44,8 @@ class CommandForm(ButtonForm):
     do = LineField()
 
 
-class ModelForm(forms.ModelForm):  # type: ignore[type-arg]  # generic only in the stubs
+class ModelForm(django_internals.UnchangedInstance, forms.ModelForm):  # type: ignore[type-arg]  # generic only in the stubs
     """A ModelForm that never modifies its instance. Pass its `cleaned_data` to an action, which does the saving."""
 
     class Meta:
         formfield_callback = _build_field
-
-    def _post_clean(self) -> None:
-        """Leave the instance unchanged: the action checks permissions, then validates and saves the row."""

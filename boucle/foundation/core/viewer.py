@@ -6,6 +6,8 @@ from contextvars import ContextVar
 
 from django.http import HttpRequest
 
+from boucle.foundation.core import django_internals
+
 current_request: ContextVar[HttpRequest | None] = ContextVar("current_request", default=None)
 
 
@@ -25,5 +27,5 @@ def is_read_only(request: HttpRequest) -> bool:
 
 def is_observer(request: HttpRequest) -> bool:
     # Loading the user here would cost public pages two queries, and make them vary by cookie.
-    user = getattr(request, "_cached_user", None)
+    user = django_internals.get_loaded_user(request)
     return getattr(user, "is_observer", False)

@@ -14,6 +14,8 @@ from django.db import OperationalError, transaction
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.backends.signals import connection_created
 
+from boucle.foundation.core import django_internals
+
 BEGIN = "BEGIN IMMEDIATE"
 MAX_BURST_SECONDS = 0.2
 PAUSE_SECONDS = 0.12  # long enough for every blocked writer to retry once
@@ -75,7 +77,7 @@ class _PostponedBegin:
 
 
 def _needs_lock(sql: str, connection: Any) -> bool:
-    return len(connection.atomic_blocks) > 1 or not sql.lstrip().startswith("SELECT")
+    return django_internals.count_atomic_blocks(connection) > 1 or not sql.lstrip().startswith("SELECT")
 
 
 class WritePauses:

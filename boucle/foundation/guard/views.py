@@ -6,11 +6,11 @@ from typing import Any
 
 from django.contrib.auth.models import AnonymousUser
 from django.http import HttpRequest, HttpResponseBase, JsonResponse
-from django.middleware.csrf import CsrfViewMiddleware
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.http import require_safe
 
+from boucle.foundation.core import django_internals
 from boucle.foundation.guard import rules
 
 
@@ -38,7 +38,7 @@ def accepts_help_requests(view: Callable[..., HttpResponseBase]) -> Callable[...
     return csrf_exempt(wrapper)
 
 
-class _LenientCsrfCheck(CsrfViewMiddleware):
-    def _reject(self, request: HttpRequest, reason: str) -> None:
+class _LenientCsrfCheck(django_internals.LenientCsrfCheck):
+    def on_failure(self, request: HttpRequest, reason: str) -> None:
         request.META[rules.CSRF_FAILED] = reason
         request.user = AnonymousUser()

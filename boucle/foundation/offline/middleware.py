@@ -1,7 +1,6 @@
 """Middleware for forms sent by the offline outbox, and for pages that the service worker saves in the background."""
 
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from datetime import timedelta
 from typing import Any
 from uuid import UUID
@@ -9,12 +8,11 @@ from uuid import UUID
 import orjson
 from django.contrib import messages
 from django.contrib.auth.models import AnonymousUser
-from django.contrib.messages.storage.base import BaseStorage
 from django.http import HttpRequest, HttpResponse, HttpResponseBadRequest, HttpResponseBase
 from django.urls import reverse
 from django.utils.cache import add_never_cache_headers
 
-from boucle.foundation.core import attachments, clock, images
+from boucle.foundation.core import attachments, clock, django_internals, images
 from boucle.foundation.offline import actions, queries
 
 GetResponse = Callable[[HttpRequest], HttpResponseBase]
@@ -28,7 +26,7 @@ def outbox(get_response: GetResponse) -> GetResponse:
         if request.method == "POST" and "HTTP_OUTBOX_KEY" in request.META:
             return _handle_submission(request, get_response)
         if "HTTP_OFFLINE_COPY" in request.META:  # a page saved in the background must not use up flash messages
-            with _capture_messages(request):
+            with django_internals.capture_messages(request):
                 return get_response(request)
         return get_response(request)
 
@@ -54,7 +52,10 @@ def _handle_submission(request: HttpRequest, get_response: GetResponse) -> HttpR
     responses: list[HttpResponseBase] = []
 
     def apply() -> actions.ResponseData:
-        with _capture_messages(request) as captured, clock.backdate(clock.now() - age if is_late else None):
+        with (
+            django_internals.capture_messages(request) as captured,
+            clock.backdate(clock.now() - age if is_late else None),
+        ):
             responses.append(get_response(request))
         result = _serialize_response(responses[0], list(captured))
         if "Outbox-Foreground" in request.headers and result["location"] and result["status"] < 400:
@@ -67,20 +68,6 @@ def _handle_submission(request: HttpRequest, get_response: GetResponse) -> HttpR
     if not is_repeat:
         response.cookies = responses[0].cookies
     return _write_json(response, key, result)
-
-
-class _CapturedMessages(BaseStorage):
-    def _get(self, *args: Any, **kwargs: Any) -> tuple[list[Any], bool]:
-        return [], True
-
-
-@contextmanager
-def _capture_messages(request: Any) -> Iterator[BaseStorage]:
-    stored, request._messages = request._messages, _CapturedMessages(request)
-    try:
-        yield request._messages
-    finally:
-        request._messages = stored
 
 
 def _serialize_response(response: HttpResponseBase, flashed: list[Any]) -> actions.ResponseData:

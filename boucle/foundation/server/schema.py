@@ -16,7 +16,7 @@ from django.db.migrations.utils import get_references
 from django.utils.functional import SimpleLazyObject
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import progress
+from boucle.foundation.core import django_internals, progress
 
 # Output of the SQLite migrations, which take most of a minute. Regenerate with `python -m tests.tables`.
 SCHEMA_SCRIPT = Path(__file__).resolve().parent / "data" / "tables.sql"
@@ -169,7 +169,7 @@ def run_migrations(
             counter.advance()
 
     executor.progress_callback = on_event
-    applied = executor._create_project_state(with_applied_migrations=True)  # type: ignore[attr-defined]  # not in the stubs
+    applied = django_internals.load_applied_state(executor)
     state = IncrementalState(applied.models, applied.real_apps)
     if applied.models:  # Django renames the content types of renamed models from this signal
         emit_pre_migrate_signal(verbosity=0, interactive=False, db=connection.alias, apps=state.apps, plan=plan)

@@ -15,6 +15,7 @@ from django.http.request import host_validation_re
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from boucle.foundation.core import django_internals
 from boucle.foundation.core.fields import EmailField, ImageField, LineField, TextField, textarea
 from boucle.foundation.server.queries import stored_settings
 from boucle.foundation.sms import backends
@@ -45,7 +46,7 @@ def get_variable_name(field_name: str) -> str:
     return f"BOUCLE_{field_name.upper()}"
 
 
-class SettingsForm(forms.Form):
+class SettingsForm(django_internals.AfterFieldsForm):
     """Base form for stored settings.
 
     A field is disabled if its environment variable is set. Saved secrets are never displayed.
@@ -73,9 +74,8 @@ class SettingsForm(forms.Form):
         variable = get_variable_name(name)
         return (os.environ if stored_settings.is_locked(variable) else self.stored).get(variable, "")
 
-    def _clean_fields(self) -> None:
+    def after_fields(self) -> None:
         # Ignore errors in disabled fields. Their values come from the environment, so the user cannot correct them.
-        super()._clean_fields()  # type: ignore[misc]  # private, so absent from the stubs
         for name in self.list_setting_names():
             if self.fields[name].disabled:
                 self.errors.pop(name, None)

@@ -1,0 +1,81 @@
+"""What Boucle uses of Django's private API. `test_django_internals.py` fails when Django changes one of them."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+
+from django import forms
+from django.contrib.messages.storage.base import BaseStorage
+from django.core.cache.backends.filebased import FileBasedCache
+from django.http import HttpRequest
+from django.middleware.csrf import CsrfViewMiddleware
+
+
+def get_loaded_user(request: HttpRequest) -> Any:
+    """Return the user if something has already read `request.user`, or else None."""
+    return getattr(request, "_cached_user", None)
+
+
+def count_atomic_blocks(connection: Any) -> int:
+    return len(connection.atomic_blocks)
+
+
+def get_cache_table(cache: Any) -> str:
+    return str(cache._table)
+
+
+def load_applied_state(executor: Any) -> Any:
+    return executor._create_project_state(with_applied_migrations=True)
+
+
+class _UnsavedMessages(BaseStorage):
+    def _get(self, *args: Any, **kwargs: Any) -> tuple[list[Any], bool]:
+        return [], True
+
+
+@contextmanager
+def capture_messages(request: Any) -> Iterator[BaseStorage]:
+    """Hide the stored flash messages from a block, and collect those that it adds."""
+    stored = request._messages
+    request._messages = _UnsavedMessages(request)
+    try:
+        yield request._messages
+    finally:
+        request._messages = stored
+
+
+class LenientCsrfCheck(CsrfViewMiddleware):
+    """Calls `on_failure` instead of refusing the request."""
+
+    def on_failure(self, request: HttpRequest, reason: str) -> None:
+        raise NotImplementedError
+
+    def _reject(self, request: HttpRequest, reason: str) -> None:
+        self.on_failure(request, reason)
+
+
+class OccasionalCull(FileBasedCache):
+    def is_cull_due(self) -> bool:
+        raise NotImplementedError
+
+    def _cull(self) -> None:
+        if self.is_cull_due():
+            super()._cull()  # type: ignore[misc]  # absent from the stubs
+
+
+class UnchangedInstance:
+    """A mixin for a ModelForm that leaves its instance as it is."""
+
+    def _post_clean(self) -> None:
+        pass
+
+
+class AfterFieldsForm(forms.Form):
+    """Calls `after_fields` between the validation of the fields and `clean`."""
+
+    def after_fields(self) -> None:
+        raise NotImplementedError
+
+    def _clean_fields(self) -> None:
+        super()._clean_fields()  # type: ignore[misc]  # absent from the stubs
+        self.after_fields()

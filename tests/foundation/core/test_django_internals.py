@@ -1,0 +1,86 @@
+"""The private parts of Django that Boucle relies on still behave as it expects."""
+
+import inspect
+
+from django import forms
+from django.contrib import messages
+from django.contrib.auth.middleware import AuthenticationMiddleware
+from django.contrib.messages.middleware import MessageMiddleware
+from django.core.cache.backends.db import DatabaseCache
+from django.db import connection, transaction
+from django.db.migrations.executor import MigrationExecutor
+from django.db.migrations.state import ProjectState
+from django.http import HttpResponse
+
+from boucle.foundation.core import django_internals
+from boucle.foundation.live.models import Channel
+from boucle.foundation.server.schema import IncrementalState
+
+
+def test_the_user_is_known_only_once_loaded(rf):
+    request = rf.get("/")
+    request.session = {}
+    AuthenticationMiddleware(HttpResponse).process_request(request)
+    assert django_internals.get_loaded_user(request) is None
+    assert request.user.is_anonymous and django_internals.get_loaded_user(request).is_anonymous
+
+
+def test_a_block_without_a_savepoint_is_counted(db):
+    outside = django_internals.count_atomic_blocks(connection)
+    with transaction.atomic(savepoint=False):
+        assert django_internals.count_atomic_blocks(connection) == outside + 1
+
+
+def test_captured_messages_stay_apart(rf):
+    request = rf.get("/")
+    request.session = {}
+    MessageMiddleware(HttpResponse).process_request(request)
+    messages.info(request, "before")
+    with django_internals.capture_messages(request) as captured:
+        messages.info(request, "inside")
+    assert [str(each) for each in (*captured, *messages.get_messages(request))] == ["inside", "before"]
+
+
+def test_a_failed_csrf_check_lets_the_request_through(rf):
+    failures = []
+    check = django_internals.LenientCsrfCheck(HttpResponse)
+    check.on_failure = lambda request, reason: failures.append(reason)
+    assert check.process_view(rf.post("/"), HttpResponse, (), {}) is None
+    assert len(failures) == 1
+
+
+def test_caches(tmp_path):
+    assert django_internals.get_cache_table(DatabaseCache("counters", {})) == "counters"
+    cache = django_internals.OccasionalCull(tmp_path, {"OPTIONS": {"MAX_ENTRIES": 1, "CULL_FREQUENCY": 0}})
+    cache.is_cull_due = lambda: False
+    cache.set_many({"a": 1, "b": 2})
+    assert cache.get("a") == 1
+    cache.is_cull_due = lambda: True
+    cache.set("c", 3)
+    assert cache.get("a") is None
+
+
+def test_a_model_form_leaves_its_instance():
+    class Form(django_internals.UnchangedInstance, forms.ModelForm):
+        class Meta:
+            model = Channel
+            fields = ["name"]
+
+    form = Form({"name": "new"}, instance=Channel(name="old"))
+    assert form.is_valid() and form.instance.name == "old"
+
+
+def test_a_step_runs_after_the_fields():
+    class Form(django_internals.AfterFieldsForm):
+        name = forms.CharField()
+
+        def after_fields(self):
+            del self.errors["name"]
+
+    assert Form({}).is_valid()
+
+
+def test_migration_states_have_the_methods_that_are_overridden():
+    assert "with_applied_migrations" in inspect.signature(MigrationExecutor._create_project_state).parameters
+    overridden = {name for name, value in vars(IncrementalState).items() if callable(value) and name[0] != "_"}
+    assert overridden <= vars(ProjectState).keys()
