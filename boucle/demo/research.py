@@ -58,8 +58,8 @@ def _seed_session(
         sessions_actions.save_speaker(
             draft=draft, user=user, key=key, name=name, role=role, agreed=bool(profile), profile=profiles.get(profile)
         )
-    for variety, note, speaker in content[stage]["notes"]:
+    for note_type, note, speaker in content[stage]["notes"]:
         sessions_actions.save_note(
-            draft=draft, user=user, key=uuid.uuid4(), variety=variety, note=note, by=keys[speaker].hex
+            draft=draft, user=user, key=uuid.uuid4(), variety=note_type, note=note, by=keys[speaker].hex
         )
     return draft

@@ -74,8 +74,7 @@ def _build_refusal(request: HttpRequest, view: str, current: state.State) -> Htt
             return redirect("standby:laptop")
         if is_submission and UUID_TEXT.fullmatch(request.headers.get("Outbox-Key", "")):
             return _refuse_late_item(request)
-        # 410 makes a phone drop its saved page; 503 makes an SMS gateway try again.
-        reason, status = "closed", 503 if is_submission else 200 if view in SIGN_IN_VIEWS else 410
+        reason, status = "closed", _choose_closed_status(view, is_submission=is_submission)
     elif view in SIGN_IN_VIEWS:
         reason, status = "sign_in", 403 if is_submission else 200
     elif is_submission and not rules.can_submit(request.path_info):
@@ -90,6 +89,13 @@ def _build_refusal(request: HttpRequest, view: str, current: state.State) -> Htt
     return render(
         request, "standby/unavailable.html", context | {"is_own_screen": rules.is_own_screen(request)}, status=status
     )
+
+
+def _choose_closed_status(view: str, *, is_submission: bool) -> int:
+    """503 makes an SMS gateway try again. 410 makes a phone drop its saved page."""
+    if is_submission:
+        return 503
+    return 200 if view in SIGN_IN_VIEWS else 410
 
 
 def _reconcile_with_arrivals(request: Any) -> bool:

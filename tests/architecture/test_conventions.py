@@ -19,6 +19,10 @@ LONG_FUNCTIONS: dict[str, int] = {}
 FORBIDDEN_NAMES = {"utils", "helpers", "manager", "managers", "service", "services", "common", "misc"}
 
 
+def parse(path: Path) -> ast.Module:
+    return ast.parse(path.read_bytes())
+
+
 def lines(path: Path) -> int:
     return len(path.read_text(encoding="utf-8").splitlines())
 
@@ -35,7 +39,7 @@ def test_no_file_is_longer_than_its_cap() -> None:
 def test_no_function_is_longer_than_its_cap() -> None:
     long: dict[str, int] = {}
     for path in CODE + CONFIG:
-        for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
+        for node in ast.walk(parse(path)):
             if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef) and node.end_lineno:
                 size = node.end_lineno - node.lineno + 1
                 if size > FUNCTION_CAP:
@@ -49,7 +53,7 @@ def test_no_module_has_a_catch_all_name() -> None:
 
 def test_every_package_has_a_docstring() -> None:
     packages = [apps.parent / "__init__.py" for apps in (ROOT / "boucle").rglob("apps.py")]
-    silent = [name(path) for path in packages if not ast.get_docstring(ast.parse(path.read_text(encoding="utf-8")))]
+    silent = [name(path) for path in packages if not ast.get_docstring(parse(path))]
     assert silent == []
 
 
@@ -57,7 +61,7 @@ def test_every_module_has_a_docstring() -> None:
     silent = [
         name(path)
         for path in CODE + CONFIG
-        if path.stem not in {"apps", "__init__"} and not ast.get_docstring(ast.parse(path.read_text(encoding="utf-8")))
+        if path.stem not in {"apps", "__init__"} and not ast.get_docstring(parse(path))
     ]
     assert silent == []
 
@@ -72,7 +76,7 @@ def test_no_file_imports_one_thing_under_two_names() -> None:
 def list_duplicate_imports(path: Path) -> list[set[str]]:
     """List the aliases of whatever a file imports more than once at top level."""
     names: dict[tuple[str | None, str], set[str]] = defaultdict(set)
-    for node in ast.parse(path.read_text(encoding="utf-8")).body:
+    for node in parse(path).body:
         if isinstance(node, ast.ImportFrom):
             for one in node.names:
                 names[node.module, one.name].add(one.asname or one.name)
@@ -115,3 +119,13 @@ def test_migrations_import_no_live_code() -> None:
 def test_test_files_import_helpers_and_not_each_other() -> None:
     imports_a_test = re.compile(r"^\s*(from|import) tests\b.*\btest_\w+", re.MULTILINE)
     assert [name(path) for path in TESTS if imports_a_test.search(path.read_text(encoding="utf-8"))] == []
+
+
+def test_no_conditional_expression_is_chained_to_another() -> None:
+    chained = [
+        f"{name(path)}:{node.lineno}"
+        for path in CODE + CONFIG
+        for node in ast.walk(parse(path))
+        if isinstance(node, ast.IfExp) and any(isinstance(part, ast.IfExp) for part in ast.iter_child_nodes(node))
+    ]
+    assert chained == []

@@ -20,6 +20,12 @@ class Outcome(TextChoices):
     KNOWN = "known", pgettext_lazy("imported row", "Already there")
     LEFT_OUT = "left_out", pgettext_lazy("imported row", "Left out")
 
+    @classmethod
+    def choose(cls, *, is_new: bool, is_changed: bool) -> "Outcome":
+        if is_new:
+            return cls.NEW
+        return cls.UPDATED if is_changed else cls.KNOWN
+
 
 @dataclass(frozen=True)
 class Display:

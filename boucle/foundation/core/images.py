@@ -102,7 +102,12 @@ def _load_reduced(file: IO[bytes], max_side: int) -> Image.Image:
     image.draft(None, (max(1, int(image.width * scale)), max(1, int(image.height * scale))))
     if image.width * image.height > MAX_PIXELS:
         raise ImageError("large")
-    mode = "RGBA" if image.has_transparency_data else "L" if image.mode in ("1", "L") else "RGB"
+    if image.has_transparency_data:
+        mode = "RGBA"
+    elif image.mode in ("1", "L"):
+        mode = "L"
+    else:
+        mode = "RGB"
     if image.mode != mode:  # a palette would be resized without smoothing
         if scale < 1 / 3:  # converting all of a large image is slow; two pixels for one are enough to smooth it
             image.thumbnail((2 * max_side, 2 * max_side), Image.Resampling.NEAREST, reducing_gap=None)

@@ -40,7 +40,9 @@ def reports_danger(text: str) -> bool:
 
 def grade_text(text: str) -> Grade:
     score = builtin.score_text(text)
-    return Grade.DANGER if score > 0 else Grade.BORDERLINE if score > BORDERLINE_SCORE else Grade.CALM
+    if score > 0:
+        return Grade.DANGER
+    return Grade.BORDERLINE if score > BORDERLINE_SCORE else Grade.CALM
 
 
 def get_model_folder() -> Path:

@@ -49,6 +49,18 @@ class _Summary:
     def age(self) -> float:
         return clock.now().timestamp() - self.started_at
 
+    def lacks_version(self, version: Hashable) -> bool:
+        return self.version != version and not self.is_full
+
+    def compute_max_age(self, latest_event: int) -> float:
+        """The first change after a calm shows at once. Then, the more events come, the longer a summary serves."""
+        missed = latest_event - self.event
+        if missed <= 0:
+            return MAX_AGE_SECONDS
+        if not self.follows_event:
+            return 0
+        return min(max(missed / RUSH_EVENTS_PER_SECOND, MIN_INTERVAL_SECONDS), MAX_RUSH_AGE_SECONDS)
+
 
 @dataclass
 class _Slot:
@@ -97,16 +109,13 @@ class Reader:
 
     def _find_usable(self, slot: _Slot, version: Hashable, can_lag: bool) -> _Summary | None:
         summary = slot.summary
-        if summary is None or (summary.version != version and not summary.is_full):
+        if summary is None or summary.lacks_version(version) or self._lacks_own_form(summary, can_lag):
             return None
-        missed = self.event - summary.event
-        is_rush = missed >= RUSH_EVENTS_PER_SECOND * MAX_AGE_SECONDS
-        if summary.started_at < self.saved_at and not (can_lag and is_rush):
-            return None
-        if missed > 0 and not summary.follows_event:  # the first change after a calm shows at once
-            return None
-        allowed = min(max(missed / RUSH_EVENTS_PER_SECOND, MIN_INTERVAL_SECONDS), MAX_RUSH_AGE_SECONDS)
-        return summary if 0 <= summary.age < (allowed if missed > 0 else MAX_AGE_SECONDS) else None
+        return summary if 0 <= summary.age < summary.compute_max_age(self.event) else None
+
+    def _lacks_own_form(self, summary: _Summary, can_lag: bool) -> bool:
+        is_rush = self.event - summary.event >= RUSH_EVENTS_PER_SECOND * MAX_AGE_SECONDS
+        return summary.started_at < self.saved_at and not (can_lag and is_rush)
 
     def _compute(
         self, slot: _Slot, compute: Callable[[], Any], version: Hashable, is_full: Callable[[Any], bool]

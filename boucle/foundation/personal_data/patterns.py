@@ -56,7 +56,10 @@ def match_any(paths: Iterable[str], alternatives: Sequence[Sequence[str]], *, is
 
 
 def for_words(words: str) -> str:
-    return re.sub("[^bdfghj-mp-tvwxz0-9%]", "_", re.sub("[oa]e", "%", words))
+    """Return a LIKE pattern for folded words that also matches them as they were typed."""
+    any_ligature = re.sub("[oa]e", "%", words)  # "oe" may be stored as the one character "œ"
+    # Only digits and these consonants never take an accent: "c", "n" and the vowels may, and separators vary.
+    return re.sub("[^bdfghj-mp-tvwxz0-9%]", "_", any_ligature)
 
 
 def for_number(number: str) -> str:

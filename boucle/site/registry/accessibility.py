@@ -27,9 +27,13 @@ def get_conformity() -> Conformity:
     rate = int(match[1]) if match and match[2] else None
     if match is None or rate is None or rate > FULL_PERCENT:
         return Conformity("none", None, "")
-    return Conformity(
-        "full" if rate == FULL_PERCENT else "partial" if rate >= PARTIAL_PERCENT else "none", rate, match[2]
-    )
+    if rate == FULL_PERCENT:
+        level = "full"
+    elif rate >= PARTIAL_PERCENT:
+        level = "partial"
+    else:
+        level = "none"
+    return Conformity(level, rate, match[2])
 
 
 def _format_mention() -> str:

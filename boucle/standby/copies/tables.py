@@ -40,7 +40,9 @@ def get_part_size(model: Model) -> int | None:
     if not isinstance(key, models.IntegerField):
         return None
     blobs = [field for field in model._meta.concrete_fields if isinstance(field, models.BinaryField)]
-    return PART_SIZE if not blobs else PART_SIZE_WITH_PHOTOS if blobs[0].null else 1
+    if not blobs:
+        return PART_SIZE
+    return PART_SIZE_WITH_PHOTOS if blobs[0].null else 1
 
 
 @cache

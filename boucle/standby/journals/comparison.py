@@ -178,7 +178,9 @@ def _format_value(field: Any, value: Any) -> str:
 
 
 def _name_row(row: Any) -> str:
-    return _("no longer on the site") if row is None else row.situation.name if isinstance(row, Room) else str(row)
+    if row is None:
+        return _("no longer on the site")
+    return row.situation.name if isinstance(row, Room) else str(row)
 
 
 def _list_texts(value: Any) -> list[str]:

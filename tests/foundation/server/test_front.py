@@ -148,7 +148,7 @@ def test_a_declared_emergency_passes_a_queue_that_refuses_other_forms(site, body
 
 
 def test_under_pressure_a_slow_request_does_not_hold_up_its_pool(site, monkeypatch):
-    monkeypatch.setattr(pools, "MAX_UNPRESSED", 0)
+    monkeypatch.setattr(pools, "MAX_UNSCHEDULED", 0)
     site.router = router.Router(site.cache, site.cache, threads=2)
 
     async def night():

@@ -34,4 +34,6 @@ def compute_score(answers: Collection[str]) -> int:
 
 def compute_grade(answers: Collection[str]) -> str:
     score = compute_score(answers)
-    return "solid" if score >= SOLID_THRESHOLD else "fair" if score >= FAIR_THRESHOLD else "thin"
+    if score >= SOLID_THRESHOLD:
+        return "solid"
+    return "fair" if score >= FAIR_THRESHOLD else "thin"

@@ -79,7 +79,12 @@ def _draw_band(svg: Element, number: int, item: Station, max_count: int) -> None
         f"M{_format_point(start, outer)}A{_format_radii(outer)} 0 0 1 {_format_point(end, outer)}"
         f"L{_format_point(end, inner)}A{_format_radii(inner)} 0 0 0 {_format_point(start, inner)}z"
     )
-    css_class = "f-clay" if item.is_stuck else "f-tint" if number == 0 else "f-loop"
+    if item.is_stuck:
+        css_class = "f-clay"
+    elif number == 0:
+        css_class = "f-tint"
+    else:
+        css_class = "f-loop"
     shapes.add_element(svg, "path", css_class, d=path)
     if item.delay:
         x, y = _polar_to_xy((start + end) / 2, DELAY_LABEL_RADIUS)

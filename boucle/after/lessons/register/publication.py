@@ -65,13 +65,12 @@ def _render_task(task: Task) -> str:
 
 def _render_change(change: timeline.ChangeDisplay) -> str:
     row = change.change
-    name = (
-        _("New in the plan")
-        if change.is_new
-        else _("Plan changed")
-        if change.title
-        else pgettext("lesson", "Change made")
-    )
+    if change.is_new:
+        name = _("New in the plan")
+    elif change.title:
+        name = _("Plan changed")
+    else:
+        name = pgettext("lesson", "Change made")
     about = (
         escape_markdown(change.title)
         if change.title

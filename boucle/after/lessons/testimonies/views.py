@@ -30,15 +30,15 @@ from boucle.foundation.territories.models import Territory
 
 
 class TestimonyPages(ContributionPages):
-    room = "lessons"
+    app_name = "lessons"
     templates = {
         "propose": "lessons/contribution/propose.html",
         "follow": "lessons/contribution/follow.html",
         "revise": "lessons/contribution/revise.html",
         "ask": "lessons/contribution/ask.html",
     }
-    mine, yours = gettext_lazy("my testimony"), gettext_lazy("your testimony")
-    arrived = gettext_lazy("Thank you, we have received your testimony")
+    my_label, your_label = gettext_lazy("my testimony"), gettext_lazy("your testimony")
+    receipt_title = gettext_lazy("Thank you, we have received your testimony")
     what_follows = gettext_lazy(
         "A referent will read it. If it leads to a lesson, you can find it through your private link."
     )

@@ -202,10 +202,10 @@ class ArticleForm(forms.Form):
         themes = self.fields["themes"]
         assert isinstance(themes, ThemesField)
         themes.choices = [(slug, name.strip()) for slug, name in offered]
-        variety = self.fields["variety"]
-        assert isinstance(variety, forms.ChoiceField)
+        type_field = self.fields["variety"]
+        assert isinstance(type_field, forms.ChoiceField)
         if self.initial.get("variety") == ArticleType.SESSION:
-            variety.choices = ArticleType.choices
+            type_field.choices = ArticleType.choices
         licence = self.fields["licence"]
         assert isinstance(licence, forms.ChoiceField)
         if self.initial.get("licence") == Licence.NOT_GIVEN:

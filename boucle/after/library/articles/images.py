@@ -49,9 +49,9 @@ def list_unreferenced_images(article: Article, named_images: Sequence[NamedImage
 def build_image_panel(contribution: Contribution) -> Panel | None:
     pending_revision = lifecycle_queries.get_pending_revision(contribution)
     article = fields.get_article(contribution)
-    keys: Any = (
-        pending_revision.content.get("pictures", []) if pending_revision else article.pictures if article else []
-    )
+    keys: Any = article.pictures if article else []
+    if pending_revision:
+        keys = pending_revision.content.get("pictures", [])
     named_images = list_named_images(contribution, keys)
     return Panel("library/moderation_panel.html", {"pictures": named_images}) if named_images else None
 

@@ -172,10 +172,12 @@ class ArticlePlanner:
             held_on=session["date"] or None if piece["variety"] == FIELDWORK else None,
         )
 
-    def plan_article(self, number: int, key: str, variety: str, title: str, text: str, **extra: Any) -> PlannedArticle:
-        if variety != REFERENCE:  # a reference cites published work, so its names are not masked
+    def plan_article(
+        self, number: int, key: str, article_type: str, title: str, text: str, **extra: Any
+    ) -> PlannedArticle:
+        if article_type != REFERENCE:  # a reference cites published work, so its names are not masked
             title, text = self.mask(title), self.mask(text)
-        return PlannedArticle(key, number, variety, report_pieces.truncate_title(title), text, extra)
+        return PlannedArticle(key, number, article_type, report_pieces.truncate_title(title), text, extra)
 
     def mask(self, text: str) -> str:
         return report_people.mask_names(text, self.masked_names, self.placeholders.somebody, kept=self.kept_names)

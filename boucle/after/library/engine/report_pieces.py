@@ -62,8 +62,8 @@ class PendingPiece:
         return self.is_arrow and self.lines[0].rstrip().endswith(":")
 
 
-def parse_pieces(variety: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
-    """Split `body`, a list of (line number, line), into pieces of the article type `variety`.
+def parse_pieces(article_type: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
+    """Split `body`, a list of (line number, line), into pieces of that type.
 
     A heading sets the sub-theme of the pieces after it.
     """
@@ -88,13 +88,13 @@ def parse_pieces(variety: str, body: Sequence[tuple[int, str]]) -> list[Piece]:
             last.lines.append(line.strip())
         else:
             pieces.append((_format_sub_theme(part), PendingPiece(number, [line.strip()], False)))
-    return [_build_piece(variety, name, open_piece) for name, open_piece in pieces if any(open_piece.lines)]
+    return [_build_piece(article_type, name, open_piece) for name, open_piece in pieces if any(open_piece.lines)]
 
 
-def build_note(variety: str, part: str, note: str) -> Piece:
+def build_note(article_type: str, part: str, note: str) -> Piece:
     """Make one piece of a note taken during a session."""
     return _build_piece(
-        variety, part, PendingPiece(0, [line.strip() for line in note.splitlines() if line.strip()], False)
+        article_type, part, PendingPiece(0, [line.strip() for line in note.splitlines() if line.strip()], False)
     )
 
 
@@ -131,13 +131,13 @@ def _close_sub_list(last: PendingPiece | None) -> None:
         last.is_arrow = False
 
 
-def _build_piece(variety: str, part: str, pending: PendingPiece) -> Piece:
+def _build_piece(article_type: str, part: str, pending: PendingPiece) -> Piece:
     full_text = "\n".join(pending.lines) if len(pending.lines) == 1 else "\n\n".join(_group_paragraphs(pending.lines))
     found_links = links.find_links(full_text)
     urls = list(dict.fromkeys(link.url for link in found_links))
-    result = Piece(variety, part, extract_title(full_text), links.linkify(full_text), pending.line, urls)
+    result = Piece(article_type, part, extract_title(full_text), links.linkify(full_text), pending.line, urls)
     result.completed = [link.url for link in found_links if not link.had_scheme]
-    if variety == "reference":
+    if article_type == "reference":
         result.item = _parse_reference(full_text, urls)
         result.title = truncate_title(str(result.item.get("title", result.title)))
     return result

@@ -98,7 +98,9 @@ def _serialize_value(form: forms.Form, figure: Figure, cleaned: dict[str, Any]) 
             form.add_error("likely", _("The likely autonomy must be between the minimum and maximum."))
         return f"{low}/{cleaned['likely']}/{high}"
     value = next(cleaned[name] for name in ("number", "chance", "time") if name in cleaned)
-    return "" if value is None else f"{value:g}" if isinstance(value, float) else str(value)
+    if value is None:
+        return ""
+    return f"{value:g}" if isinstance(value, float) else str(value)
 
 
 class AnswerForm(forms.Form):

@@ -22,7 +22,12 @@ def chain(losses: Losses, service: int, minute: int | None = None) -> list[Step]
     cycle may appear more than once.
     """
     rows = losses.of(service)
-    row = losses.at(service, minute) if minute is not None else rows.start if rows.start < rows.stop else NOBODY
+    if minute is not None:
+        row = losses.at(service, minute)
+    elif rows.start < rows.stop:
+        row = rows.start
+    else:
+        row = NOBODY
     steps: list[Step] = []
     while row != NOBODY and len(steps) <= len(losses):
         steps.append(

@@ -38,7 +38,7 @@ def build_report(inventory: Inventory, parsed: ParsedFiles) -> Report[None]:
             details = [formats.date_format(schedule.day), schedule.season]
             display = Display(f"{schedule.name} · {cut.tranche or cut.service} · {hours}", details)
             is_new, is_changed = (schedule.name, schedule.day, cut) in new_cuts, False
-        outcome = Outcome.NEW if is_new else Outcome.UPDATED if is_changed else Outcome.KNOWN
+        outcome = Outcome.choose(is_new=is_new, is_changed=is_changed)
         rows[file, line] = Row(line, {}, display, outcome)
     for file, problem in sorted(parsed.problems, key=lambda each: each[1].is_kept):
         key, sentence = (file, problem.line), _(problem.sentence) % problem.values

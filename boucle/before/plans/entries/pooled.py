@@ -102,8 +102,8 @@ def _build_risks(group: Territory, risks: QuerySet[Risk]) -> Table:
 def _build_sites(group: Territory, stakes: QuerySet[Stake]) -> Table:
     counted = stakes.order_by("town__name", "variety").values_list("town__name", "variety").annotate(Count("pk"))
     kinds: defaultdict[str, list[str]] = defaultdict(list)
-    for town, variety, count in counted:
-        kinds[town].append(f"{capfirst(StakeType(variety).label)} ({count})")
+    for town, site_type, count in counted:
+        kinds[town].append(f"{capfirst(StakeType(site_type).label)} ({count})")
     body = [(town, " · ".join(found)) for town, found in kinds.items()]
     return Table(_("Sensitive sites of the communes"), (_("Commune"), _("Sensitive sites")), body)
 

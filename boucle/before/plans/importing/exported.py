@@ -202,7 +202,12 @@ def _read_directory(table: Table) -> Iterator[Row]:
 def _read_contact(lines: Iterable[str]) -> dict[str, str]:
     contact: dict[str, str] = {}
     for line in filter(None, lines):
-        name = "email" if "@" in line else "phone" if re.search(r"^[+(\d]|(\d\W?){8}", line) else "name"
+        if "@" in line:
+            name = "email"
+        elif re.search(r"^[+(\d]|(\d\W?){8}", line):
+            name = "phone"
+        else:
+            name = "name"
         contact[name] = f"{contact[name]}, {line}" if name in contact else line
     return _clean(Contact, contact)
 

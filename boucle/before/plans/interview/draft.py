@@ -168,8 +168,8 @@ class Draft:
     def _list_means(self) -> list[Row]:
         data = self.answers["equipment"]
         own = [
-            {"name": name, "variety": variety, "quantity": quantity}
-            for index, (name, variety, _pattern) in enumerate(self.shared["equipment"])
+            {"name": name, "variety": means_type, "quantity": quantity}
+            for index, (name, means_type, _pattern) in enumerate(self.shared["equipment"])
             if (quantity := data.get(f"stock{index}"))
         ]
         return own + [

@@ -72,7 +72,14 @@ def _evaluate_deadline_clock(clock: Clock, started_on: date | None, done: date |
     if due is None:
         return ClockState(clock, Status.IDLE)
     days = (due - today).days
-    status = Status.LATE if days < 0 else Status.SOON if days <= SOON_DAYS else Status.DONE if done else Status.AHEAD
+    if days < 0:
+        status = Status.LATE
+    elif days <= SOON_DAYS:
+        status = Status.SOON
+    elif done:
+        status = Status.DONE
+    else:
+        status = Status.AHEAD
     return ClockState(clock, status, due, days, started_on, done)
 
 

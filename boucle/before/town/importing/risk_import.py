@@ -95,7 +95,13 @@ def resolve_risk_code(code: str, label: str) -> tuple[str, str]:
         return str(known["label"]), str(known["hazard"])
     folded = normalize_header(label)
     candidates = [hazard for hazard, words in GASPAR_CODES["words"].items() if any(word in folded for word in words)]
-    return label, candidates[0] if label and candidates else ("other" if label and code.isdecimal() else "")
+    if label and candidates:
+        recognised = candidates[0]
+    elif label and code.isdecimal():
+        recognised = "other"
+    else:
+        recognised = ""
+    return label, recognised
 
 
 @transaction.atomic

@@ -121,10 +121,10 @@ class StakeForm(EntryForm):
 
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
-        variety = data.get("variety")
-        if data.get("is_open") and variety in NEVER_OPEN_STAKES:
+        site_type = data.get("variety")
+        if data.get("is_open") and site_type in NEVER_OPEN_STAKES:
             message = _("“%(kind)s” is never public: the law forbids it. Untick the box.")
-            self.add_error("is_open", message % {"kind": StakeType(variety).label})
+            self.add_error("is_open", message % {"kind": StakeType(site_type).label})
         return data
 
 

@@ -61,7 +61,12 @@ def parse_end_date(value: str) -> ParsedCell[str]:
 
 
 def _to_iso_date(value: str, parsed: ParsedCell[date]) -> ParsedCell[str]:
-    day = value if parsed.is_unclear else parsed.value.isoformat() if parsed.value else ""
+    if parsed.is_unclear:
+        day = value
+    elif parsed.value:
+        day = parsed.value.isoformat()
+    else:
+        day = ""
     return ParsedCell(day, parsed.note, parsed.values)
 
 

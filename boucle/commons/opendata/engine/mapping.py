@@ -79,7 +79,12 @@ def _guess_contact_columns(folded: Mapping[str, str]) -> dict[str, str]:
         # OpenStreetMap tags such as `contact:phone` describe a place, not a person.
         if ":" not in column and source & synonyms.PERSON_WORDS:
             rest = source - synonyms.PERSON_WORDS
-            reach = "phone" if rest & synonyms.PHONE_WORDS else "email" if rest & synonyms.EMAIL_WORDS else "name"
+            if rest & synonyms.PHONE_WORDS:
+                reach = "phone"
+            elif rest & synonyms.EMAIL_WORDS:
+                reach = "email"
+            else:
+                reach = "name"
             guessed[column] = f"contact_{reach}" if reach != "name" or rest <= {*synonyms.NAME_WORDS, "par"} else ""
         elif SECOND_NAME.fullmatch(column) or (has_first_names and name in synonyms.PERSON_NAME_HEADERS):
             guessed[column] = "contact_name"

@@ -54,9 +54,13 @@ Record = Any  # a named tuple of `SHARED_FIELDS`, plus the kind's own row under 
 def iter_records(search_filter: filters.BaseFilter) -> Iterator[Record]:
     after: Cursor | None = None
     while True:
-        batch = pagination.fetch_batch(
-            search_filter, after, FULLTEXT_CHUNK_SIZE if search_filter.q else CHUNK_SIZE if after else FIRST_CHUNK_SIZE
-        )
+        if search_filter.q:
+            size = FULLTEXT_CHUNK_SIZE
+        elif after:
+            size = CHUNK_SIZE
+        else:
+            size = FIRST_CHUNK_SIZE
+        batch = pagination.fetch_batch(search_filter, after, size)
         yield from load_records(search_filter, [row.id for row in batch.found])
         if not batch.has_next:
             return

@@ -86,9 +86,10 @@ def build_page_links(search_filter: BaseFilter, batch: RowBatch) -> tuple[str, s
     """Return the query strings of the next page and of the previous page. A missing page gets ""."""
     after = search_filter.after
     is_back = after is not None and after.is_back
+    has_previous = batch.has_next if is_back else bool(after)
     return (
         _build_page_link(search_filter, batch, is_back=False) if is_back or batch.has_next else "",
-        _build_page_link(search_filter, batch, is_back=True) if (batch.has_next if is_back else after) else "",
+        _build_page_link(search_filter, batch, is_back=True) if has_previous else "",
     )
 
 

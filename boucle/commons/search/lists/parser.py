@@ -208,7 +208,12 @@ class FilterParser:
         return raw if raw in VIEWS else ""
 
     def parse_sort(self, has_words: bool, has_point: bool) -> dict[str, Any]:
-        default = Sort.RELEVANCE if has_words else Sort.DISTANCE if has_point else Sort.FRESHNESS
+        if has_words:
+            default = Sort.RELEVANCE
+        elif has_point:
+            default = Sort.DISTANCE
+        else:
+            default = Sort.FRESHNESS
         raw = self.get_text("tri")
         possible = {Sort.FRESHNESS: True, Sort.RELEVANCE: has_words, Sort.DISTANCE: has_point}
         if raw not in Sort.values or not possible[Sort(raw)]:

@@ -125,7 +125,12 @@ def _fetch_area_sorted(
     )
     if fetched and fetched[0][2] > MAX_SORTED_ROWS:
         return None
-    total = fetched[0][2] if fetched else 0 if anchor is None else None
+    if fetched:
+        total = fetched[0][2]
+    elif anchor is None:
+        total = 0
+    else:
+        total = None
     return ScanResult([FoundRow(rank, id_) for rank, id_, _ in fetched], total=total)
 
 

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis.alerts import named_shelters
 from boucle.during.crisis.enums import CapMessageType, Topic, ZoneKind
 from boucle.during.crisis.maps.engine import shapes
-from boucle.during.crisis.models import Notice, PublicAlert, Zone
+from boucle.during.crisis.models import Notice, PublicAlert, Shelter, Zone
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories import queries as territories_queries
@@ -65,11 +65,17 @@ def list_named_places(alert: PublicAlert, zone: Zone) -> list[str]:
     return [where] if is_same_area or _is_named(alert, where) else []
 
 
+def _name_unavailability(shelter: Shelter) -> str:
+    if shelter.closed_at:
+        return SHELTER
+    return EVACUATED_SHELTER if shelter.is_evacuated else FULL_SHELTER
+
+
 @territories_queries.cache_by_revision
 def _get_changes(territory: Territory, alert: PublicAlert) -> tuple[Change, ...]:
     shelters = [
         Change(
-            SHELTER if each.closed_at else EVACUATED_SHELTER if each.is_evacuated else FULL_SHELTER,
+            _name_unavailability(each),
             each.name,
             each.closed_at or each.opened_at,
         )

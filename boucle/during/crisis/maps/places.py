@@ -228,7 +228,12 @@ def _list_signal_places(room: Room, limit: int | None) -> list[Place]:
         assert signal.lat is not None and signal.lon is not None
         is_road = signal.topic == Topic.ROAD and signal.verification_level == VerificationLevel.CONFIRMED
         is_danger = signal.urgency == Urgency.HIGH and signal.ended_at is None
-        shape = "danger" if is_danger else "road" if is_road else "signal"
+        if is_danger:
+            shape = "danger"
+        elif is_road:
+            shape = "road"
+        else:
+            shape = "signal"
         what = f"{SYMBOLS[shape].label} · {levels[signal.verification_level]}"
         url = reverse("crisis:signal", args=[room.pk, signal.pk])
         places.append(Place(shape, what, signal.title, url, signal.lat, signal.lon))

@@ -43,7 +43,12 @@ def list_open_figures(room: Room, tally: Tally) -> list[KeyFigure]:
     if tally.total:
         parts = ((_("in difficulty: %(count)d"), grave), (_("to tell of the return: %(count)d"), tally.to_tell))
         note = " · ".join(label % {"count": count} for label, count in parts if count) or format_age(tally.oldest_at)
-        tone = "danger" if grave else "warning" if tally.open_people else ""
+        if grave:
+            tone = "danger"
+        elif tally.open_people:
+            tone = "warning"
+        else:
+            tone = ""
         figures.append(KeyFigure(tally.open_people, tally.total, _("people not accounted for"), url, note, tone))
     if tally.addresses:
         doors, tone = reverse("crisis:door_streets", args=[room.pk]), "warning" * bool(tally.open_addresses)

@@ -284,7 +284,12 @@ def _build_need_item(household: Household) -> OpenItem:
 
 
 def _build_item(shelter: Any) -> OpenItem:
-    state = _("Shelter closed") if shelter.closed_at else _("Shelter full") if shelter.is_full else ""
+    if shelter.closed_at:
+        state = _("Shelter closed")
+    elif shelter.is_full:
+        state = _("Shelter full")
+    else:
+        state = ""
     question = _("reopen it, or record that they left?") if shelter.closed_at else ""
     needs = _("unmet needs") if shelter.has_needs else ""
     doubts = _("a household may be counted twice") if shelter.has_doubts else ""

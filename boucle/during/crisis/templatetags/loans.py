@@ -45,9 +45,9 @@ class Line:
 
 
 @register.inclusion_tag("crisis/neighbour_sites/offers.html", takes_context=True)
-def room_offers(context: template.Context, room: Room, variety: str) -> dict[str, Any]:
+def room_offers(context: template.Context, room: Room, request_type: str) -> dict[str, Any]:
     """List what a room may ask for. `variety` is "places" or "means"."""
-    territory, is_for_places = room.situation.territory, variety == PLACES
+    territory, is_for_places = room.situation.territory, request_type == PLACES
     group = None if room.situation.is_closed else find_lending_group(territory)
     if group is None:
         return {}
@@ -90,14 +90,14 @@ def list_evacuated_refuges(refuges: Sequence[Refuge], is_played: bool) -> list[R
 
 
 @register.inclusion_tag("crisis/neighbour_sites/loans.html")
-def room_loans(room: Room, variety: str) -> dict[str, Any]:
+def room_loans(room: Room, request_type: str) -> dict[str, Any]:
     """List a room's open requests, and the answers that it has yet to read. `variety` is "places" or "means"."""
     requests = queries.select_requests(room.situation.territory, room).filter(queries.IS_OPEN | queries.NEEDS_READING)
     url = reverse("crisis:room_neighbour_sites", args=[room.pk])
     lines = [
         replace(_build_line(each, f"{each.name} ({each.quantity})"), detail=_describe_party(each), href=url)
         for each in requests
-        if each.is_for_places == (variety == PLACES)
+        if each.is_for_places == (request_type == PLACES)
     ]
     return {"title": _("Requests and loans"), "lines": lines}
 

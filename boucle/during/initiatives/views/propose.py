@@ -34,7 +34,7 @@ MAX_SIMILAR = 3
 
 
 class InitiativePages(ContributionPages):
-    room = "initiatives"
+    app_name = "initiatives"
     templates = {
         "propose": "initiatives/contribution/propose.html",
         "receipt": "initiatives/contribution/receipt.html",
@@ -42,8 +42,8 @@ class InitiativePages(ContributionPages):
         "revise": "initiatives/contribution/revise.html",
         "stale": "initiatives/contribution/stale.html",
     }
-    mine, yours = gettext_lazy("my listing"), gettext_lazy("your listing")
-    arrived = gettext_lazy("Thank you, we have received your listing")
+    my_label, your_label = gettext_lazy("my listing"), gettext_lazy("your listing")
+    receipt_title = gettext_lazy("Thank you, we have received your listing")
     what_follows = gettext_lazy("Referents read it.")
 
     def find(self, request: HttpRequest, secret: str) -> Initiative | None:

@@ -18,7 +18,7 @@ from boucle.foundation.situations.views import layout
 
 
 class HelpPages(ContributionPages):
-    room = "mutual_aid"
+    app_name = "mutual_aid"
     is_reviewed = False
     verbs = (Verb.REVISE, Verb.WITHDRAW, Verb.RESTORE)
     kind: ClassVar[str]  # "need" or "offer": also the name of its route and relation

@@ -39,8 +39,8 @@ class NeedPages(HelpPages):
         "follow": "mutual_aid/needs/follow.html",
         "revise": "mutual_aid/needs/revise.html",
     }
-    mine, yours = gettext_lazy("my request"), gettext_lazy("your request")
-    arrived = gettext_lazy("Your request has been recorded")
+    my_label, your_label = gettext_lazy("my request"), gettext_lazy("your request")
+    receipt_title = gettext_lazy("Your request has been recorded")
     what_follows = gettext_lazy("We will write to you or call you when a volunteer is found.")
 
     def get_extra_context(self, own: Need) -> dict[str, Any]:

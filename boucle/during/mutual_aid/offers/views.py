@@ -39,8 +39,8 @@ class OfferPages(HelpPages):
         "receipt": "mutual_aid/offers/receipt.html",
         "follow": "mutual_aid/offers/follow.html",
     }
-    mine, yours = gettext_lazy("my offer"), gettext_lazy("your offer")
-    arrived = gettext_lazy("Thank you, your offer has been recorded")
+    my_label, your_label = gettext_lazy("my offer"), gettext_lazy("your offer")
+    receipt_title = gettext_lazy("Thank you, your offer has been recorded")
     what_follows = gettext_lazy("We will ask you when a neighbour needs you. You can always decline.")
 
     def get_extra_context(self, own: Offer) -> dict[str, Any]:

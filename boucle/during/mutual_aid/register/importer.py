@@ -126,5 +126,5 @@ def _add_row(report: Report[None], row: actions.ImportedRow, url: str) -> None:
     ]
     details = [listed.address, *phones, *listed.remarks.splitlines()]
     (doubts if row.is_new else details).insert(0, row.result)
-    outcome = Outcome.NEW if row.is_new else Outcome.UPDATED if row.changes else Outcome.KNOWN
+    outcome = Outcome.choose(is_new=row.is_new, is_changed=bool(row.changes))
     report.add(listed.line, Display(listed.name, details, url=url), outcome, *doubts, source=listed.source)

@@ -136,8 +136,9 @@ def _format_table(grid: Grid, name: str) -> str:
     content = [f'<table:table-column table:style-name="{name}.{at}"/>' for at in range(len(grid.rows[0]))]
     inner = "Ruled" if grid.has_column_rules else "Plain"
     for is_head, texts in grid.iter_rows():
+        first_style, style = ("Head", "Head") if is_head else ("Plain", inner)
         cells = "".join(
-            f'<table:table-cell table:style-name="{"Head" if is_head else inner if at else "Plain"}">'
+            f'<table:table-cell table:style-name="{style if at else first_style}">'
             f"{_format_paragraph(text, {})}</table:table-cell>"
             for at, text in enumerate(texts)
         )

@@ -41,7 +41,13 @@ class LevelChart:
 
     def draw_row(self, svg: Element, level: Level, y: int) -> None:
         shapes.add_text(svg, "b", shapes.truncate(level.name, MAX_NAME_LENGTH), x="0", y=y)
-        shapes.add_text(svg, "e b k" if level.is_bad else "e b" if level.note else "e s", level.label, x="100%", y=y)
+        if level.is_bad:
+            css_class = "e b k"
+        elif level.note:
+            css_class = "e b"
+        else:
+            css_class = "e s"
+        shapes.add_text(svg, css_class, level.label, x="100%", y=y)
         if self.has_track:
             shapes.add_element(svg, "rect", "f-line", width="100%", y=y + 8, height=BAR_HEIGHT)
         left, right = sorted((self.scale_x(level.start), self.scale_x(level.end)))

@@ -96,7 +96,8 @@ def parse_number(
         or decimal_separator
         or (next((char for char in number if char in ".,"), "") if not is_whole else "")
     )
-    plain = "".join("." if each == separator else "" if each in ".," else each for each in number)
+    marks = {".": "", ",": "", separator: "."}
+    plain = "".join(marks.get(each, each) for each in number)
     if plain.count(".") > 1 or (factor != 1 and not is_certain):  # “4.83,45.76”; “1,500 M€”
         return ParsedCell(is_unclear=True)
     value = float(plain) if factor == 1 else round(float(plain) * factor, 6 if factor > 1 else 12)

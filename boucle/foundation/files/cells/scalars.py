@@ -25,7 +25,9 @@ SECOND_ENDING = re.compile(r"(?<![\d/])(0\d(?:[ .]?\d\d){3}[ .]?)(\d\d) ?/ ?(\d\
 def parse_boolean(cell: str) -> bool | None:
     """Return the cell's yes or no, even if a remark follows it: “non (reste 12 places)”."""
     folded = REMARK.sub("", text.fold(cell).strip()).rstrip(". !")
-    return True if folded in YES else False if folded in NO else None
+    if folded in YES:
+        return True
+    return False if folded in NO else None
 
 
 def has_remark(cell: str) -> bool:

@@ -141,7 +141,13 @@ def _build_row(line: Line, names: Sequence[str], problem: str) -> Row:
     cells = {name: cell for name, cell in zip(names, line.cells, strict=False) if cell and cell not in NULL_VALUES}
     is_wide = len(line.cells) > len(names) and any(line.cells[len(names) :])
     merged = tuple(names[index] for index in line.repeated if index < len(names)) if line.repeated else ()
-    return Row(line.number, cells, line.problem or ("cells" if is_wide else problem if cells else ""), merged=merged)
+    if is_wide:
+        row_problem = "cells"
+    elif cells:
+        row_problem = problem
+    else:
+        row_problem = ""
+    return Row(line.number, cells, line.problem or row_problem, merged=merged)
 
 
 def _is_non_data_row(row: Row) -> bool:

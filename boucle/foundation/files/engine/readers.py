@@ -246,7 +246,13 @@ def _parse_json_lines(text: str) -> tuple[list[Row], int]:
             unpublished += 1
             continue
         cells = json_records.parse_record(record) if isinstance(record, dict) else {}
-        rows.append(Row(number, cells, "" if cells else "json" if record is None else "empty"))
+        if cells:
+            row_problem = ""
+        elif record is None:
+            row_problem = "json"
+        else:
+            row_problem = "empty"
+        rows.append(Row(number, cells, row_problem))
     return rows, unpublished
 
 

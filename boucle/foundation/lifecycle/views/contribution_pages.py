@@ -26,6 +26,9 @@ from boucle.foundation.situations.views import layout
 # Placeholders in a blank receipt. They are random, so that no other text on the page can contain them.
 BLANK_REFERENCE, BLANK_SECRET = ids.generate_secret(), ids.generate_secret()
 
+# A kind that was written from the guide of an earlier release sets these.
+FORMER_NAMES = {"room": "app_name", "mine": "my_label", "yours": "your_label", "arrived": "receipt_title"}
+
 require_form_methods = method_decorator(require_http_methods(["GET", "HEAD", "POST"]))
 
 
@@ -36,16 +39,21 @@ class ContributionPages(ABC):
     methods, `own` is the contribution's row in the kind's table.
     """
 
-    room = ""  # the app that provides `base.html`, `trail.html` and the `follow` route
+    app_name = ""  # the app that provides `base.html`, `trail.html` and the `follow` route
     templates: Mapping[str, str] = {}  # overrides by page name; `propose` is required
-    mine: Any = ""  # lazy: "my note"
-    yours: Any = ""  # lazy: "your note"
-    arrived: Any = ""  # lazy: the receipt's title
+    my_label: Any = ""  # lazy: "my note"
+    your_label: Any = ""  # lazy: "your note"
+    receipt_title: Any = ""  # lazy: the receipt's title
     what_follows: Any = ""  # lazy: the next steps, on the receipt
     verbs: tuple[Verb, ...] = (Verb.REVISE, Verb.VERIFY, Verb.WITHDRAW, Verb.RESTORE)  # offered to the author
     is_reviewed = True  # moderated before publication
     has_title = True  # False: the title only repeats the start of the text
     invalid_link_status = 410
+
+    def __init_subclass__(cls) -> None:
+        for former, name in FORMER_NAMES.items():
+            if former in vars(cls):
+                setattr(cls, name, vars(cls)[former])
 
     @abstractmethod
     def find(self, request: HttpRequest, secret: str) -> Any:
@@ -265,11 +273,11 @@ class ContributionPages(ABC):
             return self.show(request, own, by, secret, str(error))
         if what == "erase":
             return self.render(request, "erased", {})
-        messages.success(request, done % {"yours": self.yours})
+        messages.success(request, done % {"yours": self.your_label})
         return redirect(self.build_private_path(secret))
 
     def build_private_path(self, secret: str) -> str:
-        return reverse(f"{self.room}:follow", args=[secret])
+        return reverse(f"{self.app_name}:follow", args=[secret])
 
     def render_with_row(
         self, request: HttpRequest, page: str, own: Any, secret: str, context: dict[str, Any], *, status: int = 200
@@ -287,5 +295,5 @@ class ContributionPages(ABC):
 
     def render(self, request: HttpRequest, page: str, context: dict[str, Any], *, status: int = 200) -> HttpResponse:
         template = self.templates.get(page, f"lifecycle/{page}.html")
-        room = {"base": f"{self.room}/base.html", "trail": f"{self.room}/trail.html"}
-        return layout.render_page(request, template, {"pages": self, **room, **context}, status=status)
+        bases = {"base": f"{self.app_name}/base.html", "trail": f"{self.app_name}/trail.html"}
+        return layout.render_page(request, template, {"pages": self, **bases, **context}, status=status)

@@ -91,7 +91,7 @@ def notify(
         if email and mailbox and has_email:
             notified.emails.append(_queue_email(mailbox, key, email, mark, f"{text} {url}".strip(), valid_for))
         mobiles = list_mobiles(person.phone, territory) if text and territory and sms_queries.has_gateway() else []
-        numbers += mobiles if is_urgent else [] if has_email else mobiles[:1]
+        numbers += _choose_mobiles(mobiles, is_urgent=is_urgent, has_email=bool(has_email))
         if not (has_email or mobiles):
             notified.unreached.append(person)
     if numbers and territory:
@@ -146,3 +146,10 @@ def _queue_email(
         reply_to=email.reply_to,
         language=email.language,
     )
+
+
+def _choose_mobiles(mobiles: list[str], *, is_urgent: bool, has_email: bool) -> list[str]:
+    """What is urgent rings every phone. Otherwise one SMS stands in for a missing email address."""
+    if is_urgent:
+        return mobiles
+    return [] if has_email else mobiles[:1]

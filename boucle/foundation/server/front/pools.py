@@ -8,7 +8,7 @@ from typing import Any
 from boucle.foundation.core.page_cache import Application
 from boucle.foundation.server.front import bridge
 
-MAX_UNPRESSED = 2  # requests, running or waiting
+MAX_UNSCHEDULED = 2  # requests, running or waiting
 SLOW_SECONDS = 0.5
 MAX_CREDIT_SECONDS = 0.5  # what an idle pool may save up
 TIMED_REQUESTS = 50
@@ -17,20 +17,20 @@ Turn = asyncio.Future[None]
 
 
 class Scheduler:
-    """Share a process's time between its pools.
+    """Share a process's time between its pools, by weighted fair queueing.
 
-    Threads share one processor and one write lock, so more of them only slow each other down. Under pressure, one
+    Threads share one processor and one write lock, so more of them only slow each other down. When overloaded, one
     request runs at a time, from the pool that has used the least of its share. Another starts only beside a slow one.
     """
 
     def __init__(self) -> None:
         self.pools: list[Pool] = []
         self.timer: asyncio.TimerHandle | None = None
-        self.used = 0.0  # the most that a pool had used when it got a turn
+        self.virtual_time = 0.0  # the most that a pool had used when it got a turn
 
     @property
-    def is_pressed(self) -> bool:
-        return sum(len(pool.running) + pool.waiting for pool in self.pools) > MAX_UNPRESSED
+    def is_overloaded(self) -> bool:
+        return sum(len(pool.running) + pool.waiting for pool in self.pools) > MAX_UNSCHEDULED
 
     def start_next(self) -> None:
         loop = asyncio.get_running_loop()
@@ -38,12 +38,12 @@ class Scheduler:
             self.timer.cancel()
         while ready := [pool for pool in self.pools if pool.queue and len(pool.running) < pool.threads]:
             slow_at = max((at + SLOW_SECONDS for pool in self.pools for at in pool.running.values()), default=0)
-            if self.is_pressed and loop.time() < slow_at:
+            if self.is_overloaded and loop.time() < slow_at:
                 self.timer = loop.call_at(slow_at, self.start_next)
                 return
-            pool = min(ready, key=lambda each: (len(each.running), each.used))
-            self.used = max(self.used, pool.used)
-            pool.used = max(pool.used, self.used - MAX_CREDIT_SECONDS)
+            pool = min(ready, key=lambda each: (len(each.running), each.weighted_seconds))
+            self.virtual_time = max(self.virtual_time, pool.weighted_seconds)
+            pool.weighted_seconds = max(pool.weighted_seconds, self.virtual_time - MAX_CREDIT_SECONDS)
             if not (turn := pool.queue.popleft()).cancelled():
                 pool.running[turn] = loop.time()
                 turn.set_result(None)
@@ -55,7 +55,7 @@ class Pool:
         self.executor = ThreadPoolExecutor(threads, thread_name_prefix=name)
         self.queue: deque[Turn] = deque()
         self.running: dict[Turn, float] = {}  # with the time of the start
-        self.used = 0.0  # seconds, divided by the share
+        self.weighted_seconds = 0.0  # seconds, divided by the share
         self.mean_seconds = 0.0  # between two answers, while requests wait
         self.answered_at = 0.0
         scheduler.pools.append(self)
@@ -79,7 +79,7 @@ class Pool:
         finally:
             # Times are capped, so that a long download or a cold start does not look like an overload.
             now = loop.time()
-            self.used += min(now - self.running.pop(turn, now), SLOW_SECONDS) / self.share
+            self.weighted_seconds += min(now - self.running.pop(turn, now), SLOW_SECONDS) / self.share
             interval, self.answered_at = min(now - max(arrived_at, self.answered_at), SLOW_SECONDS), now
             self.mean_seconds += (interval - self.mean_seconds) / TIMED_REQUESTS
             self.scheduler.start_next()

@@ -25,7 +25,12 @@ SETTING_NAMES["url"] = "SMS"
 
 def get_backend_name() -> str:
     """Return the configured backend's name, or "" if this site sends no SMS."""
-    default = "mailbox" if settings.BOUCLE["DEMO"] else "generic" if settings.BOUCLE["SMS"] else ""
+    if settings.BOUCLE["DEMO"]:
+        default = "mailbox"
+    elif settings.BOUCLE["SMS"]:
+        default = "generic"
+    else:
+        default = ""
     return str(settings.BOUCLE["SMS_BACKEND"] or default)
 
 

@@ -93,7 +93,12 @@ def _get_properties(feature: Mapping[str, Any]) -> dict[str, Any]:
 
 def _list_candidate_codes(props: Mapping[str, Any]) -> list[str]:
     belgian, french = _get_first_value(props, BELGIAN_CODE_KEYS), _get_first_value(props, FRENCH_CODE_KEYS)
-    tried = [f"BE-{belgian}"] if belgian else [french, f"FR-{french}"] if french else []
+    if belgian:
+        tried = [f"BE-{belgian}"]
+    elif french:
+        tried = [french, f"FR-{french}"]
+    else:
+        tried = []
     return [code for code in tried if code.isascii() and code.isprintable()]
 
 

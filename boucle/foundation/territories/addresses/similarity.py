@@ -26,7 +26,12 @@ def compute_word_similarity(entered: str, known: str) -> float:
             1 - TYPO_PENALTY / 2 * (len(known) - len(entered)) if len(entered) > MIN_LENGTH_ONE_TYPO else 0,
         )
     shorter = min(len(entered), len(known))
-    max_typos = 2 if shorter >= MIN_LENGTH_TWO_TYPOS else 1 if shorter >= MIN_LENGTH_ONE_TYPO else 0
+    if shorter >= MIN_LENGTH_TWO_TYPOS:
+        max_typos = 2
+    elif shorter >= MIN_LENGTH_ONE_TYPO:
+        max_typos = 1
+    else:
+        max_typos = 0
     typos = OSA.distance(entered, known, score_cutoff=max_typos) if max_typos else 1
     if typos <= max_typos:
         return 1 - TYPO_PENALTY * typos

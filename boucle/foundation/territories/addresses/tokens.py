@@ -150,5 +150,5 @@ def select_rare_keywords(words: Sequence[str]) -> list[str]:
 
 
 def compute_weights(words: Sequence[str]) -> list[float]:
-    keywords = set(select_keywords(words))
-    return [STREET_TYPE_WEIGHT if word not in keywords else TITLE_WEIGHT if word in TITLES else 1.0 for word in words]
+    weights = {word: TITLE_WEIGHT if word in TITLES else 1.0 for word in select_keywords(words)}
+    return [weights.get(word, STREET_TYPE_WEIGHT) for word in words]

@@ -164,7 +164,11 @@ class CollisionGrid:
         if math.hypot(dx, dy) < MIN_STRAIGHTNESS * width:
             return None
         angle = round(math.degrees(math.atan2(dy, dx)))
-        angle = angle - 180 if angle > 90 else angle + 180 if angle <= -90 else angle  # never upside down
+        # never upside down
+        if angle > 90:
+            angle = angle - 180
+        elif angle <= -90:
+            angle = angle + 180
         x, y = (xs[0] + xs[2] + 2 * xs[1]) / 4, (ys[0] + ys[2] + 2 * ys[1]) / 4
         style = "water" if line.kind in (Kind.RIVER, Kind.STREAM) else "street"
         return Label(line.text, style, x, y, angle, self.zoom, MAX_ZOOM, length)

@@ -39,7 +39,7 @@ def add_row(report: Report[None], row: ImportedProject, country: str, *, has_ima
         report.add(row.project.line, Display(row.project.title), Outcome.LEFT_OUT, *doubts)
         return
     is_changed = has_image or any(getattr(item, name) != value for name, value in (row.before or {}).items())
-    outcome = Outcome.NEW if row.before is None else Outcome.UPDATED if is_changed else Outcome.KNOWN
+    outcome = Outcome.choose(is_new=row.before is None, is_changed=is_changed)
     display = Display(
         f"{item.number}. {item.text}", list(_label_values(item).values()), *item.settings.get("point", ())
     )

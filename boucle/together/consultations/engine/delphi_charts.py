@@ -179,7 +179,12 @@ def _draw_iqr_bar(svg: Element, left: float, right: float, y: int, height: int) 
 def _draw_marker(svg: Element, share: float, style: str, kind: str, label: str, y: int = 28) -> None:
     place = shapes.add_origin(svg, share, MARKERS_Y)
     shapes.add_element(place, "path", style, d="M0 0l8 12h-16z")
-    side, x = ("", -8) if share < EDGE_SHARE else ("e ", 8) if share > 1 - EDGE_SHARE else ("m ", 0)
+    if share < EDGE_SHARE:
+        side, x = ("", -8)
+    elif share > 1 - EDGE_SHARE:
+        side, x = ("e ", 8)
+    else:
+        side, x = ("m ", 0)
     shapes.add_text(place, f"{side}{kind}", label, x=x, y=y)
 
 

@@ -60,13 +60,26 @@ class ZoneChart:
             self.draw_row(svg, row, 14 + ROW_HEIGHT * index, is_last=index == len(self.rows) - 1)
         if self.limit is not None and self.rows:
             is_middle, is_right = abs(self.limit - 0.5) < CENTRE_TOLERANCE, self.limit < 0.5
-            side = "m b" if is_middle else "e b" if is_right else "b"
-            x = shapes.format_percent(1 - self.limit) if is_middle else "100%" if is_right else "0"
+            if is_middle:
+                side = "m b"
+                x = shapes.format_percent(1 - self.limit)
+            elif is_right:
+                side = "e b"
+                x = "100%"
+            else:
+                side = "b"
+                x = "0"
             shapes.add_text(svg, side, self.limit_label, x=x, y=self.height - 6)
 
     def draw_row(self, svg: Element, row: Row, y: int, *, is_last: bool) -> None:
         shapes.add_text(svg, "b", row.name, x="0", y=y)
-        shapes.add_text(svg, "e b k" if row.is_alarm else "e b" if is_last else "e", row.label, x="100%", y=y)
+        if row.is_alarm:
+            css_class = "e b k"
+        elif is_last:
+            css_class = "e b"
+        else:
+            css_class = "e"
+        shapes.add_text(svg, css_class, row.label, x="100%", y=y)
         total, left = sum(row.counts) or 1, 0.0
         for count, style in zip(row.counts, STYLES, strict=True):
             place = {"x": shapes.format_percent(left), "width": shapes.format_percent(count / total)}

@@ -114,7 +114,13 @@ def compare(found: Poll, *, quorate: Quorum | None = None) -> Comparison:
     yes, no, abstain = majority.yes, majority.no, majority.abstain
     closed = majority.reason if majority.reason in ("nobody_voted", "no_quorum") else ""
     consent = closed or ("objected" if no else "adopted")
-    consensus = closed or ("adopted" if yes == found.cast else "objected" if no else "not_all")
+    if yes == found.cast:
+        verdict = "adopted"
+    elif no:
+        verdict = "objected"
+    else:
+        verdict = "not_all"
+    consensus = closed or verdict
     return Comparison(
         consent=Verdict(consent == "adopted", consent, yes, no, abstain, 0),
         consensus=Verdict(consensus == "adopted", consensus, yes, no, abstain, found.cast),

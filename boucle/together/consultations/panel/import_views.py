@@ -76,7 +76,7 @@ def _name_panellist(panellist: Panellist) -> str:
 
 
 def _add_row(report: Report[None], row: imports.InvitedRow) -> None:
-    person, outcome = row.person, Outcome.NEW if row.is_new else Outcome.UPDATED if row.is_updated else Outcome.KNOWN
+    person, outcome = row.person, Outcome.choose(is_new=row.is_new, is_changed=row.is_updated)
     group = str(row.panellist.group or "") if row.panellist else person.group
     display = Display(person.name or person.email or "–", [person.email, group])
     # A column that is not imported may say that the person should not be invited.

@@ -29,15 +29,15 @@ from boucle.together.directory.queries import private
 
 
 class ActorPages(ContributionPages):
-    room = "directory"
+    app_name = "directory"
     templates = {
         "propose": "directory/contribution/propose.html",
         "follow": "directory/contribution/follow.html",
         "revise": "directory/contribution/revise.html",
         "ask": "directory/contribution/ask.html",
     }
-    mine, yours = gettext_lazy("my private page"), gettext_lazy("your page")
-    arrived = gettext_lazy("Thank you, we have received your page")
+    my_label, your_label = gettext_lazy("my private page"), gettext_lazy("your page")
+    receipt_title = gettext_lazy("Thank you, we have received your page")
     what_follows = gettext_lazy("A referent reads it; then everybody finds you in the directory.")
 
     def find(self, request: HttpRequest, secret: str) -> Actor | None:

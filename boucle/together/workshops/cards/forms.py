@@ -58,7 +58,12 @@ class ProjectForm(ConcurrentEditForm):
 
     def __init__(self, data: Any, *, step: Step, card: Card | None) -> None:
         self.card, self.task = card, card.task if card and card.step_id == step.pk else None
-        initial = {} if card is None else projects.get_fields(card) if card.step_id == step.pk else {"title": card.text}
+        if card is None:
+            initial = {}
+        elif card.step_id == step.pk:
+            initial = projects.get_fields(card)
+        else:
+            initial = {"title": card.text}
         super().__init__(data, initial=initial)
         for line in PROJECT_FIELDS:
             self.fields[line.name] = TextField(

@@ -21,13 +21,12 @@ def build_context(board: Board, participant: Participant, number: int | None) ->
     workshop, seat = board.workshop, _find_seat(board, participant)
     own_step = board.find_step(seat.step) if seat else board.current
     requested_step = board.find_step(number or 0)
-    step = (
-        None
-        if workshop.stage == Stage.ENDED
-        else requested_step
-        if requested_step and requested_step.began_at
-        else own_step
-    )
+    if workshop.stage == Stage.ENDED:
+        step = None
+    elif requested_step and requested_step.began_at:
+        step = requested_step
+    else:
+        step = own_step
     if step is not None:
         limit_to_table(board, step)
     context = steps_context.build_step_context(board, step) | {
@@ -110,9 +109,15 @@ def _list_scopes(board: Board, step: Step | None) -> list[str]:
     """
     if step is None:
         return []
+    if step.table_id:
+        audience = f"table-{step.table_id}"
+    elif step.type == StepType.SUMMARY:
+        audience = "summaries"
+    else:
+        audience = "plenary"
     scopes = [
         f"step-{step.number}",
-        f"table-{step.table_id}" if step.table_id else "summaries" if step.type == StepType.SUMMARY else "plenary",
+        audience,
     ]
     upstream = board.list_sources(step)
     for source in upstream:

@@ -125,4 +125,6 @@ def _render_csv(columns: tuple[str, ...], records: list[dict[str, Any]]) -> byte
 
 def _format_cell(value: Any) -> Any:
     # Keep the released format of this export: full timestamps, and "True" and "False".
-    return value.isoformat() if hasattr(value, "isoformat") else str(value) if isinstance(value, bool) else value
+    if hasattr(value, "isoformat"):
+        return value.isoformat()
+    return str(value) if isinstance(value, bool) else value

@@ -166,13 +166,10 @@ class StepForm(forms.Form):
             changes |= {"source": self.earlier.get(first), "other_sources": others}
         if data.get("passed_lane") is not None:  # the columns may have been edited in the same submission
             name, lanes = self.initial["lanes"][data["passed_lane"]], changes["lanes"]
-            data["passed_lane"] = (
-                lanes.index(name)
-                if name in lanes
-                else data["passed_lane"]
-                if data["passed_lane"] < len(lanes)
-                else None
-            )
+            if name in lanes:
+                data["passed_lane"] = lanes.index(name)
+            elif data["passed_lane"] >= len(lanes):
+                data["passed_lane"] = None
         return changes | {"settings": data}
 
 

@@ -32,10 +32,10 @@ from boucle.foundation.territories.models import Territory
 
 
 class ArticlePages(ContributionPages):
-    room = "library"
+    app_name = "library"
     templates = {"propose": "library/contribution/propose.html", "revise": "library/contribution/revise.html"}
-    mine, yours = gettext_lazy("my article"), gettext_lazy("your article")
-    arrived = gettext_lazy("Thank you, we have received your article")
+    my_label, your_label = gettext_lazy("my article"), gettext_lazy("your article")
+    receipt_title = gettext_lazy("Thank you, we have received your article")
     what_follows = gettext_lazy("A referent will read it; it will then be available to everyone in the library.")
 
     def find(self, request: HttpRequest, secret: str) -> Article | None:

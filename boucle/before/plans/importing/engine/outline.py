@@ -109,7 +109,9 @@ def _get_depth(paragraph: Paragraph) -> float:
     number = NUMBER.match(paragraph.text)
     if number is None or not paragraph.text[number.end()].isupper():
         return paragraph.list_depth if paragraph.is_numbered else 0
-    return number["digits"].count(".") + 1 if number["digits"] else 0.5 if number["roman"] else 1.5
+    if number["digits"]:
+        return number["digits"].count(".") + 1
+    return 0.5 if number["roman"] else 1.5
 
 
 def _is_in_list(paragraphs: dict[int, Paragraph], index: int) -> bool:

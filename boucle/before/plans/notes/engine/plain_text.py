@@ -130,7 +130,12 @@ def _rewrite(line: _Line, text: str) -> str:
     if not text:
         return line.trailer
     is_item = text.startswith((BULLET, "- ", "* "))
-    prefix = line.prefix if is_item == bool(line.bullet) else "- " if is_item else ""
+    if is_item == bool(line.bullet):
+        prefix = line.prefix
+    elif is_item:
+        prefix = "- "
+    else:
+        prefix = ""
     body = _serialize(list(_edit_chars(line, text[len(BULLET) :] if is_item else text)))
     return prefix + (f"| {body} |" if line.is_row else body) + line.trailer
 

@@ -32,10 +32,10 @@ MAX_PASSAGE_LENGTH = 300
 
 
 class NotePages(ContributionPages):
-    room = "plans"
+    app_name = "plans"
     templates = {"propose": "plans/contribution/propose.html", "follow": "plans/contribution/follow.html"}
-    mine, yours = gettext_lazy("my note"), gettext_lazy("your note")
-    arrived = gettext_lazy("Thank you, we have received your note")
+    my_label, your_label = gettext_lazy("my note"), gettext_lazy("your note")
+    receipt_title = gettext_lazy("Thank you, we have received your note")
     what_follows = gettext_lazy("After review by a referent, it appears next to the section, whose owner will reply.")
     verbs = (Verb.REVISE, Verb.WITHDRAW, Verb.RESTORE)
     has_title = False

@@ -82,14 +82,15 @@ def settle_questions(alert: PublicAlert) -> None:
 
 @site_language()
 def _ask_for_update(alert: PublicAlert, shelter: Shelter) -> None:
-    text = (
-        _("The alert “%(headline)s” still sends people to %(name)s, which has closed: update it.")
-        if shelter.closed_at
-        else _("The alert “%(headline)s” still sends people to %(name)s, which is being evacuated: update it.")
-        if shelter.is_evacuated
-        else _("The alert “%(headline)s” still sends people to %(name)s, which is full: update it.")
-    )
-    state = "closed" if shelter.closed_at else "evacuated" if shelter.is_evacuated else "full"
+    if shelter.closed_at:
+        text = _("The alert “%(headline)s” still sends people to %(name)s, which has closed: update it.")
+        state = "closed"
+    elif shelter.is_evacuated:
+        text = _("The alert “%(headline)s” still sends people to %(name)s, which is being evacuated: update it.")
+        state = "evacuated"
+    else:
+        text = _("The alert “%(headline)s” still sends people to %(name)s, which is full: update it.")
+        state = "full"
     uid = _build_shelter_uid(alert, shelter, state)
     _log_question(alert, text % {"headline": alert.texts[0]["headline"], "name": shelter.name}, uid)
     if shelter.closed_at:  # one question per alert and shelter: the closing replaces the others

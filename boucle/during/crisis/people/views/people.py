@@ -70,7 +70,8 @@ def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
 
 def _build_page(request: HttpRequest, ctx: RoomContext, tally: cases_tally.Tally) -> dict[str, Any]:
     tab, street = request.GET.get("show", ""), request.GET.get("street", "").replace("\x00", "")
-    tab = tab if tab in queries.TABS else "open" if tally.rows["open"] else "known"
+    if tab not in queries.TABS:
+        tab = "open" if tally.rows["open"] else "known"
     cases = queries.select_cases(ctx.room.situation)
     cases = cases.filter(street=street) if street else cases.filter(queries.TABS[tab])
     paginator = Paginator(cases, PAGE_SIZE)

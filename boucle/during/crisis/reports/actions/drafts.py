@@ -185,7 +185,12 @@ def save_draft(report: SituationReport) -> None:
 
 
 def _broadcast_report(report: SituationReport) -> None:
-    state = "signed" if report.signed_at else "ready" if report.ready_at else "writing"
+    if report.signed_at:
+        state = "signed"
+    elif report.ready_at:
+        state = "ready"
+    else:
+        state = "writing"
     live_actions.broadcast(
         report.room.channel,
         what="report",

@@ -31,6 +31,12 @@ def build_document(report: SituationReport) -> Document:
     is_exercise = queries.is_exercise(report.room)
     title = edxl.format_title(report) if report.number else _("Draft of a situation report")
     state, *lines = _build_header_lines(report)
+    if is_exercise:
+        watermark = _("EXERCISE")
+    elif report.number:
+        watermark = ""
+    else:
+        watermark = _("DRAFT")
     return Document(
         title,
         list(_iter_parts(report)),
@@ -40,7 +46,7 @@ def build_document(report: SituationReport) -> Document:
         lede="\n".join(lines),
         header=title,
         audience=_("THIS IS AN EXERCISE. None of it is real.") if is_exercise else "",
-        watermark=_("EXERCISE") if is_exercise else "" if report.number else _("DRAFT"),
+        watermark=watermark,
     )
 
 

@@ -41,7 +41,7 @@ PHOTO_DROPPED = gettext_lazy("Your photo could not be read. Your report was reco
 
 
 class ReportPages(ContributionPages):
-    room = "crisis"
+    app_name = "crisis"
     is_reviewed = has_title = False
     verbs = (Verb.REVISE, Verb.WITHDRAW, Verb.RESTORE)
     templates = {
@@ -51,8 +51,8 @@ class ReportPages(ContributionPages):
         "follow": "crisis/reporting/follow.html",
         "revise": "crisis/reporting/revise.html",
     }
-    mine, yours = gettext_lazy("my report"), gettext_lazy("your report")
-    arrived = gettext_lazy("Your report has been recorded")
+    my_label, your_label = gettext_lazy("my report"), gettext_lazy("your report")
+    receipt_title = gettext_lazy("Your report has been recorded")
     what_follows = gettext_lazy("It is in the crisis team’s queue. Nobody has read it yet. None of it is public.")
 
     def find(self, request: HttpRequest, secret: str) -> Observation | None:

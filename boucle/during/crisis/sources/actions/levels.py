@@ -41,7 +41,9 @@ def save_weather_levels(*, source: Source, bulletin: vigilance.Bulletin) -> str:
     # Where a colour is unknown, a warning that the map no longer gives is kept: it may still be in force.
     dropped = {*source.alerts.filter(is_over=False).values_list("subject", flat=True)} - {a.subject for a in alerts}
     _replace_alerts(source, alerts, unchanged={each for each in dropped if each.split()[0] in unknown})
-    return "partial" if unknown else "" if departments else "no position"
+    if unknown:
+        return "partial"
+    return "" if departments else "no position"
 
 
 def _build_weather_alert(phenomenon: str, periods: Sequence[vigilance.Period]) -> ExternalAlert:
@@ -63,7 +65,12 @@ def _build_weather_alert(phenomenon: str, periods: Sequence[vigilance.Period]) -
 
 def _describe_weather(phenomenon: str, level: int) -> dict[str, str]:
     names = [str(Phenomenon(each).label) for each in vigilance.PHENOMENA.get(phenomenon, ())]
-    name = _("rain and flooding") if len(names) > 1 else names[0] if names else _("dangerous weather")
+    if len(names) > 1:
+        name = _("rain and flooding")
+    elif names:
+        name = names[0]
+    else:
+        name = _("dangerous weather")
     instructions = {
         awareness.YELLOW: _("Take care if your activities are exposed to the weather, and follow the forecast."),
         awareness.ORANGE: _("Dangerous conditions are expected. Stay informed and follow the authorities’ advice."),

@@ -142,7 +142,9 @@ def _parse_polygon(value: str) -> base.BaseGeometry | None:
     points = list(dict.fromkeys(_parse_points(value)))
     if len(points) > 2:
         return shapely.make_valid(shapely.Polygon(points))
-    return shapely.LineString(points) if len(points) == 2 else shapely.Point(points[0]) if points else None
+    if len(points) == 2:
+        return shapely.LineString(points)
+    return shapely.Point(points[0]) if points else None
 
 
 def _parse_circle(value: str) -> base.BaseGeometry | None:

@@ -89,6 +89,12 @@ def _parse_entry(entry: Any, url: str, zone: tzinfo) -> Entry:
     text = core_text.clean(markup.strip_tags(max([*content, str(entry.get("summary", ""))], key=len)))
     links = [str(each.get("href", "")) for each in entry.get("links", ()) if each.get("type") == CAP_TYPE]
     is_alert = any(name.startswith("cap_") for name in entry)
+    if links:
+        alert_link = links[0]
+    elif is_alert:
+        alert_link = link
+    else:
+        alert_link = ""
     return Entry(
         key=str(entry.get("cap_identifier") or entry.get("id") or link or f"{title} {entry.get('published', '')}"),
         title=title,
@@ -96,7 +102,7 @@ def _parse_entry(entry: Any, url: str, zone: tzinfo) -> Entry:
         address=clean_http_url(link),
         author=core_text.clean_line(entry.get("author", "")) or urlsplit(url).netloc,
         said_at=_parse_entry_date(entry, zone),
-        alert_url=clean_http_url(links[0] if links else link if is_alert else ""),
+        alert_url=clean_http_url(alert_link),
     )
 
 

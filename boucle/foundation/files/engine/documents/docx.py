@@ -92,9 +92,15 @@ class _Reader:
         list_id = get_inherited_value([element, *styles], "pPr/numPr/numId") or "0"
         depth = int(get_inherited_value([element, *styles], "pPr/numPr/ilvl") or 0)
         number = self.numbering.advance(list_id, depth)
+        if heading:
+            heading_level = int(heading[1])
+        elif outline < BODY_OUTLINE_LEVEL:
+            heading_level = outline + 1
+        else:
+            heading_level = 0
         paragraph = Paragraph(
             runs,
-            level=int(heading[1]) if heading else outline + 1 if outline < BODY_OUTLINE_LEVEL else 0,
+            level=heading_level,
             list_depth=0 if list_id == "0" else 1 + depth,
             is_numbered=number is not None,
             number=number or 0,

@@ -74,7 +74,12 @@ def render_invalid_code(request: HttpRequest, code: str, message: str) -> HttpRe
         "is_over": is_over,
     }
     # Someone who opens their invitation after the close is still offered the results.
-    status = 200 if is_over else 410 if consultation is not None else 404
+    if is_over:
+        status = 200
+    elif consultation is not None:
+        status = 410
+    else:
+        status = 404
     return render(request, "consultations/participate/invalid_code.html", context, status=status)
 
 

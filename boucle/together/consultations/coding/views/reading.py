@@ -41,9 +41,12 @@ def code_answers(request: MemberRequest, reference: str, number: int) -> HttpRes
             error_message = str(error)
         else:
             if {"stay", "remove", "reorganise"} & set(data):
-                anchor = (
-                    f"a{get_post_int(request, 'stay')}" if "stay" in data else "codes" if "reorganise" in data else ""
-                )
+                if "stay" in data:
+                    anchor = f"a{get_post_int(request, 'stay')}"
+                elif "reorganise" in data:
+                    anchor = "codes"
+                else:
+                    anchor = ""
                 return redirect(f"{request.path}?page={page.number}#{anchor}")
             message = ngettext("%(count)s answer is read.", "%(count)s answers are read.", count)
             messages.success(request, message % {"count": count})

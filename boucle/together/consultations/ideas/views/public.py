@@ -26,10 +26,10 @@ PAGE_SIZE = 30
 
 
 class IdeaPages(ContributionPages):
-    room = "consultations"
+    app_name = "consultations"
     templates = {"propose": "consultations/ideas/propose.html", "follow": "consultations/ideas/follow.html"}
-    mine, yours = gettext_lazy("my idea"), gettext_lazy("your idea")
-    arrived = gettext_lazy("Thank you, we have received your idea")
+    my_label, your_label = gettext_lazy("my idea"), gettext_lazy("your idea")
+    receipt_title = gettext_lazy("Thank you, we have received your idea")
     what_follows = gettext_lazy("After review, it is published and costed. If it is feasible, it is put to the vote.")
     verbs = (Verb.REVISE, Verb.WITHDRAW, Verb.RESTORE)
 

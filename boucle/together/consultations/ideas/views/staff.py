@@ -79,8 +79,14 @@ def assess_idea(request: MemberRequest, reference: str, number: int) -> HttpResp
     budget, user = layout.get_facilitated_or_404(request, reference, Method.BUDGET)
     idea = get_object_or_404(queries.select_published(), consultation=budget, pk=number)
     back = reverse("consultations:assessments", args=[reference])
+    if idea.project:
+        feasibility = "yes"
+    elif idea.is_infeasible:
+        feasibility = "no"
+    else:
+        feasibility = ""
     initial = {
-        "is_feasible": "yes" if idea.project else "no" if idea.is_infeasible else "",
+        "is_feasible": feasibility,
         "cost": idea.project.cost if idea.project else None,
         "assessment": idea.assessment,
     }
