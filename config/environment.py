@@ -62,7 +62,8 @@ def get_bool(name: str, default: bool = False) -> bool:
 class InvalidNumberError(ValueError):
     def __init__(self, name: str, value: str) -> None:
         super().__init__(f"{name}={value}")
-        self.name, self.value = name, value
+        self.name = name
+        self.value = value
 
 
 def get_int(name: str, default: int) -> int:
@@ -207,7 +208,8 @@ def _build_sqlite_settings(path: str) -> dict[str, Any]:
 def _build_postgresql_settings(url: str) -> dict[str, Any]:
     """Parse a libpq URL, which may list several hosts: `postgresql://a:5432,b:5432/name`."""
     scheme, credentials, listed, rest = re.split(r"//([^/?]*@|)([^/?]*)", url, maxsplit=1)
-    parts, servers = urlsplit(f"{scheme}//{credentials}{rest}"), [urlsplit(f"//{each}") for each in listed.split(",")]
+    parts = urlsplit(f"{scheme}//{credentials}{rest}")
+    servers = [urlsplit(f"//{each}") for each in listed.split(",")]
     query = dict(parse_qsl(parts.query))
     hosts = query.pop("host", ",".join(unquote(server.hostname or "") for server in servers))
     ports = [str(server.port or "") for server in servers]
@@ -231,9 +233,11 @@ def build_cache_settings(folder: Path, database: dict[str, Any]) -> dict[str, An
     every machine can reach.
     """
     if database["ENGINE"].endswith("postgresql"):
-        backend, location = "boucle.foundation.core.database_cache.DatabaseCache", "accounts_cache"
+        backend = "boucle.foundation.core.database_cache.DatabaseCache"
+        location = "accounts_cache"
     else:
-        backend, location = "boucle.foundation.core.file_cache.FileCache", str(folder / "cache")
+        backend = "boucle.foundation.core.file_cache.FileCache"
+        location = str(folder / "cache")
     return {"BACKEND": backend, "LOCATION": location, "OPTIONS": {"MAX_ENTRIES": 20000}}
 
 

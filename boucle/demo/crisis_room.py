@@ -21,7 +21,8 @@ from boucle.foundation.territories.addresses import actions as addresses_actions
 from boucle.foundation.territories.models import Territory
 
 DATA_DIR = seed.DATA_DIR / "liege"
-OPERATE_RIGHTS, DECIDE_RIGHTS = frozenset({Right.SEE, Right.OPERATE}), frozenset({Right.SEE, Right.DECIDE})
+OPERATE_RIGHTS = frozenset({Right.SEE, Right.OPERATE})
+DECIDE_RIGHTS = frozenset({Right.SEE, Right.DECIDE})
 MEMBERS = (
     seed.Member("telephone@boucle.example", "Odile, au téléphone", rights=OPERATE_RIGHTS),
     seed.Member("verification@boucle.example", "Karim, à la vérification", rights=DECIDE_RIGHTS),

@@ -17,7 +17,8 @@ from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories import queries as territories_queries
 
 COPIED_FIELDS = ("title", "text", "role", "knows", "seeks", "offers", "knows_themes", "seeks_themes", "offers_themes")
-TIED_AGO, MET_AGO = timedelta(days=12), timedelta(days=8)
+TIED_AGO = timedelta(days=12)
+MET_AGO = timedelta(days=8)
 SeededActor = tuple[Actor, rules.Principal]
 
 

@@ -77,7 +77,8 @@ def _adopt_plan(place: Territory, user: User, answers: dict[str, Any]) -> None:
 
 
 def seed_flood() -> None:
-    content, group = _load(), Territory.objects.get(code=CODE)
+    content = _load()
+    group = Territory.objects.get(code=CODE)
     flooded = [Territory.objects.get(code=code) for code in content["flood"]]
     with clock.freeze(minutes_ago(FLOOD_MINUTES_AGO)):
         rooms = [_start_crisis(town, _get_secretary(town.code), []) for town in flooded]
@@ -117,7 +118,8 @@ def _seed_requests(first: Room, second: Room) -> None:
     pump = Means.objects.get(town__outward__outside__code=CODE, name="Motopompe")
     draft = loans.RequestDraft(quantity=1, form_key=ids.uuid7(), record=pump)
     asked = loans.ask(room=first, user=_get_secretary(first.situation.territory.code), draft=draft)
-    request, owner = steps.lock_request(asked.request), _get_secretary(pump.town.code)
+    request = steps.lock_request(asked.request)
+    owner = _get_secretary(pump.town.code)
     loans.take_step(request=request, user=owner, kind=RequestStepKind.ACCEPTED, quantity=1, note="")
     draft = loans.RequestDraft(quantity=1, form_key=ids.uuid7(), variety=pump.variety, name=pump.name)
     loans.ask(room=second, user=_get_secretary(second.situation.territory.code), draft=draft)

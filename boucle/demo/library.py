@@ -26,7 +26,8 @@ NOTEBOOK_ENTRIES = (
     ("À Nessonvaux, la même mesure avec un compteur", "Mesurer", "Quand on n’a pas la clé du réservoir."),
     ("L’eau quand la pompe s’arrête", "En parler", "Deux heures qui ont changé la section du plan."),
 )
-SESSIONS_AGO, ARTICLES_AGO = timedelta(days=6), timedelta(days=20)
+SESSIONS_AGO = timedelta(days=6)
+ARTICLES_AGO = timedelta(days=20)
 
 
 def seed_demo(*, territory: Territory, user: User) -> None:

@@ -29,7 +29,8 @@ QUESTION_TEXT = (
 )
 OPTIONS = ("L’école du Pont", "L’église de Prayon", "Le hall des sports de Trooz", "Un bus chauffé, au Thier")
 RULE = {"ballot": "dots", "points": 2, "per_item": 2, "allocation": "most-votes", "winners": 1}
-OPENED_AGO, ROUND_DURATION = timedelta(days=3), timedelta(days=21)
+OPENED_AGO = timedelta(days=3)
+ROUND_DURATION = timedelta(days=21)
 
 
 def open_basin() -> None:
@@ -47,7 +48,8 @@ def get_plan() -> Plan:
 
 
 def seed_plan() -> None:
-    basin, coordinator = Territory.objects.get(name=dominos.BASIN_NAME), COORDINATOR.get_user()
+    basin = Territory.objects.get(name=dominos.BASIN_NAME)
+    coordinator = COORDINATOR.get_user()
     trooz = Territory.objects.get(code=TROOZ)
     plan = plans.seed_demo(territory=trooz, basin=basin, users=(coordinator, REFERENT.get_user()))
     _attach_dominos(plan, dominos.seed_dominos(territory=basin, user=coordinator), coordinator)
@@ -55,13 +57,15 @@ def seed_plan() -> None:
 
 
 def seed_lessons() -> None:
-    plan, users = get_plan(), (COORDINATOR.get_user(), REFERENT.get_user())
+    plan = get_plan()
+    users = (COORDINATOR.get_user(), REFERENT.get_user())
     exercise = Activation.objects.filter(scenario__plan=plan).earliest("started_at").situation
     lessons.seed_lessons(seed.load_json(DATA_DIR / "learning.json"), event=exercise, plan=plan, users=users)
 
 
 def seed_library() -> None:
-    plan, coordinator = get_plan(), COORDINATOR.get_user()
+    plan = get_plan()
+    coordinator = COORDINATOR.get_user()
     basin = plan.shared_with.get()
     directory.seed_actors(seed.load_json(DATA_DIR / "actors.json"), user=coordinator)
     research.seed_research(seed.load_json(DATA_DIR / "research.json"), territory=basin, user=coordinator)

@@ -28,7 +28,8 @@ def try_role(request: HttpRequest, role: str) -> HttpResponse:
 
 @require_POST
 def _switch_role(request: HttpRequest, role: str) -> HttpResponse:
-    flood, member = or_404(roles.find_flood()), roles.ROLES[role].member
+    flood = or_404(roles.find_flood())
+    member = roles.ROLES[role].member
     if member is None:
         auth.logout(request)
     else:

@@ -57,7 +57,8 @@ def layout(request: HttpRequest) -> dict[str, Any]:
 
 def _list_banner_situations(request: HttpRequest, home: Territory | None) -> list[Situation]:
     """Return the crises that concern the page's place. The page of an exercise or of a past crisis names only that."""
-    own, locality = getattr(request, "situation", None), getattr(request, "locality", None)
+    own = getattr(request, "situation", None)
+    locality = getattr(request, "locality", None)
     if home is None or locality is None or (own and (own.is_closed or own.nature not in PUBLIC_NATURES)):
         return [own] if own else []
     return queries.rank_situations(locality)

@@ -24,7 +24,8 @@ def has_desktop() -> bool:
 
 def install(data: Path, host: str, port: int) -> list[Path]:
     """Write the launcher for this data folder, and return the files to delete to remove it."""
-    script, title = data.resolve() / f"{NAME}.sh", _("Boucle standby")
+    script = data.resolve() / f"{NAME}.sh"
+    title = _("Boucle standby")
     command = [
         sys.executable,
         "-m",
@@ -37,7 +38,8 @@ def install(data: Path, host: str, port: int) -> list[Path]:
         "--open",
         "--no-launcher",
     ]
-    folder, log = shlex.quote(str(script.parent)), shlex.quote(str(script.with_suffix(".log")))
+    folder = shlex.quote(str(script.parent))
+    log = shlex.quote(str(script.with_suffix(".log")))
     text = f"#!/bin/sh\ncd {folder} || exit 1\nexport BOUCLE_DATA={folder}\nexec {shlex.join(command)} >>{log} 2>&1\n"
     files = _build_mac_files(script, title) if sys.platform == "darwin" else _build_desktop_files(script, title)
     for path, content in {script: text, **files}.items():

@@ -74,13 +74,17 @@ def _build_refusal(request: HttpRequest, view: str, current: state.State) -> Htt
             return redirect("standby:laptop")
         if is_submission and UUID_TEXT.fullmatch(request.headers.get("Outbox-Key", "")):
             return _refuse_late_item(request)
-        reason, status = "closed", _choose_closed_status(view, is_submission=is_submission)
+        reason = "closed"
+        status = _choose_closed_status(view, is_submission=is_submission)
     elif view in SIGN_IN_VIEWS:
-        reason, status = "sign_in", 403 if is_submission else 200
+        reason = "sign_in"
+        status = 403 if is_submission else 200
     elif is_submission and not rules.can_submit(request.path_info):
-        reason, status = "refused", 403
+        reason = "refused"
+        status = 403
     elif is_submission and not _reconcile_with_arrivals(request):
-        reason, status = "renumbered", 409
+        reason = "renumbered"
+        status = 409
     else:
         return None
     context = {"reason": reason, "site": current.site, "is_submission": is_submission}
@@ -101,7 +105,8 @@ def _choose_closed_status(view: str, *, is_submission: bool) -> int:
 def _reconcile_with_arrivals(request: Any) -> bool:
     """Keep unread the messages that the form's page did not show. Return False if its log line has a new number."""
     match = resolve(request.path_info)
-    line, signal = match.kwargs.get("line"), match.kwargs.get("signal")
+    line = match.kwargs.get("line")
+    signal = match.kwargs.get("signal")
     if match.namespace != "crisis" or not (line or signal) or not (loaded := request.POST.get(arrivals.FIELD)):
         return True
     if line:

@@ -1,6 +1,7 @@
 from django.apps import AppConfig
 
-PURGE_INTERVAL_SECONDS, LINK_CHECK_INTERVAL_SECONDS = 24 * 60 * 60, 10 * 60
+PURGE_INTERVAL_SECONDS = 24 * 60 * 60
+LINK_CHECK_INTERVAL_SECONDS = 10 * 60
 
 
 class LibraryConfig(AppConfig):

@@ -9,7 +9,8 @@ from boucle.before.dominos.models import Measure
 from boucle.foundation.core import formatting
 
 NBSP = "\u00a0"
-HOUR, DAY = 60, 24 * 60
+HOUR = 60
+DAY = 24 * 60
 MAX_SHOWN_AS_MINUTES = 120
 
 

@@ -85,7 +85,8 @@ def build_tabs(town: Territory, current: str = "") -> dict[str, Any]:
 def record_list(request: MemberRequest, slug: str, content: str) -> HttpResponseBase:
     """List a town's contacts, places, equipment or risks."""
     entry_set = get_entries(request, slug, content)
-    type_, words = entry_set.type, text.clean_line(request.GET.get("q", ""))[:100]
+    type_ = entry_set.type
+    words = text.clean_line(request.GET.get("q", ""))[:100]
     records = entry_set.select().select_related("contact" if type_.has_contact else "territory")
     if words:
         name = next(each for each in type_.key if each != "territory")

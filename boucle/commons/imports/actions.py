@@ -17,7 +17,9 @@ CONTACT_PATHS = ("contact__name", "contact__phone", "contact__email", "contact__
 
 
 def record_additions(model: type[Model], ids: Sequence[int]) -> None:
-    digests, label, now = _compute_digests(model, ids), model._meta.label, clock.now()
+    digests = _compute_digests(model, ids)
+    label = model._meta.label
+    now = clock.now()
     Addition.objects.bulk_create(Addition(model=label, record_id=pk, digest=digests[pk], at=now) for pk in digests)
 
 
@@ -29,7 +31,8 @@ def confirm(model: type[Model], ids: Iterable[int]) -> None:
 def split_additions(model: type[Model], ids: Sequence[int]) -> tuple[list[int], list[Any]]:
     """Return the ids of the records that are still as they were imported, and the other records."""
     additions = Addition.objects.filter(model=model._meta.label, record_id__in=ids)
-    imported, current = dict(additions.values_list("record_id", "digest")), _compute_digests(model, ids)
+    imported = dict(additions.values_list("record_id", "digest"))
+    current = _compute_digests(model, ids)
     untouched = [pk for pk in current if current[pk] == imported.get(pk)]
     return untouched, list(model._base_manager.filter(pk__in=current.keys() - untouched).order_by("pk"))
 

@@ -28,10 +28,12 @@ class ChoicesForm(ColumnMappingForm):
     """
 
     def __init__(self, post: QueryDict, uploads: Any, importer: ListReader, sheet: Sheet, prefix: str = "") -> None:
-        self.prefix, self.rows = prefix, sheet.rows
+        self.prefix = prefix
+        self.rows = sheet.rows
         start = self.add_prefix("")
         posted = {name.removeprefix(start): value for name, value in post.dict().items() if name.startswith(start)}
-        table, guessed = sheet.table, importer.guess_mapping(sheet)
+        table = sheet.table
+        guessed = importer.guess_mapping(sheet)
         worksheet = table.worksheet if len(table.worksheets) > 1 else ""
         self.layout = hashlib.sha256(repr((worksheet, list(guessed))).encode()).hexdigest()[:16]
         data: dict[str, Any] = {**posted, "sheet": worksheet}

@@ -147,7 +147,8 @@ class Importer(FileImporter, Generic[Record]):
         for column in self.columns:
             if column.required and column.name not in mapping.values():
                 raise NotAllowedError(_("Choose the column that holds “%(name)s”.") % {"name": column.label})
-        self.options, self.mapping = options, mapping
+        self.options = options
+        self.mapping = mapping
         self.report = report = Report([self._build_row(row) for row in sheet.rows], list(sheet.notes))
         if unused := [header for header, name in mapping.items() if not name]:
             report.notes.append(_("Columns not imported: %(names)s.") % {"names": ", ".join(unused)})

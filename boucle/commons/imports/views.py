@@ -105,7 +105,8 @@ def _describe_form(form: forms.Form, importer: FileImporter, file: Any) -> dict[
 
 def _process_upload(request: HttpRequest, importer: FileImporter, file: Any, page: dict[str, Any]) -> None:
     """Go as far as the request allows. Each step adds to `page`, so that an error loses neither file nor choices."""
-    form, worksheet = page["form"], request.POST.get("sheet", "")
+    form = page["form"]
+    worksheet = request.POST.get("sheet", "")
     try:
         sheet = importer.read(file, file.name, worksheet)
     except NotAllowedError as error:
@@ -120,7 +121,8 @@ def _process_upload(request: HttpRequest, importer: FileImporter, file: Any, pag
         raise NotAllowedError(" ".join(errors) or _("Choose what each column becomes."))
     if form.errors:
         return
-    importer.mapping, importer.options = choices.get_mapping(), form.cleaned_data | choices.cleaned_data
+    importer.mapping = choices.get_mapping()
+    importer.options = form.cleaned_data | choices.cleaned_data
     is_confirmed = "go" in request.POST or not (importer.needs_go or "preview" in request.POST)
     if is_confirmed and (obstacle := importer.find_obstacle()):
         form.add_error(None, obstacle)

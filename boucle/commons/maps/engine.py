@@ -62,7 +62,8 @@ def spread(
     points: Sequence[tuple[float, float]], spacing: float, width: float, height: float
 ) -> list[tuple[float, float]]:
     """Return a spot for each point's mark: the point itself, or the nearest spot that is `spacing` from other marks."""
-    step, edge = spacing / 3, spacing / 2
+    step = spacing / 3
+    edge = spacing / 2
     grid = np.mgrid[edge : width - edge : step, edge : height - edge : step].reshape(2, -1).T.round(1)
     spots: dict[int, tuple[float, float]] = {}
     for index, point in enumerate(points):

@@ -69,7 +69,8 @@ def build_clusters_response(
 
 
 def _serialize_cluster(cluster: clusters.Cluster, page: str, card: str) -> dict[str, Any]:
-    box, row = cluster.box, cluster.row
+    box = cluster.box
+    row = cluster.row
     return {
         "lat": round(cluster.lat, 6),
         "lon": round(cluster.lon, 6),

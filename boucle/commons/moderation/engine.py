@@ -22,7 +22,8 @@ class DiffChunk(NamedTuple):
 
 def diff_texts(before: str, after: str) -> list[DiffChunk]:
     """Diff two texts. Paragraphs are matched first, so that a shared word does not align unrelated paragraphs."""
-    old, new = PARAGRAPH.findall(before), PARAGRAPH.findall(after)
+    old = PARAGRAPH.findall(before)
+    new = PARAGRAPH.findall(after)
     matcher = SequenceMatcher(None, _strip_all(old), _strip_all(new), autojunk=False)
     chunks: list[DiffChunk] = []
     for tag, old_from, old_to, new_from, new_to in matcher.get_opcodes():
@@ -35,7 +36,8 @@ def diff_texts(before: str, after: str) -> list[DiffChunk]:
 
 
 def _diff_words(before: str, after: str) -> list[DiffChunk]:
-    old, new = WORD.findall(before), WORD.findall(after)
+    old = WORD.findall(before)
+    new = WORD.findall(after)
     matcher = SequenceMatcher(None, _strip_all(old), _strip_all(new), autojunk=False)
     if matcher.ratio() < MIN_SIMILARITY:
         return [chunk for chunk in (DiffChunk("gone", before), DiffChunk("new", after)) if chunk.text]

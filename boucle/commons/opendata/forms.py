@@ -58,7 +58,8 @@ class UploadForm(forms.Form):
     def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
         super().__init__(*args, **options)
         active = situations_queries.list_active_situations(territory)
-        situation, kind = self.fields["situation"], self.fields["kind"]
+        situation = self.fields["situation"]
+        kind = self.fields["kind"]
         assert isinstance(situation, forms.ModelChoiceField)
         assert isinstance(kind, forms.ChoiceField)
         situation.queryset = Situation.objects.filter(pk__in=[each.pk for each in active])

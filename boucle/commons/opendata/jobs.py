@@ -9,7 +9,8 @@ TIME_BUDGET_SECONDS = 2.0  # emails and the outbox wait meanwhile
 
 
 def process_imports() -> int:
-    deadline, processed = time.monotonic() + TIME_BUDGET_SECONDS, 0
+    deadline = time.monotonic() + TIME_BUDGET_SECONDS
+    processed = 0
     for run_id in imports.list_pending_run_ids():
         while time.monotonic() < deadline:
             batch = batches.process_batch(run_id=run_id)

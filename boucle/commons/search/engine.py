@@ -18,7 +18,8 @@ WORD = re.compile(r"[^\W_]+")
 MAX_WORD_LENGTH = 40
 MAX_WORDS = 12  # per query
 MIN_TYPO_LENGTH = 4  # in a shorter word, changing one letter gives another real word
-MIN_PLURAL_LENGTH, UNSTEMMED_PLURALS = 4, ("as", "is", "os", "us", "eux", "oux")
+MIN_PLURAL_LENGTH = 4
+UNSTEMMED_PLURALS = ("as", "is", "os", "us", "eux", "oux")
 APPROXIMATE_OFFSET = 1 << 50  # added to the tile of a contribution located only by its commune
 NO_TILE = -1
 NO_LANE = -1  # a lane that holds no rows
@@ -142,7 +143,8 @@ def compute_bm25(groups: Sequence[StemGroup], title: str, body: str, names: str)
 
     `title`, `body` and `names` (of its theme and territories) are strings of space-separated stems.
     """
-    heading, rest = _pad_stems(title), _pad_stems(f"{body} {names}")
+    heading = _pad_stems(title)
+    rest = _pad_stems(f"{body} {names}")
     length = title.count(" ") + body.count(" ") + 2
     length_norm = BM25_K1 * (1 - BM25_B + BM25_B * length / AVERAGE_LENGTH)
     total = 0.0
@@ -168,7 +170,8 @@ def _pad_stems(stems: str) -> str:
 
 def dice_coefficient(item: Iterable[str], other: Iterable[str]) -> float:
     """Similarity of two sets of stems, 0 to 1 (Dice, 1945)."""
-    first, second = set(item), set(other)
+    first = set(item)
+    second = set(other)
     return 2 * len(first & second) / (len(first) + len(second)) if first and second else 0.0
 
 
@@ -200,7 +203,8 @@ class Circle:
     PLANAR_TOLERANCE = 0.03  # relative error of the planar distance within 50 km
 
     def __init__(self, point: tuple[float, float], metres: float) -> None:
-        self.point, self.metres = point, metres
+        self.point = point
+        self.metres = metres
         self.column, self.row = tiles.to_column_row(*point)
         around = 2 * math.pi * tiles.EARTH_RADIUS_M * math.cos(math.radians(point[0]))
         reach = metres / (around / (1 << tiles.ZOOM))

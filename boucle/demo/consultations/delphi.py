@@ -97,7 +97,8 @@ def _seed_panel(context: SeedContext, content: dict[str, Any], consultation: Con
 
 
 def _seed_first_round(state: DelphiState) -> Round:
-    user, consultation = state.context.coordinator, state.consultation
+    user = state.context.coordinator
+    consultation = state.consultation
     items = [
         setup_consultation.add_item(consultation=consultation, user=user, type=ItemType.OPEN, text=q)
         for q in state.data["questions"]
@@ -153,7 +154,8 @@ def _seed_scores(state: DelphiState, round_: Round, item: Item, each: dict[str, 
 
 
 def _seed_coding(state: DelphiState) -> None:
-    user, consultation = state.context.coordinator, state.consultation
+    user = state.context.coordinator
+    consultation = state.consultation
     codes = {
         code["key"]: codebook_actions.add_code(
             consultation=consultation,

@@ -40,7 +40,8 @@ def _seed_closed(context: SeedContext, content: dict[str, Any]) -> None:
             context, consultation, [question["text"] for question in content["questions"]], content["questions"]
         )
         round_ = _open_round(context, consultation, items, clock.now() + timedelta(days=6))
-        rng, weights = Random(SEED), [question["weight"] + 0.2 for question in content["questions"]]
+        rng = Random(SEED)
+        weights = [question["weight"] + 0.2 for question in content["questions"]]
         for _ in range(content["online"]):
             _cast_ballot(rng, consultation, items, weights)
         for _ in range(content["paper"]):
@@ -143,6 +144,7 @@ def _seed_open(context: SeedContext, content: dict[str, Any]) -> None:
         setup_consultation.update_rule(consultation=consultation, user=context.coordinator, rule=OPEN_RULE)
         items = _create_options(context, consultation, [text for text, _weight in content["options"]])
         _open_round(context, consultation, items, get_deadline_in_days(18))
-        rng, weights = Random(SEED), [weight for _text, weight in content["options"]]
+        rng = Random(SEED)
+        weights = [weight for _text, weight in content["options"]]
         for _ in range(content["voters"]):
             _cast_ballot(rng, consultation, items, weights)

@@ -26,7 +26,9 @@ BASKETS = [(0, 1)] * 8 + [(0, 2)] * 3  # indexes of projects
 
 
 def seed(context: SeedContext) -> None:
-    territory, user, content = context.territory, context.coordinator, load_data("living_lab")
+    territory = context.territory
+    user = context.coordinator
+    content = load_data("living_lab")
     with clock.freeze(days_ago(300)):
         lab = lab_actions.save_lab(
             territory=territory, user=user, purpose=content["purpose"], is_recruiting=True, wanted=content["wanted"]
@@ -84,15 +86,14 @@ def _seed_call(context: SeedContext, content: dict[str, Any], eligible: str) -> 
 
 
 def _seed_vote_and_works(context: SeedContext, budget: Consultation, content: dict[str, Any]) -> None:
-    user, projects = context.coordinator, list(budget.items.all())
+    user = context.coordinator
+    projects = list(budget.items.all())
     with clock.freeze(days_ago(240)):
         vote = rounds.open_round(round=rounds.plan_round(consultation=budget, user=user, items=projects), by=context.by)
         for basket in BASKETS:
             paper.record_paper_ballot(round=vote, user=user, answers={projects[index]: 1 for index in basket})
-    won, lost = (
-        decisions_actions.ItemOutcome(True, "En tête du vote."),
-        decisions_actions.ItemOutcome(False, "Dépasse l’enveloppe restante."),
-    )
+    won = decisions_actions.ItemOutcome(True, "En tête du vote.")
+    lost = decisions_actions.ItemOutcome(False, "Dépasse l’enveloppe restante.")
     with clock.freeze(days_ago(220)):
         rounds.close_consultation(consultation=budget, by=context.by)
         decisions_actions.publish_decision(
@@ -110,7 +111,8 @@ def _seed_vote_and_works(context: SeedContext, budget: Consultation, content: di
 def _seed_survey(context: SeedContext, content: dict[str, Any]) -> None:
     user = context.coordinator
     survey = surveys_actions.create_survey(territory=context.territory, user=user, **content["survey"])
-    sites, questions = list(survey.sites.all()), list(survey.questions.all())
+    sites = list(survey.sites.all())
+    questions = list(survey.questions.all())
     shared: dict[str, Any] = {"survey": survey, "user": user, "held_on": clock.today()}
     for site, role, *notes in content["interviews"]:
         codes = dict(notes)

@@ -8,7 +8,8 @@ from boucle.before.plans.approaches import actions as approaches_actions
 from boucle.before.plans.models.placement import AXIS_LIMIT
 from boucle.demo.plans.context import SeedContext, SeedStep, days_ago
 
-CHOSEN_DAYS_AGO, PLACED_DAYS_AGO_RANGE = 330, (70, 20)
+CHOSEN_DAYS_AGO = 330
+PLACED_DAYS_AGO_RANGE = (70, 20)
 APPROACH_CODE = "strategic"
 PEOPLE, SEED, SPREAD = 11, 20, 18
 MEANS = {"norms": (-72, -66), "outreach": (-28, -18), "strategic": (30, 34), "lab": (70, 64), "": (8, -12)}

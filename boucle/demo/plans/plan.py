@@ -10,7 +10,8 @@ from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
 
 CREATED_DAYS_AGO, OPENED_DAYS_AGO = 410, 400
-CHECKLIST_CODE, CHECKLIST_VERSION = "pgui", date(2019, 7, 7)
+CHECKLIST_CODE = "pgui"
+CHECKLIST_VERSION = date(2019, 7, 7)
 
 
 def seed_plan(territory: Territory, basin: Territory, coordinator: User, section_owner: User) -> SeedContext:

@@ -20,7 +20,8 @@ def open_town() -> None:
 
 
 def seed_preparation() -> None:
-    town, mayor = context.get_town(), context.MAYOR.get_user()
+    town = context.get_town()
+    mayor = context.MAYOR.get_user()
     scenario = plan.seed_plan(town, mayor)
     outage.seed_dominos(town, mayor)
     exercise = plan.seed_past_exercise(scenario, mayor)

@@ -21,8 +21,12 @@ from boucle.foundation.core import clock, ids
 
 
 def seed_evacuation(room: Room, mayor: User) -> None:
-    content, town, now = load_data("evacuation"), room.situation.territory, clock.now()
-    street, team, cases = content["street"], content["team"], room.situation.held_cases
+    content = load_data("evacuation")
+    town = room.situation.territory
+    now = clock.now()
+    street = content["street"]
+    team = content["team"]
+    cases = room.situation.held_cases
     with clock.freeze(now - timedelta(minutes=content["ago"])):
         people = [ListedPerson(name, address, (phone,), notes) for name, address, phone, notes in content["people"]]
         import_people(territory=town, user=mayor, people=people)
@@ -51,7 +55,8 @@ def seed_evacuation(room: Room, mayor: User) -> None:
 def _issue_order(zone: Zone | None, mayor: User) -> None:
     """Issue the municipal order as its form suggests it."""
     assert zone is not None
-    room, data = zone.room, orders_queries.build_zone_initial(zone)
+    room = zone.room
+    data = orders_queries.build_zone_initial(zone)
     draft = orders_actions.OrderDraft(
         form_key=ids.uuid7(),
         kind=OrderKind.EVACUATION,

@@ -34,7 +34,9 @@ TASK_DELAY = timedelta(hours=2)
 
 
 def seed_crisis() -> None:
-    content, mayor, dispatcher = load_data("flood"), context.MAYOR.get_user(), context.DISPATCHER.get_user()
+    content = load_data("flood")
+    mayor = context.MAYOR.get_user()
+    dispatcher = context.DISPATCHER.get_user()
     scenario = plan.get_flood_scenario()
     with clock.freeze(minutes_ago(STARTED_MINUTES_AGO)):
         room = _start_crisis(scenario, mayor, content)
@@ -113,7 +115,8 @@ def _seed_zone(room: Room, user: User, zone: dict[str, Any]) -> None:
 
 
 def seed_open_workshop() -> None:
-    content, facilitator = load_data("flood")["workshop"], context.FACILITATOR.get_user()
+    content = load_data("flood")["workshop"]
+    facilitator = context.FACILITATOR.get_user()
     fields = {name: content[name] for name in ("title", "text", "where")}
     workshop = workshop_actions.create_workshop(
         territory=context.get_town(), user=facilitator, chain="innovation", held_at=clock.now(), **fields

@@ -17,7 +17,8 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Situation
 
 SEED = 2027
-PERMANENT_AGE, PENDING_AGE = timedelta(days=30), timedelta(hours=20)
+PERMANENT_AGE = timedelta(days=30)
+PENDING_AGE = timedelta(hours=20)
 MAX_DECISION_DELAY = timedelta(hours=5)
 # What happens to the listing at each position of a cycle. The others are published.
 CYCLE_LENGTH = 18
@@ -49,7 +50,9 @@ def seed_for_crisis(situation: Situation, crisis: str) -> None:
 
 
 def _seed_listings(crisis: str, situation: Situation | None, since: datetime) -> None:
-    rng, town, now = random.Random(f"{SEED}{crisis}"), context.get_town(), clock.now()
+    rng = random.Random(f"{SEED}{crisis}")
+    town = context.get_town()
+    now = clock.now()
     outline = geometry.shape(context.load_outline()["features"][0]["geometry"])
     rows = [row for row in list_rows() if row["crisis"] == crisis]
     for number, row in enumerate(rows):
@@ -109,7 +112,8 @@ def _pick_point_in(rng: random.Random, shape: Any) -> tuple[float, float]:
 
 
 def _seed_decision(number: int, proposed: lifecycle_actions.ProposalResult) -> None:
-    contribution, by = proposed.contribution, rules.Principal(user=context.COORDINATOR.get_user())
+    contribution = proposed.contribution
+    by = rules.Principal(user=context.COORDINATOR.get_user())
     author = rules.Principal(secret=proposed.secret)
     step = number % CYCLE_LENGTH
     if step == UNDECIDED:

@@ -15,7 +15,8 @@ SHEETS = {
 
 
 def seed_notebooks() -> None:
-    territory, user = context.get_town(), context.COORDINATOR.get_user()
+    territory = context.get_town()
+    user = context.COORDINATOR.get_user()
     actions.start_preset(territory=territory, user=user, preset=NotebookPreset.KIT)
     notebook = actions.start_preset(territory=territory, user=user, preset=NotebookPreset.PARENTS)
     for age, (title, text) in SHEETS.items():

@@ -57,7 +57,8 @@ def seed_past_exercise(scenario: Scenario, mayor: User) -> Situation:
             name=EXERCISE_NAME,
             end_review_on=clock.today() + timedelta(days=1),
         )
-    end, tasks = start + EXERCISE_DURATION, Task.objects.open().filter(situation=activation.situation)
+    end = start + EXERCISE_DURATION
+    tasks = Task.objects.open().filter(situation=activation.situation)
     finish_tasks_due(activation.situation, mayor, before=end)
     with clock.freeze(end):
         dropped = list(tasks.values_list("pk", flat=True))

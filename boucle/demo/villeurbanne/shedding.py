@@ -40,7 +40,9 @@ def get_start() -> datetime:
 
 
 def seed_crisis() -> None:
-    content, mayor, start = context.load_data("shedding"), context.MAYOR.get_user(), get_start()
+    content = context.load_data("shedding")
+    mayor = context.MAYOR.get_user()
+    start = get_start()
     end = start + DURATION
     with clock.freeze(start):
         room = _start_crisis(content["name"].format(year=start.year), mayor)
@@ -59,7 +61,8 @@ def seed_crisis() -> None:
 
 
 def _start_crisis(name: str, mayor: User) -> Room:
-    town, template = context.get_town(), Template.objects.get(slug="coupures-electricite")
+    town = context.get_town()
+    template = Template.objects.get(slug="coupures-electricite")
     other = workspace_queries.find_same_crisis(town, Nature.REAL, None)  # today's flood is seeded first
     draft = workspace_actions.CrisisDraft(
         name, Nature.REAL, ids.uuid7(), template=template, distinct_from=other.pk if other else None

@@ -57,7 +57,8 @@ class OutcomeForm(forms.Form):
 
     def build_report(self, source: StatusSource = StatusSource.STAFF, **author: Any) -> Report | None:
         """Return what the answer adds to their history, if anything. A search that found nobody sets no status."""
-        answer, place = self.answer, fit(Case, "place", self.cleaned_data.get("place", ""))
+        answer = self.answer
+        place = fit(Case, "place", self.cleaned_data.get("place", ""))
         if self.cleaned_data.get("status") == NO_NEWS:
             return Report(source=source, place=place, details=site_gettext("No news of them") + ".", **author)
         if answer not in SETTLED:

@@ -85,7 +85,8 @@ def count_by_commune(crisis_ids: Collection[int], at: datetime) -> tuple[Tally, 
 
     A case has one holder and one commune, so it counts once however many lists it is on.
     """
-    total, by_commune = Tally(), defaultdict[int, Tally](Tally)
+    total = Tally()
+    by_commune = defaultdict[int, Tally](Tally)
     doors = _select_doors().filter(situation__in=crisis_ids).values_list("territory", *DOOR_COLUMNS)
     current = doors.filter(match_latest(crisis_ids))
     for commune_id, *row in current.annotate(count=Count("*")):
@@ -158,12 +159,14 @@ def _take_lower_reading(tally: Tally, doubtful: list[Any]) -> None:
 def _describe_doubt(case: Any) -> doubts.Entry:
     shares = engine.split_site(case.headcount, case.current, case.counts)
     safe = sum(shares[status] for status in engine.SAFE)
-    is_site, is_grave = case.kind == CaseKind.SITE, case.current in engine.GRAVITY
+    is_site = case.kind == CaseKind.SITE
+    is_grave = case.current in engine.GRAVITY
     return doubts.Entry(case.pk, case.similar_to_id, is_site, is_grave, safe, case.evacuated)
 
 
 def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
-    status, rows = group["current"], group["rows"]
+    status = group["current"]
+    rows = group["rows"]
     opens = is_open(status, group["instruction"])
     tally.rows[_get_tab(status, group["instruction"])] += rows
     tally.rows["similar"] += group["similar"]

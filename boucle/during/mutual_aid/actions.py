@@ -49,7 +49,8 @@ def flag_danger_by_key(key: str) -> None:
 def flag_need_as_urgent(*, need: Need, text: str) -> None:
     """Mark a need as urgent and append `text` to its `danger_text`. A closed need is reopened."""
     locked = lock_need(need)
-    row, was_urgent = locked.contribution, locked.is_urgent
+    row = locked.contribution
+    was_urgent = locked.is_urgent
     if locked.stage not in OPEN_STAGES:
         save_need_fields(need, stage=Stage.WAITING, ended_at=None, outcome="", service="")
     previous_text = locked.danger_text
@@ -102,7 +103,8 @@ def forward_circle_reply(*, note: CircleNote) -> None:
 
 
 def _create_circle_need(note: CircleNote) -> Need:
-    territory, names = note.circle.territory, {"nickname": note.member.nickname, "circle": note.circle.name}
+    territory = note.circle.territory
+    names = {"nickname": note.member.nickname, "circle": note.circle.name}
     source = _("Written by %(nickname)s in the neighbours’ circle “%(circle)s”.") % names
     title = _("Message from a neighbours’ circle")
     content = {"title": title, "text": f"{note.text}\n\n{source}", "lat": territory.lat, "lon": territory.lon}
@@ -139,7 +141,8 @@ def flag_callee_as_urgent(*, callee: Callee, source: StatusSource = StatusSource
     campaign = callee.campaign
     Campaign.objects.filter(pk=campaign.pk).update(ended_at=None, counts={}, handed_to="")
     was_emergency = Callee.objects.filter(pk=callee.pk, outcome=Outcome.EMERGENCY).exists()
-    callee.outcome, callee.attention_at = Outcome.EMERGENCY, clock.now()
+    callee.outcome = Outcome.EMERGENCY
+    callee.attention_at = clock.now()
     callee.save(update_fields=["outcome", "attention_at"])
     if not was_emergency:
         summary = _("Emergency found during welfare calls (call sheet no. %(number)d).") % {"number": callee.pk}

@@ -57,7 +57,8 @@ def redeem_sign_in_link(*, secret: str, name: str, password: str | None, phone: 
     user = rules.find_link_user(secret)  # re-read under the lock: the form may be submitted twice
     if user is None:
         return None
-    user.name, user.last_login = text.clean_line(name), clock.now()
+    user.name = text.clean_line(name)
+    user.last_login = clock.now()
     user.phone = phone or user.phone
     if password:
         set_password(user=user, password=password)
@@ -118,7 +119,8 @@ def _create_invitation(by: User, email: str, offer: rules.ScopeOffer, *, phone: 
     if Scope.objects.filter(user__email=email, **place).exists():
         raise ValidationError({"email": _("This person already has this scope.")})
     replaced = list(Invitation.objects.filter(email=email, accepted_at__isnull=True, **place))
-    secret, now = ids.generate_secret(), clock.now()
+    secret = ids.generate_secret()
+    now = clock.now()
     invitation = Invitation(
         email=email,
         name=text.clean_line(name),
@@ -186,7 +188,8 @@ def sign_up_with_invitation(*, invitation_id: int, name: str, password: str | No
 
 
 def _redeem_invitation(invitation: Invitation, user: User) -> Scope:
-    invitation.accepted_at, invitation.accepted_by = clock.now(), user
+    invitation.accepted_at = clock.now()
+    invitation.accepted_by = user
     invitation.save(update_fields=["accepted_at", "accepted_by"])
     is_joining = _needs_default_access(invitation)
     scope = grant_scope(user=user, offer=build_offer(invitation))
@@ -278,7 +281,8 @@ def set_phone(*, user: User, phone: str) -> None:
 @transaction.atomic
 def update_profile(*, user: User, name: str, phone: str) -> None:
     old_phone = user.phone
-    user.name, user.phone = text.clean_line(name), phone
+    user.name = text.clean_line(name)
+    user.phone = phone
     user.full_clean(exclude=["password", "email"])
     user.save(update_fields=["name", "phone"])
     if phone and phone != old_phone:
@@ -295,7 +299,10 @@ def erase_account(*, user: User) -> None:
     SocialAccount.objects.filter(user=user).delete()
     EmailAddress.objects.filter(user=user).delete()
     user.scopes.all().delete()
-    user.email, user.name, user.is_active, user.last_login = user.erased_email, "", False, None
+    user.email = user.erased_email
+    user.name = ""
+    user.is_active = False
+    user.last_login = None
     user.phone = ""
     user.is_staff = user.is_superuser = False
     user.set_unusable_password()

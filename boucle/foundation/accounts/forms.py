@@ -155,7 +155,8 @@ class InviteForm(PhoneForm, RightsForm):
         super().__init__(*args, **kwargs)
         self.user = user
         rights = self.fields["rights"]
-        rights.required, rights.initial = False, []
+        rights.required = False
+        rights.initial = []
         rights.help_text = _("Nothing ticked: a coordinator gets all your rights, and a referent the first three.")
 
     @property

@@ -76,7 +76,8 @@ def bulk_update(rows: Sequence[models.Model], names: Sequence[str]) -> None:
     """Save the fields called `names` on rows of one model. No signal is sent."""
     if not rows:
         return
-    connection, meta = connections[DEFAULT_DB_ALIAS], rows[0]._meta
+    connection = connections[DEFAULT_DB_ALIAS]
+    meta = rows[0]._meta
     fields = [field for field in meta.concrete_fields if field.name in names]
     assignments = ", ".join(f'"{field.column}" = %s' for field in fields)
     columns = [_describe_column(field) for field in (*fields, meta.pk)]
@@ -86,7 +87,8 @@ def bulk_update(rows: Sequence[models.Model], names: Sequence[str]) -> None:
 
 
 def _insert_batch(rows: Sequence[models.Model], on_conflict: str = "") -> bool:
-    connection, meta = connections[DEFAULT_DB_ALIAS], rows[0]._meta
+    connection = connections[DEFAULT_DB_ALIAS]
+    meta = rows[0]._meta
     target, placeholders, columns = _prepare_insert(type(rows[0]))
     values = ", ".join([placeholders] * len(rows))
     open_cursor = prepared.open_cursor if len(rows) == 1 else connection.cursor
@@ -99,14 +101,16 @@ def _insert_batch(rows: Sequence[models.Model], on_conflict: str = "") -> bool:
             return False
     for row, (pk,) in zip(rows, inserted, strict=True):
         setattr(row, meta.pk.attname, pk if meta.auto_field else row.pk)
-        row._state.adding, row._state.db = False, connection.alias
+        row._state.adding = False
+        row._state.db = connection.alias
     return True
 
 
 @functools.cache
 def _prepare_insert(model: type[models.Model]) -> tuple[str, str, list[Column]]:
     fields = [field for field in model._meta.concrete_fields if field is not model._meta.auto_field]
-    names, placeholders = ", ".join(f'"{field.column}"' for field in fields), ", ".join(["%s"] * len(fields))
+    names = ", ".join(f'"{field.column}"' for field in fields)
+    placeholders = ", ".join(["%s"] * len(fields))
     return f'"{model._meta.db_table}" ({names})', f"({placeholders})", [_describe_column(field) for field in fields]
 
 

@@ -23,7 +23,8 @@ MAX_SILENCE_SECONDS = 300.0  # during a long download
 MAX_BYTES = 5_000_000
 CHUNK_BYTES = 64 * 1024
 SECRET_HEADERS = ("authorization", "apikey")
-REDIRECT_STATUSES, PERMANENT_REDIRECT_STATUSES = frozenset({301, 302, 303, 307, 308}), frozenset({301, 308})
+REDIRECT_STATUSES = frozenset({301, 302, 303, 307, 308})
+PERMANENT_REDIRECT_STATUSES = frozenset({301, 308})
 MAX_REDIRECTS = 5
 DEFAULT_PROXY_PORT = 3128
 DEFAULT_PORTS = {"http": 80, "https": 443}
@@ -44,7 +45,8 @@ class FetchError(OSError):
 
     def __init__(self, reason: str, detail: str = "") -> None:
         super().__init__(reason, detail)
-        self.reason, self.detail = reason, detail
+        self.reason = reason
+        self.detail = detail
 
 
 @dataclass(frozen=True)
@@ -142,7 +144,8 @@ class _Fetcher:
             if response.status not in REDIRECT_STATUSES or "location" not in response.headers or self.body:
                 return replace(response, is_moved=bool(codes) and PERMANENT_REDIRECT_STATUSES.issuperset(codes))
             codes.append(response.status)
-            previous, url = url, normalize_url(urljoin(url, response.headers["location"]))
+            previous = url
+            url = normalize_url(urljoin(url, response.headers["location"]))
             if urlsplit(url)[:2] != urlsplit(previous)[:2]:  # never send credentials to another origin
                 self.headers = {
                     name: value for name, value in self.headers.items() if name.lower() not in SECRET_HEADERS
@@ -169,7 +172,8 @@ class _Fetcher:
         parts = urllib3.util.parse_url(url)
         if parts.scheme not in DEFAULT_PORTS or not parts.host:
             raise FetchError("address", url)
-        host, port = parts.host.strip("[]"), parts.port or DEFAULT_PORTS[parts.scheme]
+        host = parts.host.strip("[]")
+        port = parts.port or DEFAULT_PORTS[parts.scheme]
         manager = build_proxy_manager(parts.scheme, host) or urllib3.PoolManager()
         try:
             hosts = self.resolve_host(host, port)
@@ -177,7 +181,8 @@ class _Fetcher:
             if error.reason != "name" or not manager.proxy:  # often only the proxy can resolve public names
                 raise
         if manager.proxy:
-            hosts, port = [str(manager.proxy.host).strip("[]")], manager.proxy.port or DEFAULT_PROXY_PORT
+            hosts = [str(manager.proxy.host).strip("[]")]
+            port = manager.proxy.port or DEFAULT_PROXY_PORT
         pool = manager.connection_from_url(url)
         # `_new_conn` is private, but urllib3's own SOCKS support overrides it too.
         overrides = {"_new_conn": lambda _connection: self.connect(hosts, port)}

@@ -65,10 +65,12 @@ def _write_result(parse: Callable[[], Any], output: BinaryIO) -> int:
     except (MemoryError, RecursionError):
         return OVER_LIMIT
     except TranslatableError as error:
-        status, report = REFUSED, _serialize(error)
+        status = REFUSED
+        report = _serialize(error)
     except BaseException as error:  # a panic in Rust is not an Exception. The message may quote the file.
         frame = traceback.extract_tb(error.__traceback__)[-1]
-        status, report = FAILED, _serialize(f"{type(error).__name__} at {frame.filename}:{frame.lineno}")
+        status = FAILED
+        report = _serialize(f"{type(error).__name__} at {frame.filename}:{frame.lineno}")
     output.seek(0)
     output.write(report)
     output.flush()

@@ -27,8 +27,11 @@ class Counter:
     """Reports the first and last steps, and one every few seconds. `message` holds %(done)d and %(total)d."""
 
     def __init__(self, message: str, total: int, on_progress: Callback) -> None:
-        self.message, self.total, self.on_progress = message, total, on_progress
-        self.done, self.next_at = 0, 0.0
+        self.message = message
+        self.total = total
+        self.on_progress = on_progress
+        self.done = 0
+        self.next_at = 0.0
 
     def advance(self) -> None:
         self.done += 1

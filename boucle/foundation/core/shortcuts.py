@@ -24,7 +24,8 @@ def build_shared_url(request: HttpRequest, path: str) -> str:
     If the request reached this server through `localhost`, the URL uses `settings.ORIGIN` instead.
     """
     url = request.build_absolute_uri(path)
-    asked, origin = urlsplit(url), urlsplit(settings.ORIGIN)
+    asked = urlsplit(url)
+    origin = urlsplit(settings.ORIGIN)
     is_local = asked.hostname in LOOPBACK_HOSTS and asked.port == origin.port
     return urljoin(settings.ORIGIN, path) if is_local and asked.port else url
 

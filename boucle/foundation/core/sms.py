@@ -15,7 +15,8 @@ GSM_BASIC = frozenset(
 GSM_EXTENDED = frozenset("^{}\\[~]|€")  # each of these counts as two characters
 GSM_SINGLE, GSM_SEGMENT = 160, 153  # characters in a single SMS, and per segment of a longer one
 UCS2_SINGLE, UCS2_SEGMENT = 70, 67
-GSM_BROADCAST, UCS2_BROADCAST = 15 * 93, 15 * 41
+GSM_BROADCAST = 15 * 93
+UCS2_BROADCAST = 15 * 41
 SENTENCE_ENDINGS = frozenset(".!?:…")
 GSM_REPLACEMENTS = str.maketrans(
     {**dict.fromkeys("’‘ʼ", "'"), **dict.fromkeys("“”«»", '"'), **dict.fromkeys("–—−", "-")}
@@ -90,10 +91,12 @@ def _count_segments(widths: list[int], single: int, part: int) -> int:
     """
     if sum(widths) <= single:
         return 1 if widths else 0
-    count, remaining = 1, part
+    count = 1
+    remaining = part
     for width in widths:
         if width > remaining:
-            count, remaining = count + 1, part
+            count = count + 1
+            remaining = part
         remaining -= width
     return count
 

@@ -96,7 +96,11 @@ def box_ranges(box: Box, limit: int = 16) -> list[tuple[int, int]]:
     right, bottom = to_column_row(box.south, box.east)
     zoom = ZOOM
     while (right - left + 1) * (bottom - top + 1) > limit:
-        left, top, right, bottom, zoom = left >> 1, top >> 1, right >> 1, bottom >> 1, zoom - 1
+        left = left >> 1
+        top = top >> 1
+        right = right >> 1
+        bottom = bottom >> 1
+        zoom = zoom - 1
     cells = sorted(tile_range(zoom, x, y) for x in range(left, right + 1) for y in range(top, bottom + 1))
     merged = [cells[0]]
     for first, last in cells[1:]:
@@ -116,6 +120,7 @@ def box_around(lat: float, lon: float, metres: float) -> Box:
 
 def distance_metres(lat: float, lon: float, other_lat: float, other_lon: float) -> float:
     """Great-circle distance (haversine formula)."""
-    a, b = math.radians(lat), math.radians(other_lat)
+    a = math.radians(lat)
+    b = math.radians(other_lat)
     half = math.sin((b - a) / 2) ** 2 + math.cos(a) * math.cos(b) * math.sin(math.radians(other_lon - lon) / 2) ** 2
     return 2 * EARTH_RADIUS_M * math.asin(min(1.0, math.sqrt(half)))

@@ -113,7 +113,8 @@ def _resolve_images(tokens: list[Token], images: Mapping[str, Image]) -> None:
             continue
         image = images.get(str(token.attrGet("src")))
         if image is None:
-            token.type, token.tag = "text", ""
+            token.type = "text"
+            token.tag = ""
             continue
         token.attrSet("src", image.url)
         token.attrs |= {"width": str(image.width), "height": str(image.height), "loading": "lazy"}

@@ -10,7 +10,8 @@ logo_getters: list[Callable[[str], bytes]] = []
 
 def load_logo_png(key: str) -> bytes:
     """Return a territory's logo, or else the site's, or nothing."""
-    stored, buffer = b"".join(get(key) for get in logo_getters), io.BytesIO()
+    stored = b"".join(get(key) for get in logo_getters)
+    buffer = io.BytesIO()
     if stored:
         Image.open(io.BytesIO(stored)).save(buffer, "PNG")
     return buffer.getvalue()

@@ -34,7 +34,8 @@ def compute_hash(entry: ChainEntry, previous_hash: str) -> str:
 
 def find_chain_break(entries: Iterable[tuple[ChainEntry, str, str]]) -> int | None:
     """Return the number of the first invalid entry, or None. Pass `(entry, previous_hash, hash)` tuples in order."""
-    expected_previous, expected_number = "", 1
+    expected_previous = ""
+    expected_number = 1
     for entry, previous_hash, hash_ in entries:
         if (
             entry.number != expected_number
@@ -43,5 +44,6 @@ def find_chain_break(entries: Iterable[tuple[ChainEntry, str, str]]) -> int | No
             or (compute_hash(entry, previous_hash) != hash_ and MASK not in entry.note)
         ):
             return expected_number
-        expected_previous, expected_number = hash_, entry.number + 1
+        expected_previous = hash_
+        expected_number = entry.number + 1
     return None

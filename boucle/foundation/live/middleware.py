@@ -46,7 +46,8 @@ def _find_ticket(environ: dict[str, Any]) -> queries.Ticket | None:
 
 
 def _answer(ticket: queries.Ticket, environ: dict[str, Any], start: StartResponse, *, can_read: bool) -> bytes:
-    last, query = environ.get("HTTP_LAST_EVENT_ID", ""), environ.get("QUERY_STRING", "")
+    last = environ.get("HTTP_LAST_EVENT_ID", "")
+    query = environ.get("QUERY_STRING", "")
     body = build_poll_body(ticket, last, query, can_read=can_read)
     start("200 OK", [*HEADERS, ("Content-Length", str(len(body)))])
     return body

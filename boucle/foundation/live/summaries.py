@@ -74,7 +74,8 @@ class Reader:
 
     def __init__(self, request: HttpRequest, channel: str, event: int) -> None:
         self.request = request
-        self.channel, self.event = channel, event
+        self.channel = channel
+        self.event = event
         self.shown_event = event  # lowered by each older summary, so that the page knows to ask again
         self.saved_at = parse_int(request.COOKIES.get(SAVED_COOKIE), 0, max_digits=14) / 1000
 
@@ -92,7 +93,8 @@ class Reader:
         With `can_lag`, a summary is renewed less often in a rush, and may then predate the reader's own form.
         `is_full` tells that a list has no room for what a new `version` brings, so that it can wait.
         """
-        language, zone = translation.get_language(), timezone.get_current_timezone()
+        language = translation.get_language()
+        zone = timezone.get_current_timezone()
         # Components leave out what a read-only member may not use, so their HTML must not reach the others.
         audience = (viewer.is_read_only(self.request), viewer.is_observer(self.request))
         slot = get_slot(self.channel, name, language, zone, audience)
@@ -120,7 +122,8 @@ class Reader:
     def _compute(
         self, slot: _Slot, compute: Callable[[], Any], version: Hashable, is_full: Callable[[Any], bool]
     ) -> _Summary:
-        started_at, follows_event = clock.now().timestamp(), bool(slot.summary and slot.summary.event < self.event)
+        started_at = clock.now().timestamp()
+        follows_event = bool(slot.summary and slot.summary.event < self.event)
         with viewer.render_for(self.request):  # the background thread has no request
             value = compute()
         slot.summary = _Summary(value, version, self.event, started_at, follows_event, is_full(value))
@@ -151,7 +154,8 @@ def note_saves(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[
         response = get_response(request)
         has_saved = request.method == "POST" and not request.META.get(KEEPS_SUMMARIES)
         if has_saved and settings.SESSION_COOKIE_NAME in request.COOKIES:
-            now, is_secure = str(int(clock.now().timestamp() * 1000)), settings.SESSION_COOKIE_SECURE
+            now = str(int(clock.now().timestamp() * 1000))
+            is_secure = settings.SESSION_COOKIE_SECURE
             response.set_cookie(
                 SAVED_COOKIE, now, max_age=MAX_RUSH_AGE_SECONDS, secure=is_secure, httponly=True, samesite="Lax"
             )

@@ -44,7 +44,8 @@ def render_html(body: str) -> str:
 
 
 def _linkify(block: str) -> str:
-    parts, end = [], 0
+    parts = []
+    end = 0
     for match in LINK.finditer(block):
         url = escape(match.group())
         parts += [escape(block[end : match.start()]), f'<a href="{url}">{url}</a>']

@@ -40,7 +40,8 @@ def _handle_submission(request: HttpRequest, get_response: GetResponse) -> HttpR
         age = min(timedelta(milliseconds=int(request.headers.get("Outbox-Age", "0"))), actions.RETENTION)
     except (ValueError, OverflowError):
         return HttpResponseBadRequest()
-    author, is_late = request.headers.get("Outbox-User", ""), age > LATE_AFTER
+    author = request.headers.get("Outbox-User", "")
+    is_late = age > LATE_AFTER
     if author and not (request.user.is_authenticated and author == queries.compute_user_fingerprint(request.user)):
         return _write_json(HttpResponse(), key, {"status": 401})
     if is_late and not author:
@@ -71,11 +72,13 @@ def _handle_submission(request: HttpRequest, get_response: GetResponse) -> HttpR
 
 
 def _serialize_response(response: HttpResponseBase, flashed: list[Any]) -> actions.ResponseData:
-    status, location = response.status_code, response.get("Location", "")
+    status = response.status_code
+    location = response.get("Location", "")
     body = response.content.decode() if isinstance(response, HttpResponse) else ""
     error = " ".join(str(each) for each in flashed if each.level == messages.ERROR)
     if response.get("Content-Type") == "application/json":
-        error, body = orjson.loads(body).get("error", ""), ""
+        error = orjson.loads(body).get("error", "")
+        body = ""
     if location.startswith(reverse("account_login")):
         status = 401
     elif error and status < 400:

@@ -17,7 +17,8 @@ def build_json(results: Iterable[queries.Result]) -> bytes:
 
 
 def _describe(result: queries.Result) -> dict[str, Any]:
-    activity, source = result.activity, result.source
+    activity = result.activity
+    source = result.source
     tables = []
     if isinstance(source, registry.Role):  # the rest of a text that only mentions the person is about others
         tables = [registry.select_all(source.model).filter(pk=result.pk), *queries.select_related(source, [result.pk])]

@@ -25,16 +25,20 @@ class Resembles(Func):
 
     def __init__(self, path: str, alternatives: Sequence[Sequence[str]], *, is_name: bool) -> None:
         super().__init__(path)
-        self.alternatives, self.is_name = alternatives, is_name
+        self.alternatives = alternatives
+        self.is_name = is_name
 
     def as_sql(self, compiler: Any, connection: Any, *args: Any, **kwargs: Any) -> tuple[str, Any]:
         source = self.get_source_expressions()[0]
-        column, is_sqlite = compiler.compile(source)[0], connection.vendor == "sqlite"
+        column = compiler.compile(source)[0]
+        is_sqlite = connection.vendor == "sqlite"
         column, like = (column, "LIKE") if is_sqlite else (f"{column}::text", "ILIKE")
         has_letters = any("_" in pattern for each in self.alternatives for pattern in each)
-        stored, is_escaped = column, is_sqlite and has_letters and isinstance(source.output_field, JSONField)
+        stored = column
+        is_escaped = is_sqlite and has_letters and isinstance(source.output_field, JSONField)
         column = "shortened" if is_escaped else column
-        tests, patterns = [], []
+        tests = []
+        patterns = []
         for first, group in groupby(sorted(self.alternatives, key=tuple), itemgetter(0)):  # each is tested once
             rests = [each[1:] for each in group]
             others = " OR ".join(" AND ".join([f"{column} {like} %s"] * len(rest)) or "1 = 1" for rest in rests)

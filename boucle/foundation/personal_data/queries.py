@@ -81,7 +81,8 @@ def find_person(territory: Territory, *, name: str = "", phone: str = "", email:
     _add_mentions(found, territory, list_details(own) if is_followed else [])
     found.is_partial = MAX_RESULTS in (len(records), len(found.mentions))
     keys = [each.key for each in found.results]
-    holds, kept = find_holds(keys), find_kept(keys)
+    holds = find_holds(keys)
+    kept = find_kept(keys)
     for each in found.results:
         each.hold, each.kept = holds.get(each.key, ""), kept.get(each.key, "")
     return found
@@ -97,7 +98,8 @@ def load_records(role: Role, rows: Rows, country: str) -> Iterator[Result]:
         names, numbers, emails, addresses = (engine.list_strings([row[at] for at in paths[each]]) for each in DETAILS)
         name = re.sub(r",.*\d.*", "", "".join(names[:1]))  # the sender of an SMS is labelled with their address
         phone = ", ".join(dict.fromkeys(each for each in numbers if "@" not in each and "://" not in each))
-        email, address = next((each for each in emails if "@" in each), ""), "".join(addresses[:1])
+        email = next((each for each in emails if "@" in each), "")
+        address = "".join(addresses[:1])
         summary = " · ".join(filter(None, [name, phone, email, address]))
         yield Result(role, row["pk"], summary, engine.Details(Identity(name, phone, email, country), address))
 
@@ -160,7 +162,8 @@ def exclude_held(source: Role | Table, rows: Rows) -> Rows:
 
 def list_archive_mentions(territory: Territory, terms: engine.Terms) -> list[str]:
     """Return the keys of the rows of the territory's crisis archives that hold one of the terms."""
-    keys, alternatives = [], patterns.for_terms(terms)
+    keys = []
+    alternatives = patterns.for_terms(terms)
     for table in (each for each in registry.TABLES.values() if each.situation and each.territory):
         rows = _select_resembling(table, territory, alternatives)
         keys += [f"{table.key}:{pk}" for pk, *values in rows if any(map(terms.find, engine.list_strings(values)))]
@@ -173,7 +176,8 @@ def _find_records(territory: Territory, wanted: Sequence[Identity], done: Identi
     emails = {each.email.casefold() for each in wanted if each.email}
     if done:
         names = {words for words in names if not (done.words and words >= set(done.words))}
-        numbers, emails = numbers - done.numbers, emails - {done.email.casefold()}
+        numbers = numbers - done.numbers
+        emails = emails - {done.email.casefold()}
     by_name = [sorted(map(patterns.for_words, words), key=len, reverse=True) for words in names]
     inside = _select_inside(territory)
     is_whole_site = not Territory.objects.open().exclude(pk__in=inside).exists()
@@ -239,7 +243,8 @@ def _list_own_rows(found: Findings) -> set[tuple[str, int]]:
 
 
 def _cut(text: str, spans: Sequence[engine.Span]) -> str:
-    start, end = max(0, spans[0][0] - EXCERPT_MARGIN), spans[-1][1] + EXCERPT_MARGIN
+    start = max(0, spans[0][0] - EXCERPT_MARGIN)
+    end = spans[-1][1] + EXCERPT_MARGIN
     return f"{'…' if start else ''}{text[start:end]}{'…' if text[end:] else ''}"
 
 
@@ -248,6 +253,7 @@ def _select_inside(territory: Territory) -> Any:
 
 
 def _select_resembling(table: Table, territory: Territory, alternatives: list[list[str]]) -> Any:
-    columns, is_here = table.text.split(), Q(**{f"{table.territory}__in": _select_inside(territory)})
+    columns = table.text.split()
+    is_here = Q(**{f"{table.territory}__in": _select_inside(territory)})
     rows = registry.select_all(table.model).filter(patterns.match_any(columns, alternatives), is_here)
     return rows.values_list("pk", *columns)

@@ -15,7 +15,8 @@ from django.utils.translation import gettext_lazy as _
 from boucle.foundation.personal_data.enums import Basis, ImportedList
 
 Rows = QuerySet[Any]
-HOUR_SECONDS, DAY_SECONDS = 60 * 60, 24 * 60 * 60
+HOUR_SECONDS = 60 * 60
+DAY_SECONDS = 24 * 60 * 60
 EVERY_SITUATION, OWN_TERRITORY = "*", "."  # for `Role.situation`: the closed crises of the site, or of the row's place
 EMERGENCY = _("An emergency is open")
 

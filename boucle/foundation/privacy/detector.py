@@ -85,7 +85,8 @@ def list_texts(text: str, types: Iterable[Detail] = LIKELY) -> list[str]:
 
 def mask(text: str, spans: Iterable[Span]) -> str:
     """Replace the spans that `find` returned for this text."""
-    parts, end = [], 0
+    parts = []
+    end = 0
     for span in spans:
         if span.start >= end:
             parts += [text[end : span.start], MASK]

@@ -101,7 +101,8 @@ def serve(
     application: str = "config.asgi:build_application",
 ) -> None:
     """Run the web server until it is stopped. If it exits by itself, restart it up to `MAX_FAILURES` times in a row."""
-    failures, connections = 0, reserve_connections()
+    failures = 0
+    connections = reserve_connections()
     while True:
         server = WebServer(
             application,

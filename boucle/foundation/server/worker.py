@@ -37,8 +37,11 @@ class WorkerThread:
         *,
         is_urgent: bool,
     ) -> None:
-        self.rest, self.max_rest = 0.0, MAX_URGENT_REST_SECONDS if is_urgent else MAX_REST_SECONDS
-        self.work, self.pause, self.is_stopping = work, pause, is_stopping
+        self.rest = 0.0
+        self.max_rest = MAX_URGENT_REST_SECONDS if is_urgent else MAX_REST_SECONDS
+        self.work = work
+        self.pause = pause
+        self.is_stopping = is_stopping
         self.is_woken = threading.Event()
         self.thread = threading.Thread(target=self.run, name=name, daemon=True)
 

@@ -138,7 +138,8 @@ def get_gateway_state() -> GatewayState:
 
 
 def get_usage(state: GatewayState | None = None) -> Usage:
-    state, limit = state or get_gateway_state(), _get_daily_limit()
+    state = state or get_gateway_state()
+    limit = _get_daily_limit()
     if state.day != clock.today():
         return Usage(0, limit)
     return Usage(state.segments_used, 0 if state.is_limit_lifted else limit)
@@ -146,7 +147,8 @@ def get_usage(state: GatewayState | None = None) -> Usage:
 
 def _get_daily_limit() -> int:
     """Return the daily limit in SMS, or 0 if there is none. If both a count and a budget are set, the lower applies."""
-    budget, price = cast(Decimal, settings.BOUCLE["SMS_DAILY_BUDGET"]), compute_cost(1)
+    budget = cast(Decimal, settings.BOUCLE["SMS_DAILY_BUDGET"])
+    price = compute_cost(1)
     limits = [cast(int, settings.BOUCLE["SMS_DAILY_LIMIT"]), max(1, int(budget / price)) if budget and price else 0]
     return min(filter(None, limits), default=0)
 
@@ -219,7 +221,8 @@ def _map_heads() -> dict[int, int]:
 
 
 def seconds_until_next_send() -> float:
-    state, now = get_gateway_state(), clock.now()
+    state = get_gateway_state()
+    now = clock.now()
     queued = select_queued().filter(expires_at__gt=now)
     for territory_id in find_held_territories(get_usage(state)):
         queued = queued.filter(Q(priority=Priority.CALL_OUT) | ~Q(territory=territory_id))

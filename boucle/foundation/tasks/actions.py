@@ -88,7 +88,8 @@ def create_tasks(
 def _build_task(
     draft: TaskDraft, place: Territory, situation: Situation | None, by: User | None, now: datetime
 ) -> Task:
-    title, role = _clean_field("title", draft.title), _clean_field("role", draft.role)
+    title = _clean_field("title", draft.title)
+    role = _clean_field("role", draft.role)
     if not title:
         raise NotAllowedError(_("Enter the action to take."))
     if not role and draft.owner is None:
@@ -136,7 +137,8 @@ def finish_task(*, task: Task, by: User, evidence: str = "") -> Task:
     if locked.status == TaskStatus.DONE:
         return _amend_evidence(locked, by, cleaned_evidence)
     locked.evidence = cleaned_evidence or locked.evidence
-    locked.ended_at, locked.ended_by = _get_action_time(locked), by
+    locked.ended_at = _get_action_time(locked)
+    locked.ended_by = by
     return _set_status(locked, TaskStatus.DONE, by, cleaned_evidence)
 
 
@@ -186,7 +188,9 @@ def drop_task(*, task: Task, by: User, reason: str) -> Task:
     locked.reason = _clean_field("reason", reason)
     if not locked.reason:
         raise NotAllowedError(_("Enter a reason for dropping it."))
-    locked.ended_at, locked.ended_by, locked.evidence = _get_action_time(locked), by, ""
+    locked.ended_at = _get_action_time(locked)
+    locked.ended_by = by
+    locked.evidence = ""
     return _set_status(locked, TaskStatus.DROPPED, by, locked.reason)
 
 
@@ -202,7 +206,10 @@ def reopen_task(*, task: Task, by: User) -> Task:
         return locked
     if not locked.role and locked.owner is None:
         raise NotAllowedError(_("Select an owner: a person or a role."))
-    locked.ended_at, locked.ended_by, locked.reason, locked.evidence = None, None, "", ""
+    locked.ended_at = None
+    locked.ended_by = None
+    locked.reason = ""
+    locked.evidence = ""
     return _set_status(locked, TaskStatus.TO_DO, by)
 
 
@@ -217,7 +224,9 @@ def assign_task(*, task: Task, by: User, to: User | None, role: str = "", note: 
         return locked
     if not new_role and to is None:
         raise NotAllowedError(_("Select an owner: a person or a role."))
-    locked.owner, locked.role, locked.is_refused = to, new_role, False
+    locked.owner = to
+    locked.role = new_role
+    locked.is_refused = False
     locked.save(update_fields=["owner", "role", "is_refused"])
     _append_step(locked, TaskStatus(locked.status), by, _clean_field("evidence", note))
     _send_task_assigned(locked, by, locked.steps.count())
@@ -235,7 +244,9 @@ def reassign_refused(*, task: Task, draft: TaskDraft, by: User) -> Task:
     role = _clean_field("role", draft.role)
     if text.fold(role) != text.fold(locked.role):
         locked.entrusted.all().delete()
-    locked.title, locked.role, locked.due_at = _clean_field("title", draft.title), role, draft.due_at
+    locked.title = _clean_field("title", draft.title)
+    locked.role = role
+    locked.due_at = draft.due_at
     locked.owner, locked.is_refused, locked.form_key = None, False, draft.form_key or locked.form_key
     locked.save(update_fields=["title", "role", "due_at", "owner", "is_refused", "form_key"])
     return _append_step(locked, TaskStatus(locked.status), by, "")
@@ -247,7 +258,9 @@ def update_task(*, task: Task, draft: TaskDraft) -> Task:
     locked = _lock_task(task)
     if not locked.is_open:
         return locked
-    locked.title, locked.detail, locked.due_at = _clean_field("title", draft.title), draft.detail, draft.due_at
+    locked.title = _clean_field("title", draft.title)
+    locked.detail = draft.detail
+    locked.due_at = draft.due_at
     locked.role, locked.owner = _clean_field("role", draft.role), draft.owner or locked.owner
     locked.save(update_fields=["title", "detail", "due_at", "role", "owner"])
     return locked
@@ -316,7 +329,8 @@ def check_unchanged(*, task: Task, by: User, seen: str) -> None:
     last = locked.steps.select_related("by").order_by("-number").first()
     if locked.version != seen and last is not None and last.by != by:
         message = _("%(who)s changed this task meanwhile. It is now: %(status)s, %(owner)s.")
-        owner, status = locked.owner or locked.role, TaskStatus(locked.status).label
+        owner = locked.owner or locked.role
+        status = TaskStatus(locked.status).label
         raise rules.TaskChangedError(message % {"who": last.by or _("The team"), "status": status, "owner": owner})
 
 
@@ -327,7 +341,8 @@ def _lock_task(task: Task) -> Task:
 
 def _set_status(task: Task, target: TaskStatus, by: User | None, note: str = "", *, is_refused: bool = False) -> Task:
     source = TaskStatus(task.status)
-    task.status, task.is_refused = target, is_refused
+    task.status = target
+    task.is_refused = is_refused
     task.save(update_fields=["status", "is_refused", "evidence", "reason", "ended_at", "ended_by"])
     if not task.is_open:
         events.task_ended.send(sender=None, task=task, user=by)

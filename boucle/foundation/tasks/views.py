@@ -69,9 +69,11 @@ def task_detail(request: MemberRequest, uid: UUID) -> HttpResponse:
 @member_view("POST")
 def update_task(request: MemberRequest, uid: UUID) -> HttpResponseBase:
     """Start, finish, drop, reopen or assign a task, then redirect back."""
-    task, command = _get_visible_task_or_404(request, uid), CommandForm.parse(request)
+    task = _get_visible_task_or_404(request, uid)
+    command = CommandForm.parse(request)
     _forward_alarming_note(request, task, command, request.user)
-    action, next_url = command["do"], _get_redirect_url(request, task, command["next"])
+    action = command["do"]
+    next_url = _get_redirect_url(request, task, command["next"])
     if action not in TASK_ACTIONS:
         messages.error(request, _("Unknown command: go back to the task and try again."))
         return redirect(next_url)
@@ -102,7 +104,8 @@ def update_task(request: MemberRequest, uid: UUID) -> HttpResponseBase:
 @member_view("POST")
 def upload_evidence(request: MemberRequest, uid: UUID) -> HttpResponseBase:
     """Attach photos or documents to a task."""
-    task, user = _get_visible_task_or_404(request, uid), request.user
+    task = _get_visible_task_or_404(request, uid)
+    user = request.user
 
     def attach() -> None:
         actions.attach_evidence(task=task, by=user, files=attachments.clean_uploads(request.FILES.getlist("files")))
@@ -145,7 +148,8 @@ def answer_task(request: HttpRequest, tasks: QuerySet[Task], contact: Contact | 
     """Start, finish or decline one of `tasks` through a private link: a contact's, or a team's if `contact` is None."""
     command = CommandForm.parse(request)
     task = tasks.filter(pk=command["task"]).first()
-    action, note = command["do"], command["evidence"]
+    action = command["do"]
+    note = command["evidence"]
     target = TaskStatus.DONE if action == "finish" else TaskStatus.UNDER_WAY
     error = ""
     try:

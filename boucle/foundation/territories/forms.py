@@ -105,10 +105,8 @@ class PlaceForm(GeocodingMixin, forms.Form):
             if address is not None and address.label == entered.get("spot") and not address.has_extra_text:
                 entered["address"] = address.line
             if address is not None:
-                point, commune = (
-                    (address.lat, address.lon),
-                    fast_select.get_by_unique_field(Territory, "id", address.territory_id),
-                )
+                point = (address.lat, address.lon)
+                commune = fast_select.get_by_unique_field(Territory, "id", address.territory_id)
         is_wide = self.home.level != Level.COMMUNE  # within a commune, `resolve_point` has already checked the point
         if commune is None and point is not None and is_wide and not self.errors:
             commune = queries.find_commune_at(*point, inside=self.home)
@@ -117,17 +115,20 @@ class PlaceForm(GeocodingMixin, forms.Form):
 
     def has_stale_point(self, entered: dict[str, Any]) -> bool:
         """Return whether the user changed the address but left the old point."""
-        point, address = self.initial.get("point"), self.initial.get("address")
+        point = self.initial.get("point")
+        address = self.initial.get("address")
         return bool(point) and entered.get("point") == point and entered["address"] != address
 
     def resolve_point(self, entered: dict[str, Any]) -> tuple[float, float] | None:
-        field, point = "point", None
+        field = "point"
+        point = None
         if entered.get("point"):
             point = geocoder.find_point(entered["point"], inside=self.home)
             if point is None:
                 self.add_error("point", _("Enter the latitude, then the longitude, such as 45.7712, 4.8803."))
         elif entered.get("lat") is not None and entered.get("lon") is not None:
-            field, point = "lat", (entered["lat"], entered["lon"])
+            field = "lat"
+            point = (entered["lat"], entered["lon"])
         elif (entered.get("lat") is None) != (entered.get("lon") is None) and not {"lat", "lon"} & set(self.errors):
             self.add_error("lat", _("Enter the latitude and longitude, in degrees."))
         if point is not None and not queries.contains_point(self.home, *point):

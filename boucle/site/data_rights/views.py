@@ -36,7 +36,8 @@ def person_data(request: MemberRequest, slug: str) -> HttpResponse:
     if not form.is_valid():
         context |= _build_history(request, territory)
         return render(request, "site/data_rights/person.html", context, status=form_pages.get_form_status(form))
-    found, selection = queries.find_person(territory, **form.cleaned_data["who"]), SelectionForm(request.POST)
+    found = queries.find_person(territory, **form.cleaned_data["who"])
+    selection = SelectionForm(request.POST)
     command, keys = (selection.cleaned_data["do"], selection.cleaned_data["keys"]) if selection.is_valid() else ("", [])
     chosen = [each for each in found.results if each.key in keys and (command == "export" or not each.kept)]
     if chosen and command == "erase":

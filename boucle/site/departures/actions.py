@@ -73,7 +73,8 @@ def _vacate_roles(user: User, places: queries.Places, by: User) -> None:
 
 def release_scope(*, scope: Scope, by: User, **kwargs: Any) -> None:
     """Give `by` the work that a removed or read-only scope covered, unless another scope still does."""
-    user, inside = scope.user, Territory.objects.filter(outward__outside=scope.territory_id)
+    user = scope.user
+    inside = Territory.objects.filter(outward__outside=scope.territory_id)
     _hand_over(user, inside.exclude(pk__in=queries.select_workplaces(user)), by, by)
     uncoordinated = inside.exclude(pk__in=accounts_queries.list_coordinated_territories(user))
     for invitation in queries.select_invitations(user, uncoordinated).filter(invited_by=user):

@@ -146,7 +146,8 @@ def select_directory_entries(user: User, places: Places) -> QuerySet[Person]:
 def select_role_tasks(user: User, places: Places) -> QuerySet[Task]:
     """Select the open tasks that reach the user through their role in a plan or their typed name, without an owner."""
     contacts = select_directory_entries(user, places).values("contact")
-    tasks, who = TASKS.select_in(places).filter(owner=None), Identity(user.name, "", "", "")
+    tasks = TASKS.select_in(places).filter(owner=None)
+    who = Identity(user.name, "", "", "")
     typed = [role for role in set(tasks.values_list("role", flat=True)) if score_match(who, Identity(role, "", "", ""))]
     return tasks.filter(Q(entrusted__contact__in=contacts) | Q(role__in=typed)).distinct()
 

@@ -45,7 +45,8 @@ class DepartureForm(forms.Form):
 @member_view("GET", "POST")
 def end_access(request: MemberRequest, number: int) -> HttpResponse:
     """End a person's access in the coordinator's territories, and hand over their work."""
-    by, user = request.user, get_object_or_404(User, pk=number)
+    by = request.user
+    user = get_object_or_404(User, pk=number)
     rules.check_end_access(by, user)
     places = accounts_queries.list_coordinated_territories(by)
     work = _summarize((*queries.OWNED, queries.TASKS, *queries.FOLLOWED), user, places)

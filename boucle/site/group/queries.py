@@ -122,7 +122,9 @@ def list_rows(group: Territory, *, only: Territory | None = None) -> list[Commun
     invited = set(invitations.values_list("territory", flat=True))
     plans = Plan.objects.filter(here).exclude(regimes__code__in=OTHER_REGIMES)
     first_plans = {each.territory_id: each for each in plans.order_by("-pk")}
-    facts, clocks, subscribers = _map_facts(group, ids, plans), _list_clocks(group.country), _count_subscribers(ids)
+    facts = _map_facts(group, ids, plans)
+    clocks = _list_clocks(group.country)
+    subscribers = _count_subscribers(ids)
     reminded = dict(Register.objects.filter(town__in=ids).values_list("town", "group_reminded_on"))
     rows = [
         CommuneRow(

@@ -39,7 +39,8 @@ def commune_list(request: MemberRequest, slug: str) -> HttpResponseBase:
 @member_view("POST")
 def remind_commune(request: MemberRequest, slug: str, commune_slug: str) -> HttpResponseBase:
     """Email a commune's coordinators what is overdue."""
-    group, commune = _get_group(request, slug), or_404(territories_queries.find_by_slug(commune_slug))
+    group = _get_group(request, slug)
+    commune = or_404(territories_queries.find_by_slug(commune_slug))
     done = _("The reminder for %(commune)s is queued.") % {"commune": commune.name}
     run_with_message(request, done, lambda: actions.remind_commune(group=group, commune=commune, user=request.user))
     return redirect("site:communes", group.slug)

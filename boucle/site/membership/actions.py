@@ -100,7 +100,8 @@ def erase_due() -> int:
 
 
 def _erase(departure: Departure) -> bool:
-    commune, row = departure.territory, Departure.objects.filter(pk=departure.pk)
+    commune = departure.territory
+    row = Departure.objects.filter(pk=departure.pk)
     followed = Listing.objects.filter(case__territory=commune, situation__nature=Nature.REAL, situation__closed_at=None)
     if rules.find_obstacle(commune) or followed.exists():
         return False

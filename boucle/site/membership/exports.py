@@ -50,7 +50,8 @@ class _Pipe:
         """`drain` hands the bytes over."""
 
     def drain(self) -> Iterator[bytes]:
-        chunks, self.chunks = self.chunks, []
+        chunks = self.chunks
+        self.chunks = []
         if chunks:
             yield b"".join(chunks)
 
@@ -130,7 +131,8 @@ def _iter_records(type_: types.EntryType, commune: Territory) -> Iterator[list[A
 
 def _iter_tables(commune: Territory) -> Iterator[File]:
     for rows in (each.order_by("pk") for each in tables.iter_tables(commune) if each.exists()):
-        label, columns = rows.model._meta.label, tables.list_columns(rows.model)
+        label = rows.model._meta.label
+        columns = tables.list_columns(rows.model)
         binary = [each.attname for each in columns if isinstance(each, models.BinaryField)]
         yield (
             f"tables/{label}.jsonl",

@@ -58,7 +58,8 @@ class ProfileForm(LogoForm):
             )
 
     def clean_name(self) -> str:
-        name, group = str(self.cleaned_data["name"]), territories_queries.find_group(self.territory)
+        name = str(self.cleaned_data["name"])
+        group = territories_queries.find_group(self.territory)
         others = Territory.objects.filter(outward__outside=group).exclude(pk=self.territory.pk)
         taken = {text.fold(each) for each in others.values_list("name", flat=True)}
         if name != self.territory.name and text.fold(name) in taken:

@@ -23,7 +23,8 @@ def select_due_departures() -> QuerySet[Departure]:
 
 def list_first_steps(commune: Territory, user: User) -> list[Step]:
     """Return what a hosted commune has yet to do. None of it needs the site's administrator."""
-    slug, findings = [commune.slug], Finding.objects.filter(town=commune)
+    slug = [commune.slug]
+    findings = Finding.objects.filter(town=commune)
     counts = count_together(
         {
             "profiles": Profile.objects.filter(territory=commune),

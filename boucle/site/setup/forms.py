@@ -58,9 +58,11 @@ class SettingsForm(django_internals.AfterFieldsForm):
         super().__init__(*args, **options)
         self.stored = stored_settings.load()
         for name in self.list_setting_names():
-            field, variable = self.fields[name], get_variable_name(name)
+            field = self.fields[name]
+            variable = get_variable_name(name)
             if stored_settings.is_locked(variable):
-                field.disabled, field.required = True, False
+                field.disabled = True
+                field.required = False
                 field.help_text = _("Locked: the server’s configuration decides this.")
             if not isinstance(field, SecretField):
                 self.initial[name] = self.get_current(name)

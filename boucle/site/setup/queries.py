@@ -98,7 +98,8 @@ def _build_data_step(territory: Territory, counts: dict[str, int]) -> Step:
 
 
 def _list_territory_steps(territory: Territory, counts: dict[str, int]) -> list[Step]:
-    slug, has_colleagues = [territory.slug], bool(counts["members"] or counts["invitations"])
+    slug = [territory.slug]
+    has_colleagues = bool(counts["members"] or counts["invitations"])
     return [
         Step("colleagues", _("Colleagues"), _("Invite the crisis team."), reverse("accounts:invite"), has_colleagues),
         Step(

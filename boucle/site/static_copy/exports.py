@@ -178,7 +178,8 @@ class _SiteCopy:
         return page
 
     def _build_page(self, url: str, markup: str) -> bytes:
-        page, main = self._load_page(self.home), engine.parse_page(markup.encode()).find(".//main")
+        page = self._load_page(self.home)
+        main = engine.parse_page(markup.encode()).find(".//main")
         engine.replace_forms(page, "", "")
         home_main = page.find(".//main")
         home_main.getparent().replace(home_main, main)
@@ -220,7 +221,8 @@ class _SiteCopy:
             }
         places = []
         for row in (row for row in self.rows if row.get("lat") is not None):
-            title, detail = row.get("name") or row["title"], f"{row['dataset']} · {row.get('address') or ''}"
+            title = row.get("name") or row["title"]
+            detail = f"{row['dataset']} · {row.get('address') or ''}"
             page = pages.get(row["url"], {}) if "name" not in row else {}  # a plan's page lists many resources
             entry = {"title": title, "detail": detail.strip(" ·"), "words": page.get("words", "")}
             places.append({**entry, "url": row["url"], "lat": str(row["lat"]), "lon": str(row["lon"])})

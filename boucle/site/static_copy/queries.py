@@ -91,7 +91,9 @@ def list_archive_rows(situation: Situation) -> Iterator[dict[str, Any]]:
 
 
 def list_tile_urls(territory: Territory) -> Iterator[str]:
-    config, basemap, box = tile_source.get_tile_config(), tilefile.get_basemap(), datasets.get_extent(territory)
+    config = tile_source.get_tile_config()
+    basemap = tilefile.get_basemap()
+    box = datasets.get_extent(territory)
     if basemap is None or box is None:
         return
     for zoom in map(int, str(config["zooms"]).split()):

@@ -99,7 +99,8 @@ def fiche_url(row: projection.ListRow) -> str:
 
 @register.simple_tag(takes_context=True)
 def situation_url(context: Context) -> str:
-    territory, situation = context.get("home_territory"), context.get("situation")
+    territory = context.get("home_territory")
+    situation = context.get("situation")
     if not territory or not situation:
         return navigation.build_home_url(territory)
     # A slug is unique only within its own territory: a commune and its basin may each have had an "inondation".

@@ -72,7 +72,8 @@ def _describe_subscribers(commune: Territory) -> Figure:
 
 def _describe_communes(group: Territory) -> Figure:
     rows = [row for row in group_queries.list_rows(group) if not row.has_left]
-    ready, url = sum(row.is_up_to_date for row in rows), reverse("site:communes", args=[group.slug])
+    ready = sum(row.is_up_to_date for row in rows)
+    url = reverse("site:communes", args=[group.slug])
     return Figure(_("Communes with an up-to-date plan"), ready, url, f"/ {len(rows)}")
 
 
@@ -88,7 +89,8 @@ def _describe_plan(place: Territory) -> Figure:
         return Figure(_("Plans"), count, reverse("plans:managed_plans", args=[place.slug]), note=note, tone=tone)
     left = total - sum(each.covered_count + each.done_count for each in checklists)
     note = ngettext("%(count)s to complete", "%(count)s to complete", left) % {"count": left} if left else ""
-    url, tone = plans_queries.build_law_url(plan), "warning" if left else "success"
+    url = plans_queries.build_law_url(plan)
+    tone = "warning" if left else "success"
     if to_review := sum(each.late_count for each in checklists):
         note = _("%(count)s to review") % {"count": to_review}
         tone = "warning"
@@ -101,7 +103,8 @@ def _describe_plan(place: Territory) -> Figure:
 def _describe_last_exercise(place: Territory) -> Figure:
     milestones = Milestone.objects.filter(plan__territory=place, type=MilestoneType.EXERCISED)
     day = milestones.aggregate(last=Max("on"))["last"]
-    label, url = _("Last exercise or activation"), reverse("plans:managed_plans", args=[place.slug])
+    label = _("Last exercise or activation")
+    url = reverse("plans:managed_plans", args=[place.slug])
     if day is None:
         return Figure(label, "–", url, note=_("None recorded"), tone="warning")
     return Figure(label, formats.date_format(day, "j b"), url, unit=str(day.year))

@@ -62,7 +62,8 @@ def update_copy(*, path: Path, lines: Iterable[bytes]) -> dict[str, Any]:
 def _replace_part(copy: sqlite3.Connection, name: str, rows: list[list[Any]]) -> None:
     label, number = name.split(":")
     model = apps.get_model(label)
-    table, size = model._meta.db_table, tables.get_part_size(model)
+    table = model._meta.db_table
+    size = tables.get_part_size(model)
     condition = (
         f'"{model._meta.pk.column}" BETWEEN {int(number) * size} AND {(int(number) + 1) * size - 1}' if size else 1
     )

@@ -50,7 +50,8 @@ def iter_parts(cursor: Any, copied: Iterable[tables.Model]) -> Iterator[Part]:
 
 
 def describe_site() -> dict[str, Any]:
-    basemap, logo = tilefile.get_path(), StoredSetting.objects.filter(name=stored_settings.LOGO)
+    basemap = tilefile.get_path()
+    logo = StoredSetting.objects.filter(name=stored_settings.LOGO)
     public_settings = {
         name: settings.BOUCLE[key] for name, key in stored_settings.KEYS.items() if key in PUBLIC_SETTINGS
     }
@@ -63,13 +64,16 @@ def describe_site() -> dict[str, Any]:
 
 
 def _iter_ranges(cursor: Any, model: tables.Model) -> Iterator[tuple[int, list[Any]]]:
-    fields, key, size = model._meta.concrete_fields, model._meta.pk, tables.get_part_size(model)
+    fields = model._meta.concrete_fields
+    key = model._meta.pk
+    size = tables.get_part_size(model)
     select = f'SELECT {", ".join(map(_build_column, fields))} FROM "{model._meta.db_table}"'
     if size is None:
         cursor.execute(f'{select} ORDER BY "{key.column}"')
         yield 0, cursor.fetchall()
         return
-    position, start = fields.index(key), 0
+    position = fields.index(key)
+    start = 0
     while True:
         cursor.execute(f'SELECT min("{key.column}") FROM "{model._meta.db_table}" WHERE "{key.column}" >= {start}')
         if (first := cursor.fetchone()[0]) is None:

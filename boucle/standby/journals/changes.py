@@ -67,7 +67,8 @@ def iter_differences(database: Path, base: Path, compared: list[tables.Model]) -
         live.execute("ATTACH ? AS base", [str(base)])
         live.execute("BEGIN")
         for model in compared:
-            old, new = _select_unmatched(live, model, "base", "main"), _select_unmatched(live, model, "main", "base")
+            old = _select_unmatched(live, model, "base", "main")
+            new = _select_unmatched(live, model, "main", "base")
             for pk in sorted({*old, *new}):
                 yield [model._meta.label, old.get(pk), new.get(pk)]
 
@@ -84,7 +85,9 @@ def find_last_new_ids(differences: list[list[Any]]) -> dict[tables.Model, int]:
 
 
 def _select_unmatched(live: sqlite3.Connection, model: tables.Model, schema: str, other_schema: str) -> dict[Any, Row]:
-    fields, table, key = model._meta.concrete_fields, model._meta.db_table, model._meta.pk
+    fields = model._meta.concrete_fields
+    table = model._meta.db_table
+    key = model._meta.pk
     columns = ", ".join(f'a."{field.column}"' for field in fields)
     # The unary plus leaves the primary key as the only index that SQLite can choose.
     same = " AND ".join(f'+b."{field.column}" IS a."{field.column}"' for field in fields)

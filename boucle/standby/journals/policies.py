@@ -75,11 +75,9 @@ class Policy:
     is_more_serious: Callable[[Mapping[str, Any], Mapping[str, Any]], bool] | None = None
 
 
-BOOKKEEPING, SAME, PERSONAL = (
-    Policy(is_bookkeeping=True),
-    Policy(is_duplicate_same=True),
-    Policy(is_deletion_final=True),
-)
+BOOKKEEPING = Policy(is_bookkeeping=True)
+SAME = Policy(is_duplicate_same=True)
+PERSONAL = Policy(is_deletion_final=True)
 OUTBOX = Policy(is_bookkeeping=True, forced={"next_at": None})  # neither side sends what the other queued
 
 POLICIES = {

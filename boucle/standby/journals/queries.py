@@ -30,7 +30,8 @@ def find_ancestor_id(change: changes.Change, column: str) -> Any:
 
     If the row has none, search the rows that it refers to, nearest first.
     """
-    queue, visited = [change], {change.key}
+    queue = [change]
+    visited = {change.key}
     for each in queue:
         if each.row.get(column):
             return each.row[column]

@@ -39,7 +39,10 @@ def redeem_pairing_code(*, code: str) -> Laptop:
     if laptop is None:
         raise StandbyError(_("This code is wrong, already used or over an hour old. Ask the site for a new one."))
     revoke_laptop()
-    laptop.code_hash, laptop.key, laptop.paired_at, laptop.revoked_at = "", ids.generate_secret(), clock.now(), None
+    laptop.code_hash = ""
+    laptop.key = ids.generate_secret()
+    laptop.paired_at = clock.now()
+    laptop.revoked_at = None
     laptop.save()
     return laptop
 

@@ -54,7 +54,8 @@ def _pair(request: HttpRequest) -> HttpResponseBase:
 
 def _ping(request: HttpRequest) -> HttpResponseBase:
     """Note that the laptop is there, and tell it what the site holds."""
-    laptop, position = _authenticate(request), _parse_position(request)
+    laptop = _authenticate(request)
+    position = _parse_position(request)
     points = list(RestorePoint.objects.values_list("uid", flat=True))  # read first: a restore may end at any moment
     is_behind = restores_queries.is_site_behind(position["since"])
     actions.record_call(laptop=laptop, is_in_use=position["is_in_use"], is_ahead=is_behind)
@@ -79,7 +80,9 @@ def _stream_copy(request: HttpRequest) -> HttpResponseBase:
 
     The request body has a digest of each range of rows that it holds, or one hash if those are the last ones sent.
     """
-    laptop, position, known = _authenticate(request), _parse_position(request), orjson.loads(request.read())
+    laptop = _authenticate(request)
+    position = _parse_position(request)
+    known = orjson.loads(request.read())
     if isinstance(known, str):
         if known != tables.hash_digests(laptop.digests):
             raise StandbyError(_("The download was interrupted. The previous copy is kept."))
@@ -132,7 +135,8 @@ def _parse_position(request: HttpRequest) -> dict[str, Any]:
     form = PositionForm(request.GET)
     if not form.is_valid():
         raise StandbyError(envelope.format_version_error())
-    since, mode = form.cleaned_data["since"], form.cleaned_data["mode"]
+    since = form.cleaned_data["since"]
+    mode = form.cleaned_data["mode"]
     return form.cleaned_data | {
         "since": since.isoformat() if since else "",
         "is_in_use": mode in ("active", "returning"),

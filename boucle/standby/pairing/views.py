@@ -71,7 +71,8 @@ def _build_conflict_context(conflict: Conflict) -> dict[str, Any]:
 
 def _settle_posted_conflict(request: HttpRequest, user: User) -> str:
     conflict = get_object_or_404(queries.list_conflicts(user), pk=get_post_int(request, "conflict"))
-    use_laptop, seen = request.POST["keep"] == "laptop", request.POST.get("seen", "")
+    use_laptop = request.POST["keep"] == "laptop"
+    seen = request.POST.get("seen", "")
     conflicts.settle_conflict(conflict=conflict, user=user, use_laptop=use_laptop, seen=seen)
     return _("The conflict is settled.")
 

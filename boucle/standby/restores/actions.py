@@ -22,7 +22,8 @@ def create_point(*, made_at: datetime, has_laptop: bool, **_signal: object) -> N
     """Keep the rows being restored, and skip the ids of those that only the laptop still has."""
     if not (has_laptop or Laptop.objects.filter(paired_at__isnull=False, revoked_at=None).exists()):
         return
-    models, gap = policies.list_shared_models(), secrets.choice(ID_GAPS)
+    models = policies.list_shared_models()
+    gap = secrets.choice(ID_GAPS)
     with transaction.atomic(), connection.cursor() as cursor:
         point = RestorePoint.objects.create(
             uid=ids.uuid7(), made_at=made_at, restored_at=clock.now(), version=tables.get_version()

@@ -90,5 +90,7 @@ class ProjectStage(models.TextChoices):
     DROPPED = "dropped", _("Project abandoned")
 
 
-AGREE, PASS, DISAGREE = 1, 0, -1
+AGREE = 1
+PASS = 0
+DISAGREE = -1
 VOTES = (AGREE, PASS, DISAGREE)

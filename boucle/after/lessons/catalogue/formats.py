@@ -50,12 +50,12 @@ class MeetingFormat:
             elapsed += step.minutes
 
 
-FACILITATOR, NOTE_TAKER, EVERYONE = (
-    _("facilitator, with no role in the crisis"),
-    _("note-taker"),
-    _("the general public"),
-)
-DECISION_MAKER, PLAN_MANAGER, INTERVIEWER = _("decision-maker"), _("plan owner"), _("interviewer")
+FACILITATOR = _("facilitator, with no role in the crisis")
+NOTE_TAKER = _("note-taker")
+EVERYONE = _("the general public")
+DECISION_MAKER = _("decision-maker")
+PLAN_MANAGER = _("plan owner")
+INTERVIEWER = _("interviewer")
 TABLE_FACILITATOR = _("one facilitator per table")
 
 FACILITATOR_ROLE = Role(FACILITATOR, _("lets everyone speak, keeps time, looks for causes and stops any blaming"))

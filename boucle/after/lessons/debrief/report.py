@@ -140,7 +140,8 @@ def _build_shortfalls(room: Room) -> Part:
 
 
 def _build_task_section(title: str, tasks: QuerySet[Task], as_of: datetime | None = None) -> Part:
-    files, now = Prefetch("files", EvidenceFile.objects.defer("content")), as_of or clock.now()
+    files = Prefetch("files", EvidenceFile.objects.defer("content"))
+    now = as_of or clock.now()
     rows = [
         [
             task.title,
@@ -229,7 +230,8 @@ def _build_timeline(room: Room) -> Part:
 
     Above MAX_TIMELINE_ENTRIES, keep only decisions and urgent entries, and cut that list at the same limit.
     """
-    entries, note = room.entries.filter(strike=None).order_by("happened_at", "number"), ""
+    entries = room.entries.filter(strike=None).order_by("happened_at", "number")
+    note = ""
     if (total := entries.count()) > MAX_TIMELINE_ENTRIES:
         entries = entries.filter(Q(kind=EntryKind.DECISION) | Q(priority=Priority.URGENT))[:MAX_TIMELINE_ENTRIES]
         note = _(

@@ -49,7 +49,8 @@ class ProposalForm(ButtonForm):
 def debrief_detail(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show or save a crisis's debrief, with its statistics, its lessons and its after-action report."""
     ctx = get_room_context(request, number)
-    situation, debrief = ctx.room.situation, queries.find_debrief(ctx.room.situation)
+    situation = ctx.room.situation
+    debrief = queries.find_debrief(ctx.room.situation)
     activation = Activation.objects.filter(situation=situation).select_related("scenario__plan", "situation").first()
     missed = shortfalls.list_shortfalls(ctx.room)
     initial = _build_initial(situation, missed)
@@ -151,7 +152,8 @@ def _build_lesson_context(situation: Situation, debrief: Debrief | None) -> dict
 @room_view
 def create_lesson(request: HttpRequest, number: int) -> HttpResponseBase:
     """Turn one line of a debrief into a lesson, and with `to_plan` go on to change the plan."""
-    ctx, data = get_room_context(request, number), ProposalForm.parse(request)
+    ctx = get_room_context(request, number)
+    data = ProposalForm.parse(request)
     try:
         lesson = actions.create_lesson(situation=ctx.room.situation, user=ctx.user, key=data["proposal"])
     except NotAllowedError as error:

@@ -7,7 +7,9 @@ from xml.etree.ElementTree import Element
 
 from boucle.foundation.figures.engine import shapes
 
-CENTRE, RADIUS, NODE_RADIUS = (230.0, 176.0), 110.0, 23
+CENTRE = (230.0, 176.0)
+RADIUS = 110.0
+NODE_RADIUS = 23
 MAX_HALF_WIDTH, MIN_HALF_WIDTH = 15.0, 1.5  # half the width of a band, in pixels
 DELAY_LABEL_RADIUS = 75.0
 START_ANGLE, STEP_ANGLE = -90.0, 60.0  # degrees: the first station is at the top, the others follow clockwise
@@ -72,9 +74,11 @@ def _format_point(degrees: float, radius: float) -> str:
 
 
 def _draw_band(svg: Element, number: int, item: Station, max_count: int) -> None:
-    start, end = START_ANGLE + number * STEP_ANGLE, START_ANGLE + (number + 1) * STEP_ANGLE
+    start = START_ANGLE + number * STEP_ANGLE
+    end = START_ANGLE + (number + 1) * STEP_ANGLE
     half = max(MIN_HALF_WIDTH, MAX_HALF_WIDTH * math.sqrt(item.count / max_count))
-    outer, inner = RADIUS + half, RADIUS - half
+    outer = RADIUS + half
+    inner = RADIUS - half
     path = (
         f"M{_format_point(start, outer)}A{_format_radii(outer)} 0 0 1 {_format_point(end, outer)}"
         f"L{_format_point(end, inner)}A{_format_radii(inner)} 0 0 0 {_format_point(start, inner)}z"

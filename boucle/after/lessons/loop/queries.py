@@ -84,7 +84,8 @@ def get_loop_stats(place: Territory) -> LoopStats:
 
 
 def _parse_loop_stats(figures: dict[str, dict[str, int]]) -> LoopStats:
-    stages, speakers = figures["stage"], figures["speaker"]
+    stages = figures["stage"]
+    speakers = figures["speaker"]
     gaps = [
         {int(days): count for days, count in figures[f"gap{number}"].items()}
         for number in range(len(DELAY_COLUMNS) + 1)

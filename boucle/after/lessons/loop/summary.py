@@ -96,7 +96,8 @@ def build_loop_chart(counts: LoopStats) -> Figure:
 
 
 def _build_ring(counts: LoopStats) -> RingChart:
-    names, delays = _get_station_labels(), [*map(_format_days, counts.delays), ""]
+    names = _get_station_labels()
+    delays = [*map(_format_days, counts.delays), ""]
     stations = [
         Station(names[number], counts.arrived[number], delays[number], number == counts.slowest)
         for number in range(STATION_COUNT)
@@ -170,7 +171,8 @@ def _format_percentage(part: int, total: int) -> str:
 
 
 def list_health_indicators(counts: LoopStats) -> list[HealthIndicator]:
-    percent, of = "%", _("out of %(n)s")
+    percent = "%"
+    of = _("out of %(n)s")
     total: Any = number_format(round(counts.total_delay)) if counts.total_delay is not None else "–"
     return [
         HealthIndicator(_format_percentage(counts.owned, counts.tasks), percent, _("Actions with an owner")),

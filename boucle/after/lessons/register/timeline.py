@@ -110,7 +110,8 @@ def _build_change_display(change: Change, user: accounts_queries.AnyUser) -> Cha
         return ChangeDisplay(change, (), "", url, task_queries.build_task_change(change.note))
     if change.section is None:
         return ChangeDisplay(change, (), "", "")
-    before, after = change.before or 0, change.after or 0
+    before = change.before or 0
+    after = change.after or 0
     row = change.section
     if plans_rules.is_staff(row.section.plan, user):
         texts = dict(row.revisions.filter(number__in=(before, after)).values_list("number", "content__text"))
@@ -141,7 +142,8 @@ def _list_approved_revisions(contribution: Contribution) -> list[Revision]:
 def build_check_chart(check: Check) -> Figure | None:
     if check.before is None or check.after is None:
         return None
-    before, after = formatting.format_number(check.before), formatting.format_number(check.after)
+    before = formatting.format_number(check.before)
+    after = formatting.format_number(check.after)
     params = {"before": before, "after": after, "measure": check.measure}
     headline = _("%(measure)s: %(after)s, against %(before)s before") % params
     return Figure(

@@ -27,7 +27,8 @@ def list_nearby_reviews(place: Territory) -> list[Review]:
 
 
 def _match_nearby(place: Territory) -> Q:
-    inside, around = territories_queries.list_descendant_ids(place), territories_queries.list_ancestor_ids(place.pk)
+    inside = territories_queries.list_descendant_ids(place)
+    around = territories_queries.list_ancestor_ids(place.pk)
     return Q(territory__in=inside) | Q(territory__in=around)
 
 

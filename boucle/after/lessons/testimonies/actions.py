@@ -106,7 +106,8 @@ def set_embargo(*, testimony: Testimony, user: User, is_inquired: bool, until: d
     """
     rules.check_manage(testimony.contribution.territory_id, user)
     locked = Testimony.objects.select_for_update(of=("self",)).select_related("contribution").get(pk=testimony.pk)
-    locked.is_inquired, locked.embargo_until = is_inquired, until
+    locked.is_inquired = is_inquired
+    locked.embargo_until = until
     locked.save(update_fields=["is_inquired", "embargo_until"])
     if testimonies_rules.is_embargoed(locked) and locked.contribution.is_public:
         by = lifecycle_rules.Principal(user=user)

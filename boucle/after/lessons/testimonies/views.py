@@ -37,7 +37,8 @@ class TestimonyPages(ContributionPages):
         "revise": "lessons/contribution/revise.html",
         "ask": "lessons/contribution/ask.html",
     }
-    my_label, your_label = gettext_lazy("my testimony"), gettext_lazy("your testimony")
+    my_label = gettext_lazy("my testimony")
+    your_label = gettext_lazy("your testimony")
     receipt_title = gettext_lazy("Thank you, we have received your testimony")
     what_follows = gettext_lazy(
         "A referent will read it. If it leads to a lesson, you can find it through your private link."
@@ -61,7 +62,8 @@ class TestimonyPages(ContributionPages):
 
     def build_form(self, request: HttpRequest, own: Testimony) -> CorrectTestimonyForm:
         contribution = own.contribution
-        last, places = queries.get_version(contribution), get_place_names(contribution.territory)
+        last = queries.get_version(contribution)
+        places = get_place_names(contribution.territory)
         return CorrectTestimonyForm(form_actions.get_post_data(request), testimony=own, seen=last, places=places)
 
     def save_form(self, own: Testimony, form: CorrectTestimonyForm, by: lifecycle_rules.Principal) -> None:
@@ -102,7 +104,8 @@ def testimony_outcome(request: HttpRequest, token: str) -> HttpResponseBase:
 @require_http_methods(["GET", "HEAD", "POST"])
 def create_testimony(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Submit a testimony. `?event=` preselects the event."""
-    place, visitor = layout.enter_territory(request, slug), guard_rules.get_visitor(request)
+    place = layout.enter_territory(request, slug)
+    visitor = guard_rules.get_visitor(request)
     events = lookups.list_events(place)
     initial = {
         "event": next((situation.pk for situation in events if situation.slug == request.GET.get("event")), None)

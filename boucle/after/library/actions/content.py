@@ -12,7 +12,8 @@ from boucle.foundation.core import text
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.models import Theme
 
-SINGLE_LINE_FIELDS, TEXT_FIELDS = ("keywords", "part", "link", "archived_link"), ("redo", "sources")
+SINGLE_LINE_FIELDS = ("keywords", "part", "link", "archived_link")
+TEXT_FIELDS = ("redo", "sources")
 CLEANERS = dict.fromkeys(SINGLE_LINE_FIELDS, text.clean_line) | dict.fromkeys(TEXT_FIELDS, text.clean)
 ARTICLE_RELATIONS = ("session", "reuse_of")
 

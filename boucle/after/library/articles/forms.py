@@ -194,7 +194,8 @@ class ArticleForm(forms.Form):
 
     def __init__(self, *args: Any, territory: Territory, situation: Situation | None = None, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.place, self.situation = territory, situation
+        self.place = territory
+        self.situation = situation
         theme = self.fields["theme"]
         assert isinstance(theme, forms.ChoiceField)
         offered = situations_queries.build_theme_choices(situations_queries.get_theme_tree())

@@ -109,7 +109,8 @@ def _as_list(value: Any) -> list[Any]:
 def _parse_person(name: Any) -> Item:
     if not isinstance(name, middlewares.NameParts):
         return items.parse_name(strip_braces(name))
-    given, family = strip_braces(" ".join(name.first)), strip_braces(" ".join([*name.von, *name.last]))
+    given = strip_braces(" ".join(name.first))
+    family = strip_braces(" ".join([*name.von, *name.last]))
     if not given:
         return {"literal": family}
     suffix = strip_braces(" ".join(name.jr))
@@ -173,7 +174,8 @@ def _format_name(name: Item) -> str:
         return OTHERS
     if name.get("literal"):
         return f"{{{latex.escape(name['literal'])}}}"
-    particle, family = name.get("non-dropping-particle", ""), name["family"]
+    particle = name.get("non-dropping-particle", "")
+    family = name["family"]
     whole = f"{particle} {family}".strip()
     parts = [whole if _is_plain_name(particle.title()) and _is_plain_name(family) else f"{{{latex.escape(whole)}}}"]
     return ", ".join([*parts, *(f"{{{latex.escape(name[each])}}}" for each in ("suffix", "given") if name.get(each))])

@@ -118,7 +118,8 @@ class ArticlePlanner:
     """Plans the articles of a report: numbers them, and masks the names of speakers who did not consent."""
 
     def __init__(self, report: ReportData, placeholders: Placeholders) -> None:
-        self.report, self.placeholders = report, placeholders
+        self.report = report
+        self.placeholders = placeholders
         self.kept_names = [each["name"] for each in _iter_speakers(report) if each["agreed"]]
         self.masked_names = [each["name"] for each in _iter_speakers(report) if not each["agreed"]]
 
@@ -130,7 +131,8 @@ class ArticlePlanner:
         return self.plan_article(1, self.report["key"], SESSION, title, preface or title, held_on=first or None)
 
     def plan_session(self, index: int) -> PlannedSession:
-        before, session = self.report["sessions"][:index], self.report["sessions"][index]
+        before = self.report["sessions"][:index]
+        session = self.report["sessions"][index]
         number = 2 + sum(_count_session_articles(each) for each in before)
         article = self.plan_article(
             number,
@@ -176,7 +178,8 @@ class ArticlePlanner:
         self, number: int, key: str, article_type: str, title: str, text: str, **extra: Any
     ) -> PlannedArticle:
         if article_type != REFERENCE:  # a reference cites published work, so its names are not masked
-            title, text = self.mask(title), self.mask(text)
+            title = self.mask(title)
+            text = self.mask(text)
         return PlannedArticle(key, number, article_type, report_pieces.truncate_title(title), text, extra)
 
     def mask(self, text: str) -> str:

@@ -197,7 +197,8 @@ class ReportParser:
             self.body.append((number, line))
 
     def flush_part(self) -> None:
-        body, self.body = self.body, []
+        body = self.body
+        self.body = []
         if not self.report.sessions or not any(line for _number, line in body):
             return
         session = self.report.sessions[-1]

@@ -13,10 +13,12 @@ from boucle.after.library.engine.items import Item
 from boucle.foundation.core import text
 
 PIECE_TYPES = ("lead", "fieldwork", "reference")
-ARROW, BULLET = re.compile(r"^\s*(?:→|->|⇒|➔)\s*"), re.compile(r"^\s*[-•*–]\s+")
+ARROW = re.compile(r"^\s*(?:→|->|⇒|➔)\s*")
+BULLET = re.compile(r"^\s*[-•*–]\s+")
 MIN_TITLE_LENGTH, MAX_TITLE_LENGTH, MAX_HEADING_LENGTH = 40, 120, 140
 ENDS_SENTENCE = re.compile(r"(?<!\.\.)[.?!;:]$")
-QUOTED, ITALIC = re.compile(r"«\s*((?:[^«»]|«[^«»]*»)+?)\s*»(?!\s*»)"), re.compile(r"(?<!\*)\*([^*]+)\*(?!\*)")
+QUOTED = re.compile(r"«\s*((?:[^«»]|«[^«»]*»)+?)\s*»(?!\s*»)")
+ITALIC = re.compile(r"(?<!\*)\*([^*]+)\*(?!\*)")
 AUTHOR_LIST_PATTERN = re.compile(r"^[^\W\d_][^\s,]*(?:[ ,&]+(?:et |de |du |la |le |d')?[^\W\d_][^\s,]*){1,9}$")
 NON_NAME_WORDS = frozenset(
     "sur voir travaux rapport article projet revue enquete interview entretien exemple travail ressources these guide"
@@ -73,7 +75,8 @@ def parse_pieces(article_type: str, body: Sequence[tuple[int, str]]) -> list[Pie
     for index, (number, line) in enumerate(body):
         if not line.strip():
             continue
-        arrow, bullet = ARROW.match(line), BULLET.match(line)
+        arrow = ARROW.match(line)
+        bullet = BULLET.match(line)
         last = pieces[-1][1] if pieces else None
         if arrow:
             pieces.append((_format_sub_theme(part), PendingPiece(number, [line[arrow.end() :].strip()], True)))
@@ -99,7 +102,8 @@ def build_note(article_type: str, part: str, note: str) -> Piece:
 
 
 def _list_next_non_blank_lines(body: Sequence[tuple[int, str]]) -> list[str]:
-    found, after = [], ""
+    found = []
+    after = ""
     for _number, line in reversed(body):
         found.append(after)
         after = line if line.strip() else after
@@ -173,7 +177,8 @@ def truncate_title(text: str) -> str:
 def _parse_reference(text: str, urls: Sequence[str]) -> Item:
     """Guess a CSL item from free text, taking the part in guillemets or italics as the title."""
     line = links.strip_links(text)
-    quoted, italics = QUOTED.search(line), ITALIC.search(line)
+    quoted = QUOTED.search(line)
+    italics = ITALIC.search(line)
     chosen = quoted or italics
     result: dict[str, Any] = {
         "title": _strip_markup(chosen[1]) if chosen else _strip_markup(text.split("\n")[0]) or _strip_markup(text)

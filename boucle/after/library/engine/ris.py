@@ -68,7 +68,8 @@ def parse(text: str) -> ParseResult:
     result = ParseResult()
     offset = 0
     for end in [*(match.end() for match in END_PATTERN.finditer(text)), len(text)]:
-        record, line = text[offset:end], text.count("\n", 0, offset) + 1
+        record = text[offset:end]
+        line = text.count("\n", 0, offset) + 1
         if record.strip():
             _parse_record(result, record, line + len(record) - len(record.lstrip("\n")))
         offset = end

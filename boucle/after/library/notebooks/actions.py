@@ -95,7 +95,8 @@ def _build_unique_slug(title: str) -> str:
 def update_notebook(*, notebook: Notebook, user: User, title: str, introduction: str, is_open: bool) -> Notebook:
     locked = _lock_notebook(notebook, user)
     locked.title = text.clean_line(title) or locked.title
-    locked.introduction, locked.is_open = text.clean(introduction), is_open
+    locked.introduction = text.clean(introduction)
+    locked.is_open = is_open
     return _save_and_invalidate(locked)
 
 
@@ -123,7 +124,9 @@ def add_entry(
         notebook=locked, contribution=contribution, defaults={**fields, "ages": list(ages), "position": last + 1}
     )
     if not is_new:
-        entry.chapter, entry.why, entry.is_kept = fields["chapter"], fields["why"], True
+        entry.chapter = fields["chapter"]
+        entry.why = fields["why"]
+        entry.is_kept = True
         entry.ages = list(ages)
         entry.is_hidden = False
         entry.save()

@@ -176,7 +176,8 @@ def edit_notebook(request: MemberRequest, slug: str) -> HttpResponseBase:
 def _entry_page(
     request: MemberRequest, notebook: Notebook, form: type[forms.PlacementForm], initial: dict[str, Any], **page: Any
 ) -> HttpResponse:
-    back, options = reverse("library:edit_notebook", args=[notebook.slug]), {"notebook": notebook, "initial": initial}
+    back = reverse("library:edit_notebook", args=[notebook.slug])
+    options = {"notebook": notebook, "initial": initial}
     if form is forms.SheetForm:
         page["submit_label"] = _("Publish this sheet")
     return form_actions.form_page(

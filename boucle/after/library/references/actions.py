@@ -133,6 +133,7 @@ def _record_check(url: str, result: link_probe.ProbeResult) -> Check:
     check.failures = check.failures + 1 if result.state == LinkState.GONE else 0
     if result.state != LinkState.GONE or check.failures >= FAILURES_BEFORE_DEAD:
         check.state = result.state
-    check.answer, check.at = result.answer, clock.now()
+    check.answer = result.answer
+    check.at = clock.now()
     check.save()
     return check

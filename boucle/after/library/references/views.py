@@ -127,7 +127,8 @@ def _run_import(
 
 def _build_retry_form(text: str) -> ReferencesForm:
     form = ReferencesForm(initial={"text": text})
-    form.fields["text"].label, form.fields["text"].required = _("Correct and resubmit them"), True
+    form.fields["text"].label = _("Correct and resubmit them")
+    form.fields["text"].required = True
     return form
 
 

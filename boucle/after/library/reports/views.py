@@ -58,7 +58,8 @@ class SessionForm(forms.Form):
     aside = forms.TypedMultipleChoiceField(coerce=int, required=False, widget=forms.CheckboxSelectMultiple)
 
     def __init__(self, data: QueryDict | None, *, number: int, session: dict[str, Any]) -> None:
-        speakers, pieces = session["speakers"], session["pieces"]
+        speakers = session["speakers"]
+        pieces = session["pieces"]
         initial = {
             "title": session["title"],
             "date": session["date"] or None,
@@ -68,7 +69,8 @@ class SessionForm(forms.Form):
         super().__init__(data, prefix=f"s{number}", initial=initial)
         labels = dict(ArticleType.choices)
         rows = [{**piece, "variety_label": labels[piece["variety"]]} for piece in pieces]
-        self.number, self.session = number, {**session, "pieces": rows}
+        self.number = number
+        self.session = {**session, "pieces": rows}
         for name, offered in (("agreed", speakers), ("aside", pieces)):
             field = self.fields[name]
             assert isinstance(field, forms.TypedMultipleChoiceField)
@@ -162,7 +164,8 @@ def review_draft(request: MemberRequest, key: str) -> HttpResponseBase:
         return layout.render_page(request, name, _build_draft_context(draft))
     if draft.is_live:
         return redirect("library:session", draft.key)
-    form, publishes = DraftForm(form_actions.get_post_data(request), draft=draft), "publish" in request.POST
+    form = DraftForm(form_actions.get_post_data(request), draft=draft)
+    publishes = "publish" in request.POST
 
     def save(data: dict[str, Any]) -> None:
         drafts.correct_draft(draft=draft, user=request.user, **form.get_corrections())

@@ -56,7 +56,8 @@ def list_columns(draft: Draft) -> list[tuple[Any, list[dict[str, Any]]]]:
 
 def list_contacts(article: Article) -> list[tuple[Actor, str]]:
     """Return who can be reached about a lead or fieldwork, and why, the closest to it first."""
-    row, session = article.contribution, article.session
+    row = article.contribution
+    session = article.session
     found = [(each.profile, _("Proposed it")) for each in speakers.list_speakers(article)]
     if session is not None and session.contribution.is_public:
         found += [(each.profile, _("Spoke in the session")) for each in speakers.list_speakers(session)]

@@ -104,8 +104,10 @@ def answer_challenge(*, challenge: Challenge, user: User, resolution: str, reaso
         raise NotAllowedError(_("Give the author a reason."))
     if resolution == Resolution.CHANGED:
         _change_figure(challenge, value or challenge.value, user)
-    challenge.resolution, challenge.answer = resolution, reason
-    challenge.answered_at, challenge.answered_by = clock.now(), user
+    challenge.resolution = resolution
+    challenge.answer = reason
+    challenge.answered_at = clock.now()
+    challenge.answered_by = user
     challenge.save()
     territories_actions.bump_revision(territory_id=challenge.contribution.territory_id)
     bump_revision(inventory)
@@ -136,7 +138,8 @@ def save_challenge_content(contribution: Contribution, content: dict[str, Any]) 
     challenge = Challenge.objects.filter(pk=contribution.pk).first() or Challenge(contribution=contribution)
     if challenge._state.adding:
         challenge.service = Service.objects.get(inventory__slug=content["inventory"], code=content["service"])
-        challenge.figure, challenge.former = content["figure"], content.get("former", "")
+        challenge.figure = content["figure"]
+        challenge.former = content.get("former", "")
         if content.get("supplier"):
             challenge.dependency = Dependency.objects.filter(
                 service=challenge.service, supplier__code=content["supplier"]

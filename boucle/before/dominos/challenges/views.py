@@ -147,7 +147,8 @@ def create_challenge(request: HttpRequest, slug: str, code: str) -> HttpResponse
 
 
 def _get_figure_or_404(request: HttpRequest, service: Service) -> tuple[Service | Dependency, Figure]:
-    figure, supplier = request.GET.get("figure", ""), request.GET.get("supplier", "")
+    figure = request.GET.get("figure", "")
+    supplier = request.GET.get("supplier", "")
     if figure not in Figure.values:
         raise Http404
     if figure in SERVICE_FIGURES:

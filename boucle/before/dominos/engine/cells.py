@@ -15,7 +15,8 @@ from boucle.foundation.files.cells.result import ParsedCell
 MAX_HOURS = 1_000_000.0  # more than a century
 CLOCK_TIME = re.compile(r"\d{1,2} ?(?:[hH] ?(?:\d\d)?|:\d\d)")
 NEXT_DAY = re.compile(r" ?\(?(?:(?:le )?lendemain|j ?\+ ?1|(?:the )?next day)\)?$", re.IGNORECASE)
-MISSING, INVALID = math.nan, math.inf
+MISSING = math.nan
+INVALID = math.inf
 
 
 def parse_numbers(column: Sequence[str], *, is_whole: bool = False, units: Mapping[str, float] | None = None) -> Floats:

@@ -63,7 +63,9 @@ def parse_dependencies(
 
 
 def _concatenate_parts(parts: list[Dependencies]) -> Dependencies:
-    none, no_gate, no_share = np.empty(0, np.int32), np.empty(0, np.int8), np.empty(0)
+    none = np.empty(0, np.int32)
+    no_gate = np.empty(0, np.int8)
+    no_share = np.empty(0)
     parts = parts or [Dependencies(none, none, no_gate, none, none, none, none, none, no_share, none)]
     return Dependencies(
         *(np.concatenate([getattr(part, field.name) for part in parts]) for field in fields(Dependencies))
@@ -126,7 +128,8 @@ def _drop_invalid_gates(
 ) -> Dependencies:
     is_duplicate = _flag_duplicates(services, dependencies)
     problems += [Problem(int(lines[row]), DUPLICATE_DEPENDENCY) for row in np.flatnonzero(is_duplicate)]
-    dependencies, lines = _select_rows(dependencies, ~is_duplicate), lines[~is_duplicate]
+    dependencies = _select_rows(dependencies, ~is_duplicate)
+    lines = lines[~is_duplicate]
     order, is_first = group_into_gates(services, dependencies)
     gate = np.cumsum(is_first) - 1
     first = order[is_first][gate]

@@ -79,7 +79,8 @@ def band(values: Floats) -> Band:
 
 
 def _run_draws(work: SharedInput, numbers: range) -> Draws:
-    model, copies = work.model, len(numbers)
+    model = work.model
+    copies = len(numbers)
     autonomy, later = _sample_batch(work, numbers)
     outages = work.outages.in_each(copies)
     losses = run.run(model, outages, work.horizon, copies=copies, autonomy=autonomy, explains=False, later=later)
@@ -122,7 +123,9 @@ def sample_gates(model: Model, seed: int, number: int) -> tuple[Ints, Floats]:
 def _triangular_quantile(model: Model, level: Floats) -> Ints:
     """Return the quantile at `level` of each reserve's duration (a triangular distribution), in whole minutes."""
     low, middle, high = (values.astype(float) for values in (model.low, model.autonomy, model.high))
-    rising, falling, width = middle - low, high - middle, high - low
+    rising = middle - low
+    falling = high - middle
+    width = high - low
     is_low = level * width < rising
     distance = np.sqrt(width * np.where(is_low, level * rising, (1 - level) * falling))
     found: Ints = np.rint(np.where(is_low, low + distance, high - distance)).astype(np.int32)

@@ -39,8 +39,10 @@ def of_outages(model: Model, outages: Outages, horizon: int) -> Equity:
 
 def compute_equity(hours: Floats, people: Longs) -> Equity:
     is_populated = people > 0
-    hours, weight = np.asarray(hours, float)[is_populated], np.asarray(people, float)[is_populated]
-    count, total = float(weight.sum()), float((hours * weight).sum())
+    hours = np.asarray(hours, float)[is_populated]
+    weight = np.asarray(people, float)[is_populated]
+    count = float(weight.sum())
+    total = float((hours * weight).sum())
     if not count:
         return Equity(0.0, None, None, None, None)
     never = float(weight[hours == 0].sum()) / count

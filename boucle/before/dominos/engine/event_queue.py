@@ -34,7 +34,8 @@ class EventQueue:
     def add(self, kind: str, items: Longs, when: Times) -> None:
         soon = when < self.horizon
         if not soon.all():
-            items, when = items[soon], when[soon]
+            items = items[soon]
+            when = when[soon]
         if not len(items):
             return
         for hour, group, minutes in _split_by_key(items, when, when // BUCKET_MINUTES):
@@ -75,13 +76,16 @@ def _group_by_kind(rows: list[tuple[str, Longs, Times]]) -> dict[str, list[tuple
 
 
 def _split_by_key(items: Longs, when: Times, keys: Times) -> Iterator[tuple[int, Longs, Times]]:
-    first, last = int(keys.min()), int(keys.max())
+    first = int(keys.min())
+    last = int(keys.max())
     if first == last:
         yield first, items, when
         return
     short = keys - first
     order = np.argsort(short.astype(np.uint16) if last - first < RADIX_SORT_RANGE else short, kind="stable")
-    items, when, keys = items[order], when[order], keys[order]
+    items = items[order]
+    when = when[order]
+    keys = keys[order]
     starts = np.concatenate(([0], np.flatnonzero(np.diff(keys)) + 1))
     bounds = [*starts.tolist(), len(items)]
     for key, low, high in zip(keys[starts].tolist(), bounds, bounds[1:], strict=False):

@@ -39,7 +39,8 @@ def over_time(matrix: NDArray[Any], lost: NDArray[Any], speed: NDArray[Any], ste
 
 
 def _validate_shapes(matrix: NDArray[Any], lost: NDArray[Any]) -> tuple[Floats, Floats]:
-    table, given = np.asarray(matrix, float), np.asarray(lost, float)
+    table = np.asarray(matrix, float)
+    given = np.asarray(lost, float)
     if given.ndim != 1 or table.shape != (len(given), len(given)):
         raise errors.TranslatableError(SHAPE_MESSAGE, sectors=len(given))
     return table, given

@@ -49,7 +49,8 @@ def _map_on_cluster(
 
 
 def _init_worker(work: Callable[..., Any], shared: Any) -> None:
-    worker_state["work"], worker_state["shared"] = work, shared
+    worker_state["work"] = work
+    worker_state["shared"] = shared
 
 
 def _run_task(task: Any) -> Any:

@@ -94,7 +94,8 @@ def parse_services(
 
 
 def _flag_valid_rows(block: Block, rows: dict[str, int], problems: list[Problem]) -> Flags:
-    people, restart = cells.parse_numbers(block.get("people"), is_whole=True), cells.parse_hours(block.get("restart"))
+    people = cells.parse_numbers(block.get("people"), is_whole=True)
+    restart = cells.parse_hours(block.get("restart"))
     table_reader.note_ambiguous_numbers(block, "people", problems)
     if unclear := {cell for cell in set(block.get("vital")) if cell and scalars.parse_boolean(cell) is None}:
         listed = zip(block.lines.tolist(), block.get("vital"), strict=True)

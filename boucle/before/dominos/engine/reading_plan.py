@@ -60,14 +60,13 @@ class Plan:
 
 def schedule(file: BinaryIO, services: Services) -> Plan:
     """Parse an outage schedule. Raise a ValueError if the file has no header or lacks a column."""
-    rows, tranches = {service_id: row for row, service_id in enumerate(services.ids)}, group_by_tranche(services)
+    rows = {service_id: row for row, service_id in enumerate(services.ids)}
+    tranches = group_by_tranche(services)
     problems: list[Problem] = []
-    service_rows, targets, parts, events = (
-        [np.empty(0, np.int64)],
-        cells.LabelEncoder(),
-        [np.empty((0, 4), np.int64)],
-        [],
-    )
+    service_rows = [np.empty(0, np.int64)]
+    targets = cells.LabelEncoder()
+    parts = [np.empty((0, 4), np.int64)]
+    events = []
     for block in table_reader.iter_blocks(file, SCHEDULE_HEADERS, ("from",), problems):
         start, end, valid = _parse_times(block, rows, tranches, problems)
         for index in valid.tolist():
@@ -79,7 +78,8 @@ def schedule(file: BinaryIO, services: Services) -> Plan:
             events += [block.get("event")[index] or name] * len(tranche)
     if not events and not problems:
         problems.append(Problem(1, EMPTY_SCHEDULE, is_kept=True))
-    service, table = np.concatenate(service_rows), np.concatenate(parts)
+    service = np.concatenate(service_rows)
+    table = np.concatenate(parts)
     left = np.flatnonzero(_reject_overlaps(table, problems))
     outages = Outages(service[left], table[left, 0].astype(np.int32), table[left, 1].astype(np.int32))
     return Plan(outages, [events[index] for index in left.tolist()], table[left, 2], problems)
@@ -93,7 +93,8 @@ def _parse_times(
     def reject(is_bad: Flags, sentence: str, column: str) -> None:
         table_reader.reject_rows(is_valid, is_bad, sentence, block, column, problems)
 
-    services, names = block.get("service"), block.get("tranche")
+    services = block.get("service")
+    names = block.get("tranche")
     has_service = np.array([bool(service) for service in services], bool)
     has_tranche = np.array([bool(name) for name in names], bool)
     reject(~has_service & ~has_tranche, MISSING_TARGET, "service")
@@ -169,7 +170,8 @@ def _find_error(name: str, row: dict[str, str], rows: dict[str, int]) -> tuple[s
             return UNKNOWN_SERVICE, row[column]
     if row["change"] not in Change.values:
         return INVALID_CHANGE, row["change"]
-    value, price = _parse_value(row), cells.parse_number(row["price"], numbers.EUROS)
+    value = _parse_value(row)
+    price = cells.parse_number(row["price"], numbers.EUROS)
     max_value = 1.0 if row["change"] == Change.FAILURE else cells.MAX_HOURS
     if row["change"] != Change.SHELTERED and not 0 <= value <= max_value:
         return INVALID_VALUE, row["value"]

@@ -40,7 +40,9 @@ def run(
 
 class Simulation:
     def __init__(self, outages: Outages, horizon: int, state: State) -> None:
-        self.outages, self.horizon, self.state = outages, horizon, state
+        self.outages = outages
+        self.horizon = horizon
+        self.state = state
         self.queue = EventQueue(horizon)
         outage_rows = np.arange(len(outages))
         self.queue.add("start", outage_rows, outages.start)
@@ -54,7 +56,10 @@ class Simulation:
         Recoveries come first, so that a service does not fail when one supplier takes over from another. Losses come
         next. Finally, recoveries that relied on a supplier just lost are undone.
         """
-        state, started, ended, ready = self.state, events["start"], events["end"], events["service"]
+        state = self.state
+        started = events["start"]
+        ended = events["end"]
+        ready = events["service"]
         renewed, held = self.apply_changes(events["change"], minute) if len(events["change"]) else (EMPTY, EMPTY)
         ready = np.concatenate((ready, held))
         moved = [
@@ -83,7 +88,8 @@ class Simulation:
 
     def apply_changes(self, changes: Longs, minute: int) -> tuple[Longs, Longs]:
         """Apply mid-run changes. Return the gates whose reserve changed and the services that may now recover."""
-        state, later = self.state, self.state.later
+        state = self.state
+        later = self.state.later
         opened, gates = state.apply_changes(changes, minute)
         restarts = changes[later.what[changes] == KINDS.index(RESTART)]
         for service, lag in zip(later.row[restarts].tolist(), later.value[restarts].tolist(), strict=True):
@@ -104,9 +110,12 @@ class Simulation:
         np.add.at(state.hits, self.outages.service[started], ONE)
         services = self.outages.service[started]
         fresh = ~state.is_down[services] & (state.hits[services] > 0)
-        services, rows = services[fresh], started[fresh]
+        services = services[fresh]
+        rows = started[fresh]
         state.outage[services[::-1]] = rows[::-1]
-        state.wave[services], state.because[services], state.since[services] = 0, NOBODY, minute
+        state.wave[services] = 0
+        state.because[services] = NOBODY
+        state.since[services] = minute
         return state.mark_down(state.unique_services(services), minute)
 
     def propagate_recoveries(self, asked: Longs, minute: int) -> tuple[Longs, list[Longs]]:
@@ -114,7 +123,8 @@ class Simulation:
 
         Return the restarted services and the gates that opened.
         """
-        state, returned = self.state, [EMPTY]
+        state = self.state
+        returned = [EMPTY]
         opened: list[Longs] = []
         while len(asked):
             is_free = state.is_down[asked] & (state.lost_at[asked] > 0)
@@ -130,13 +140,15 @@ class Simulation:
 
     def propagate_losses(self, gates: Longs, minute: int) -> tuple[Longs, list[Longs]]:
         """Cascade losses from these gates. Return the services lost and the gates that shut in each wave."""
-        state, fallen = self.state, [EMPTY]
+        state = self.state
+        fallen = [EMPTY]
         shut: list[Longs] = []
         while True:
             gates = gates[state.is_shut[gates]]
             services = state.service_of(gates)
             up = ~state.is_down[services]
-            gates, services = gates[up], services[up]
+            gates = gates[up]
+            services = services[up]
             if not len(gates):
                 return np.concatenate(fallen), shut
             if state.explains:
@@ -181,7 +193,8 @@ class Simulation:
         state = self.state
         self.queue.add("gate", *state.settle(minute))
         services = state.unique_services(services)
-        is_down, was_down = state.is_down[services], state.lost_at[services] > 0
+        is_down = state.is_down[services]
+        was_down = state.lost_at[services] > 0
         self.record_losses(services[was_down & ~is_down], minute)
         state.lost_at[services[is_down & ~was_down]] = minute + 1
         down = services[is_down]

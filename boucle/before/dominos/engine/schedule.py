@@ -13,7 +13,8 @@ import numpy as np
 from boucle.before.dominos.engine.model import Longs, Services
 from boucle.before.dominos.engine.timeline import Outages
 
-HOUR, DAY = 60, 24 * 60
+HOUR = 60
+DAY = 24 * 60
 BELGIAN_WINDOW = (17 * HOUR, 20 * HOUR)
 BELGIAN_ORDER = tuple(str(number) for number in range(8, 1, -1))
 FRENCH_WINDOWS = ((8 * HOUR, 10 * HOUR), (10 * HOUR, 12 * HOUR), (18 * HOUR, 20 * HOUR))
@@ -53,7 +54,8 @@ def outages(services: Services, cuts: Sequence[Cut]) -> Outages:
 
 
 def group_by_tranche(services: Services) -> dict[str, Longs]:
-    names, codes = services.tranche.names, services.tranche.codes
+    names = services.tranche.names
+    codes = services.tranche.codes
     order = np.argsort(codes, kind="stable")
     bounds = np.searchsorted(codes[order], np.arange(len(names) + 1))
     return {name: order[bounds[code] : bounds[code + 1]] for code, name in enumerate(names) if name}

@@ -29,8 +29,12 @@ class State:
     def __init__(
         self, model: Model, copies: int, autonomy: Ints, *, explains: bool = True, later: TimedChanges = NO_CHANGES
     ) -> None:
-        self.model, self.copies, self.explains, self.later = model, copies, explains, later
-        services, gates = copies * len(model), copies * model.gates
+        self.model = model
+        self.copies = copies
+        self.explains = explains
+        self.later = later
+        services = copies * len(model)
+        gates = copies * model.gates
         self.autonomy = _expand_if_changing(autonomy, gates, later.find_rows(AUTONOMY))
         self.refill = _expand_if_changing(model.refill, gates, later.find_rows(REFILL))
         self.restart = _expand_if_changing(model.services.restart, services, later.find_rows(RESTART))
@@ -51,7 +55,8 @@ class State:
         self.breaker = np.zeros(gates, np.int64)  # the supplier whose loss left the gate unmet
         self.breaker_wave = np.zeros(gates, np.int32)
         self.crossed: list[Longs] = []
-        self.service_marks, self.gate_marks = np.zeros(services, np.int32), np.zeros(gates, np.int32)
+        self.service_marks = np.zeros(services, np.int32)
+        self.gate_marks = np.zeros(gates, np.int32)
 
     def service_of(self, gates: Longs) -> Longs:
         if self.copies == 1:
@@ -182,7 +187,8 @@ class State:
                 self.used[row] = (int(self.get_gate_values(self.autonomy, gate)[0]) - left[0]) * max(int(value), 1)
                 self.renewed[row] = minute
             elif KINDS[what] == AUTONOMY:
-                self.autonomy[row], self.renewed[row] = value, minute
+                self.autonomy[row] = value
+                self.renewed[row] = minute
                 if self.model.has_refill:
                     self.used[row] = 0
         is_reserve = np.isin(self.later.what[changes], (KINDS.index(AUTONOMY), KINDS.index(REFILL)))

@@ -145,7 +145,9 @@ def _resolve_durations(block: Block, column: str, header: str, problems: list[Pr
     and 6 h in other columns.
     """
     header = MINIMUM.sub(" ", header, count=1) if column == "autonomy_min" else header
-    cells, bounds, unit = block.get(column), {}, units.find_unit(header, is_duration=True)
+    cells = block.get(column)
+    bounds = {}
+    unit = units.find_unit(header, is_duration=True)
     notes: dict[str, tuple[str, Mapping[str, Any]]] = {}
     for cell in filterfalse(PLAIN_DURATION.fullmatch, set(cells)):
         if ends := numbers.split_duration_range(cell, unit or "h"):

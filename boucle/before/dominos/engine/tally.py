@@ -49,7 +49,8 @@ def compute_person_minutes(model: Model, losses: Losses) -> Longs:
 
 def sum_by_column(column: Column, model: Model, losses: Losses) -> Floats:
     """Return the person-hours lost, with one row per copy of the territory and one column per value of `column`."""
-    copies, width = _count_copies(model, losses), len(column.names)
+    copies = _count_copies(model, losses)
+    width = len(column.names)
     service, copy = np.divmod(losses.service, copies)
     found = np.bincount(copy * width + column.codes[service], compute_person_minutes(model, losses), copies * width)
     return found.reshape(copies, width) / HOUR

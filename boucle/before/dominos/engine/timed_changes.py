@@ -78,7 +78,8 @@ def expand_for_draws(model: Model, changes: TimedChanges, reserves: Ints, variat
         if KINDS[what] in (RESTART, REFILL):
             parts.append(_broadcast_change(what, row * len(copies) + copies, minute, np.full(len(copies), value)))
         else:
-            before, gate = gates[row].effective_reserves, gates[row]
+            before = gates[row].effective_reserves
+            gate = gates[row]
             gate.change(KINDS[what], value)
             affected = copies if KINDS[what] == AUTONOMY else np.flatnonzero(gate.effective_reserves != before)
             parts.append(
@@ -93,7 +94,9 @@ class SampledGate:
     """One gate's failure probability, and the reserve sampled for it in each Monte Carlo draw."""
 
     def __init__(self, reserves: Ints, variates: Floats, failure: float) -> None:
-        self.reserves, self.variates, self.failure = reserves.astype(float), variates, failure
+        self.reserves = reserves.astype(float)
+        self.variates = variates
+        self.failure = failure
 
     @property
     def effective_reserves(self) -> Floats:

@@ -33,7 +33,8 @@ class Outages:
 def merge_outages(outages: Outages) -> Outages:
     """Merge each service's overlapping or adjacent outages, and return them sorted by service, then start."""
     order = np.lexsort((outages.start, outages.service))
-    service, start = outages.service[order], outages.start[order]
+    service = outages.service[order]
+    start = outages.start[order]
     base = service.astype(np.int64) << 32
     until = np.maximum.accumulate(base + outages.end[order]) - base  # running maximum of the service's ends
     is_first = np.ones(len(order), bool)

@@ -47,6 +47,7 @@ def tornado(model: Model, outages: Outages, horizon: int) -> list[Bar]:
 
 def _compute_family_costs(model: Model, outages: Outages, horizon: int, families: list[Flags]) -> Floats:
     variants = [np.where(one, values, model.autonomy) for one in families for values in (model.low, model.high)]
-    autonomy, copies = np.stack(variants, axis=1).ravel(), len(variants)
+    autonomy = np.stack(variants, axis=1).ravel()
+    copies = len(variants)
     losses = run.run(model, outages.in_each(copies), horizon, copies=copies, autonomy=autonomy, explains=False)
     return tally.sum_by_copy(model, losses).reshape(-1, 2)

@@ -87,7 +87,8 @@ def _import_services(parsed: ParsedFiles, user: User, counts: ImportCounts) -> N
     imports_actions.confirm(Service, [service.pk for service in parsed.services if service.pk])
     Service.objects.bulk_create(new, batch_size=BATCH_SIZE)
     Service.objects.bulk_update(changed, SERVICE_FIELDS, batch_size=BATCH_SIZE)
-    counts.new_services, counts.changed_services = len(new), len(changed)
+    counts.new_services = len(new)
+    counts.changed_services = len(changed)
     for service in new:
         counts.created["services"].append(service.pk)
     for service in [*new, *changed]:
@@ -125,7 +126,8 @@ def _import_dependencies(inventory: Inventory, parsed: ParsedFiles, user: User, 
     Dependency.objects.bulk_update(
         [dependency for dependency, _source, _previous in changed], DEPENDENCY_FIELDS, batch_size=BATCH_SIZE
     )
-    counts.new_needs, counts.changed_needs = len(new), len(changed)
+    counts.new_needs = len(new)
+    counts.changed_needs = len(changed)
     for dependency, source in new:
         counts.created["needs"].append(dependency.pk)
         record_provenance(dependency, None, source, user)

@@ -185,7 +185,8 @@ def _warn_about_unlisted_suppliers(
 
 
 def _read_dependency_extras(file: BinaryIO) -> tuple[list[str], ExtraCells]:
-    names, found = cells.LabelEncoder(), ExtraCells()
+    names = cells.LabelEncoder()
+    found = ExtraCells()
     for block in table_reader.iter_blocks(file, DEPENDENCY_ALIASES, ("service",), []):
         names.codes(block.get("group"))
         columns = {
@@ -200,7 +201,8 @@ def _read_dependency_extras(file: BinaryIO) -> tuple[list[str], ExtraCells]:
 
 def _get_dependency_key(services: Services, arrays: Dependencies, row: int, groups: list[str]) -> DependencyKey:
     group = int(arrays.group[row])
-    service, supplier = services.ids[arrays.service[row]], services.ids[arrays.supplier[row]]
+    service = services.ids[arrays.service[row]]
+    supplier = services.ids[arrays.supplier[row]]
     return service, supplier, groups[group] if group >= 0 else ""
 
 

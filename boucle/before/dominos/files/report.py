@@ -30,18 +30,21 @@ def build_report(inventory: Inventory, parsed: ParsedFiles) -> Report[None]:
             display, is_new, is_changed = _describe_service(record), record.pk is None, record.code in parsed.former
         elif isinstance(record, NewDependency):
             former = stored.get((record.service, record.supplier, record.fields["group"]))
-            display, is_new = _describe_need(record), former is None
+            display = _describe_need(record)
+            is_new = former is None
             is_changed = any(getattr(former, name, None) != value for name, value in record.fields.items())
         else:
             schedule, cut = record
             hours = "–".join(map(weekly_hours.format_time, (cut.start, cut.end)))
             details = [formats.date_format(schedule.day), schedule.season]
             display = Display(f"{schedule.name} · {cut.tranche or cut.service} · {hours}", details)
-            is_new, is_changed = (schedule.name, schedule.day, cut) in new_cuts, False
+            is_new = (schedule.name, schedule.day, cut) in new_cuts
+            is_changed = False
         outcome = Outcome.choose(is_new=is_new, is_changed=is_changed)
         rows[file, line] = Row(line, {}, display, outcome)
     for file, problem in sorted(parsed.problems, key=lambda each: each[1].is_kept):
-        key, sentence = (file, problem.line), _(problem.sentence) % problem.values
+        key = (file, problem.line)
+        sentence = _(problem.sentence) % problem.values
         if key in rows:
             rows[key].doubts.append(sentence)
         elif problem.is_kept:

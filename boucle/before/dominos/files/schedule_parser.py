@@ -122,7 +122,8 @@ def _build_known_schedule(schedule: Schedule) -> KnownSchedule:
 
 
 def _parse_target(cell: dict[str, str], tranches: Iterable[str], services_by_code: dict[str, Service]) -> Target:
-    tranche, service = cell["tranche"], cell["service"]
+    tranche = cell["tranche"]
+    service = cell["service"]
     if bool(tranche) == bool(service):
         raise errors.TranslatableError(reading_plan.AMBIGUOUS_TARGET if tranche else reading_plan.MISSING_TARGET)
     if service and service not in services_by_code:
@@ -152,7 +153,8 @@ def _add_cut(
 
 
 def _parse_time_span(cell: dict[str, str]) -> TimeSpan:
-    start, end = cells.parse_hour(cell["from"]), cells.parse_hour(cells.resolve_overnight(cell["from"], cell["to"]))
+    start = cells.parse_hour(cell["from"])
+    end = cells.parse_hour(cells.resolve_overnight(cell["from"], cell["to"]))
     if not 0 <= start <= cells.MAX_HOURS:
         raise errors.TranslatableError(reading_plan.INVALID_START, value=cell["from"])
     if math.isnan(end):

@@ -57,7 +57,8 @@ class InventoryReader(ListReader):
         return sheets.Sheet(table, list(table.rows), [])
 
     def guess_mapping(self, sheet: sheets.Sheet) -> dict[str, str]:
-        aliases, headers = {**{each: each for each in self.aliases.values()}, **self.aliases}, sheet.table.columns
+        aliases = {**{each: each for each in self.aliases.values()}, **self.aliases}
+        headers = sheet.table.columns
         names = table_reader.resolve_header(headers, aliases, {})
         return {header: "" if name.startswith("#") else name for header, name in zip(headers, names, strict=True)}
 
@@ -86,7 +87,8 @@ def upload_files(request: MemberRequest, slug: str) -> HttpResponseBase:
         return access.render_manage_page(
             request, inventory, "import", {"form": form}, status=form_actions.get_form_status(form)
         )
-    uploads, token = {name: file for name, file in form.cleaned_data.items() if file}, secrets.token_urlsafe(16)
+    uploads = {name: file for name, file in form.cleaned_data.items() if file}
+    token = secrets.token_urlsafe(16)
     cached = {name: file.read() for name, file in uploads.items()}
     cached["source"] = fit(Provenance, "source", ", ".join(file.name for file in uploads.values()))
     cache.set(_get_cache_key(inventory, user, token), cached, UPLOAD_TTL_SECONDS)  # too large to be posted again
@@ -106,7 +108,8 @@ def preview_import(request: MemberRequest, slug: str, token: str) -> HttpRespons
     }
     services, needs, cuts = (_open(cached[name], choices.get(name)) if name in cached else None for name in READERS)
     parsed = parser.parse_files(inventory, services, needs, cached["source"], cuts)
-    report, error = build_report(inventory, parsed), parsed.error
+    report = build_report(inventory, parsed)
+    error = parsed.error
     if any(form.errors for form in choices.values()):
         error = _("Choose what each column becomes.")
     page = {"report": report, **imports_views.describe_report(report, inventory.territory)}

@@ -67,7 +67,8 @@ def _clean_name(name: str) -> str:
 @transaction.atomic
 def update_inventory(*, inventory: Inventory, user: User, name: str, introduction: str) -> Inventory:
     rules.check_manage(inventory, user)
-    inventory.name, inventory.introduction = _clean_name(name), text.clean(introduction)
+    inventory.name = _clean_name(name)
+    inventory.introduction = text.clean(introduction)
     inventory.save(update_fields=["name", "introduction"])
     return bump_revision(inventory)
 

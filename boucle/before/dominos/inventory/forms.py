@@ -137,7 +137,8 @@ class ServiceForm(GeocodingMixin, SourcedForm):
 
     def __init__(self, *args: Any, inventory: Inventory, service: Service | None = None, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.inventory, self.service = inventory, service
+        self.inventory = inventory
+        self.service = service
         kind = self.fields["kind"]
         assert isinstance(kind, forms.ChoiceField)
         kind.choices = wording.list_kinds(inventory.territory.country)

@@ -99,7 +99,8 @@ def list_unsupplied(
     """Return the services that the rules leave without a supplier after `additions`, each with the reason."""
     fed = set(Dependency.objects.filter(service__inventory=inventory).values_list("service", "supplier__kind"))
     fed |= {(each.service.pk, each.supplier.kind) for each in additions}
-    services, found = list(inventory.services.all()), []
+    services = list(inventory.services.all())
+    found = []
     for kind, supplier_kind in dict.fromkeys((rule.service, rule.supplier) for rule in chosen):
         suppliers = [each for each in services if each.kind == supplier_kind]
         found += [

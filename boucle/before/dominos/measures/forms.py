@@ -44,7 +44,8 @@ class MeasureForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         cleaned: dict[str, Any] = super().clean() or self.cleaned_data
-        value, change = cleaned.get("value") or "", cleaned.get("change")
+        value = cleaned.get("value") or ""
+        change = cleaned.get("change")
         number = cells.parse_number(value) if change == Change.FAILURE else cells.parse_hour(value)
         max_value = 1 if change == Change.FAILURE else 366 * 24
         if change == Change.SHELTERED:

@@ -45,7 +45,8 @@ def _add_change(inventory: Inventory, user: User, form: MeasureForm) -> None:
     former = Measure.objects.filter(inventory=inventory, name=cleaned["name"]).first()
     parts = list(former.parts.select_related("service", "supplier")) if former else []
     changes = [MeasureChange(part.service, part.change, part.value, part.supplier, part.start) for part in parts]
-    service, supplier = form.services[cleaned["service"]], form.services.get(cleaned["supplier"])
+    service = form.services[cleaned["service"]]
+    supplier = form.services.get(cleaned["supplier"])
     changes.append(MeasureChange(service, cleaned["change"], cleaned["number"], supplier, cleaned["start"] or 0))
     save_measure(
         inventory=inventory,

@@ -87,13 +87,17 @@ def _create_test(plan: Plan, user: User) -> PowerCut:
 
 
 def _save_services(test: PowerCut, wanted: draft.Draft, user: User) -> dict[str, Service]:
-    services, written = {each.code: each for each in test.inventory.services.all()}, test.written["services"]
+    services = {each.code: each for each in test.inventory.services.all()}
+    written = test.written["services"]
     if draft.GRID not in services:  # nothing can be cut without it, so it comes back with its dependencies
         written.pop(draft.GRID, None)
         needs = test.written["needs"]
         test.written["needs"] = {key: needs[key] for key in needs if key.split()[1] != draft.GRID}
     for site in wanted.sites:
-        service, before, fields, previous = services.get(site.code), written.get(site.code), site.fields, None
+        service = services.get(site.code)
+        before = written.get(site.code)
+        fields = site.fields
+        previous = None
         if service is None and before is None:
             service = Service(inventory=test.inventory, code=site.code, place=test.plan.territory, **fields)
             service.is_open = site.code in PUBLIC_CODES
@@ -108,12 +112,14 @@ def _save_services(test: PowerCut, wanted: draft.Draft, user: User) -> dict[str,
         known = [] if site.people is None else [Figure.PEOPLE]
         source = FigureSource(_("the town’s power cut test"), Confidence.ESTIMATED, clock.today(), known)
         inventory_actions.record_provenance(service, previous, source, user)
-        services[site.code], written[site.code] = service, fields
+        services[site.code] = service
+        written[site.code] = fields
     return services
 
 
 def _update_unedited(service: Service, before: dict[str, Any], fields: dict[str, Any]) -> None:
-    edited, point = {name for name in before if getattr(service, name) != before[name]}, {"lat", "lon"}
+    edited = {name for name in before if getattr(service, name) != before[name]}
+    point = {"lat", "lon"}
     for name in fields.keys() - (edited | point if edited & point else edited):
         setattr(service, name, fields[name])
 
@@ -121,11 +127,13 @@ def _update_unedited(service: Service, before: dict[str, Any], fields: dict[str,
 def _save_needs(test: PowerCut, wanted: draft.Draft, services: dict[str, Service], user: User) -> list[str]:
     rows = Dependency.objects.filter(service__inventory=test.inventory, group="").select_related("service", "supplier")
     stored = {f"{need.service.code} {need.supplier.code}": need for need in rows}
-    written, overruled = test.written["needs"], set()
+    written = test.written["needs"]
+    overruled = set()
     for (code, supplier), reserve in wanted.needs.items():
         if code not in services or supplier not in services:
             continue
-        key, value = f"{code} {supplier}", {"minutes": list(reserve.minutes), "is_assumed": reserve.is_assumed}
+        key = f"{code} {supplier}"
+        value = {"minutes": list(reserve.minutes), "is_assumed": reserve.is_assumed}
         need = stored.get(key)
         if _get_minutes(need) != written.get(key, {}).get("minutes"):
             if not reserve.is_assumed and _get_minutes(need) != value["minutes"]:
@@ -182,7 +190,9 @@ def _save_cut(test: PowerCut, grid: Service, user: User) -> None:
 def _save_tasks(test: PowerCut, user: User) -> None:
     """Create a task per new gap. A task that nobody touched is dropped when its gap closes, and reopened with it."""
     assert test.section is not None
-    gaps, tasks, steps = queries.compute_result(test).gaps, queries.list_tasks(test), test.written["tasks"]
+    gaps = queries.compute_result(test).gaps
+    tasks = queries.list_tasks(test)
+    steps = test.written["tasks"]
     for gap, task in tasks.items():
         if task.is_open != (gap in gaps) and task.steps.count() == steps[gap] and not task.files.exists():
             if task.is_open:
@@ -191,7 +201,8 @@ def _save_tasks(test: PowerCut, user: User) -> None:
                 tasks_actions.reopen_task(task=task, by=user)
             steps[gap] += 1
     new = [gap for gap in gaps if gap not in tasks]
-    due_at, origin = clock.now() + TASK_DELAY, test.section.contribution
+    due_at = clock.now() + TASK_DELAY
+    origin = test.section.contribution
     drafts = [
         tasks_actions.TaskDraft(
             gaps[gap], owner=user, due_at=due_at, origin=origin, form_key=queries.build_task_key(test, gap)

@@ -77,7 +77,8 @@ class Draft:
 def list_sites(plan: Plan) -> list[Site]:
     """Return the places that may have a generator, vital ones first."""
     post = _("Municipal crisis centre") if plan.territory.country == "BE" else _("Municipal command post")
-    stakes, shelters = select_records(Stake, plan.territory), select_records(Refuge, plan.territory)
+    stakes = select_records(Stake, plan.territory)
+    shelters = select_records(Refuge, plan.territory)
     # Rows about vulnerable people may name them, so they stay in the plan.
     sites = [*map(_convert_stake, stakes.exclude(variety=StakeType.VULNERABLE)), *map(_convert_shelter, shelters)]
     if not any(map(_pumps_drinking_water, sites)):
@@ -87,7 +88,8 @@ def list_sites(plan: Plan) -> list[Site]:
 
 
 def build_draft(plan: Plan, answers: dict[str, Any]) -> Draft:
-    people, country = plan.territory.population, plan.territory.country
+    people = plan.territory.population
+    country = plan.territory.country
     sites = [site for site in list_sites(plan) if site.code != PUMP or answers["water"] != "gravity"]
     sites.append(Site(MOBILE, _("Mobile phone network"), Kind.MAST, people))
     if answers["devices"] != 0:
@@ -114,7 +116,8 @@ def _convert_stake(stake: Stake) -> Site:
 
 
 def _convert_shelter(shelter: Refuge) -> Site:
-    hours, point = shelter.hours_without_power, (shelter.lat, shelter.lon)
+    hours = shelter.hours_without_power
+    point = (shelter.lat, shelter.lon)
     minutes = None if hours is None else round(min(max(60 * hours, 0), MAX_MINUTES))
     return Site(f"shelter-{shelter.pk}", shelter.name, Kind.OTHER, shelter.seats or shelter.beds, point, True, minutes)
 

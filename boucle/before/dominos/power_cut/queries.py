@@ -108,12 +108,15 @@ def format_staff_text(test: PowerCut) -> str:
 
 def _list_losses(run: simulation.Run, assumed: set[Dependency]) -> list[Outcome]:
     """List each service's first loss. Its time is assumed if any reserve that leads to it is."""
-    losses, services = run.losses, run.town.services
+    losses = run.losses
+    services = run.town.services
     needs = {(need.service_id, need.supplier_id): need for need in run.town.needs}
     start = min((cut.start for cut in run.cuts), default=0)
     found: dict[int, Outcome] = {}
     for row in sorted(losses.first().tolist(), key=lambda row: (losses.start[row], losses.wave[row])):
-        service, is_assumed, cause = services[losses.service[row]], False, ""
+        service = services[losses.service[row]]
+        is_assumed = False
+        cause = ""
         if losses.because[row] != NOBODY:
             supplier = services[losses.because[row]]
             need = needs[service.pk, supplier.pk]
@@ -161,7 +164,8 @@ def _list_gaps(
         site = services[need.service_id]
         if services[need.supplier_id].code != draft.GRID or site.code in (draft.MOBILE, draft.DEVICES, draft.PUMP):
             continue
-        is_short, name = site.code in lost and need.likely < test.answers["duration"], {"name": site.name}
+        is_short = site.code in lost and need.likely < test.answers["duration"]
+        name = {"name": site.name}
         if not site.is_vital:
             if is_short:
                 yield "others", _("Agree with the other sensitive sites on what they do in a power cut")

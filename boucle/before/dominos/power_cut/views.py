@@ -51,7 +51,8 @@ def power_cut_result(request: MemberRequest, slug: str) -> HttpResponse:
             request, _("Your changes are saved."), lambda: actions.add_to_plan(test=test, user=user, replaces=replaces)
         )
         return redirect("dominos:power_cut", slug)
-    result, tasks = queries.compute_result(test), queries.list_tasks(test)
+    result = queries.compute_result(test)
+    tasks = queries.list_tasks(test)
     context = {
         "plan": plan,
         "test": test,

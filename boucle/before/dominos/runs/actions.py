@@ -100,7 +100,8 @@ def _claim_computation(pk: int) -> Computed | None:
     if computation.revision != computation.schedule.inventory.revision:
         computation.delete()
         return None
-    computation.stage, computation.asked_at = Stage.RUNNING, clock.now()
+    computation.stage = Stage.RUNNING
+    computation.asked_at = clock.now()
     computation.save(update_fields=["stage", "asked_at"])
     return computation
 
@@ -111,7 +112,9 @@ def _save_results(computation: Computed, result: dict[str, object]) -> None:
     from boucle.foundation.territories import actions as territories_actions
 
     with transaction.atomic():
-        computation.stage, computation.result, computation.computed_at = Stage.DONE, result, clock.now()
+        computation.stage = Stage.DONE
+        computation.result = result
+        computation.computed_at = clock.now()
         computation.save(update_fields=["stage", "result", "computed_at"])
         others = Computed.objects.filter(schedule=computation.schedule, is_whole=computation.is_whole)
         others.exclude(revision=computation.revision).delete()
@@ -133,7 +136,8 @@ def queue_computation(*, schedule: Schedule, user: User, draws: int, seed: int, 
         defaults={"asked_at": clock.now()},
     )
     if computation.stage == Stage.FAILED:
-        computation.stage, computation.steps_done = Stage.WAITING, 0
+        computation.stage = Stage.WAITING
+        computation.steps_done = 0
         computation.save(update_fields=["stage", "steps_done"])
     wakeup.wake_workers()
     return computation

@@ -190,10 +190,8 @@ def build_ranking_chart(run: Run, rows: Sequence[dict[str, Any]], *, is_pair: bo
     else:
         headline = _("Costs most when it is lost alone: %(name)s")
         reading = _("Person-hours lost when it alone is out for %(hours)s h.")
-        head, lines = (
-            [_("Service"), _("Person-hours")],
-            [(name, formatting.format_integer(cost)) for name, cost, _more in cases],
-        )
+        head = [_("Service"), _("Person-hours")]
+        lines = [(name, formatting.format_integer(cost)) for name, cost, _more in cases]
     return Figure(
         key="pairs" if is_pair else "single",
         headline=headline % {"name": cases[0][0]},

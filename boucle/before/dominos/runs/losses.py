@@ -284,7 +284,8 @@ def list_vital_failures(run: Run) -> list[tuple[str, str, str, str]]:
 
 def break_down_losses(run: Run) -> tuple[list[tuple[str, float]], list[tuple[str, float]]]:
     """Return the knock-on person-hours lost by commune and by vulnerability, as two lists of (name, amount)."""
-    town, cost = run.town, tally.compute_person_minutes(run.town.model, run.losses) * (run.losses.wave > 0)
+    town = run.town
+    cost = tally.compute_person_minutes(run.town.model, run.losses) * (run.losses.wave > 0)
     by_service = np.bincount(run.losses.service, cost, len(town.services)) / tally.HOUR
     places: dict[str, float] = {}
     people: dict[str, float] = {}

@@ -40,7 +40,8 @@ def compute_results(computation: Computed, done: Callable[[int], object] = lambd
 
 
 def _compute_steps(schedule_run: Run, computation: Computed, client: Any) -> Iterator[tuple[str, Any]]:
-    model, outages = schedule_run.town.model, schedule_run.outages
+    model = schedule_run.town.model
+    outages = schedule_run.outages
     samples = draws.draw(model, outages, schedule_run.horizon, computation.draws, computation.seed, cluster=client)
     yield "bands", _compute_bands(schedule_run, samples)
     yield "measures", _compare_measures(schedule_run, computation, samples, client)

@@ -76,7 +76,8 @@ def _list_cut_rows(town: Town, members: dict[str, list[int]], cut: Cut) -> list[
 
 def compute_chart_window(schedule_run: Run) -> tuple[int, int]:
     """Return the chart's first and last minutes, from before the first cut to after the last recovery."""
-    starts, ends = [cut.start for cut in schedule_run.cuts], [cut.end for cut in schedule_run.cuts]
+    starts = [cut.start for cut in schedule_run.cuts]
+    ends = [cut.end for cut in schedule_run.cuts]
     back = schedule_run.losses.end[schedule_run.losses.end != NEVER]
     last = max([*ends, int(back.max(initial=0))], default=0)
     first = max(0, min(starts, default=0) - MARGIN_MINUTES)
@@ -85,7 +86,8 @@ def compute_chart_window(schedule_run: Run) -> tuple[int, int]:
 
 def flag_on_reserve(schedule_run: Run, minute: int) -> Flags:
     """Return a mask of the services that are running on a reserve at this minute."""
-    graph, down = schedule_run.town.model, schedule_run.losses.down_at(minute)
+    graph = schedule_run.town.model
+    down = schedule_run.losses.down_at(minute)
     gate = np.repeat(np.arange(graph.gates), np.diff(graph.fed_from))
     missing = np.bincount(gate, down[graph.suppliers], graph.gates)
     on_reserve = np.zeros(len(graph), bool)
@@ -121,9 +123,12 @@ def list_reserve_spans(schedule_run: Run, row: int) -> list[Span]:
 def _find_overlaps(spans: Sequence[Span], slack: int) -> list[Span]:
     """Return the periods during which more than `slack` of the given spans overlap."""
     events = sorted([(start, 1) for start, _ in spans] + [(end, -1) for _, end in spans])
-    overlaps, count, began = [], 0, 0
+    overlaps = []
+    count = 0
+    began = 0
     for minute, step in events:
-        was_over, count = count > slack, count + step
+        was_over = count > slack
+        count = count + step
         if count > slack and not was_over:
             began = minute
         elif was_over and count <= slack and minute > began:

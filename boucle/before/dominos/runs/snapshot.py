@@ -146,7 +146,8 @@ class SnapshotMap:
 
 
 def build_snapshot_map(run: Run, snapshot: Snapshot) -> SnapshotMap | None:
-    services, territory = run.town.services, run.schedule.inventory.territory
+    services = run.town.services
+    territory = run.schedule.inventory.territory
     located = [row for row, service in enumerate(services) if service.lat is not None and service.lon is not None]
     points = [(float(services[row].lat or 0), float(services[row].lon or 0)) for row in located]
     box = background.choose_box(territory, points, radius=MIN_RADIUS_METRES) if points else None

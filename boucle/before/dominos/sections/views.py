@@ -117,7 +117,8 @@ def attachment_detail(request: MemberRequest, slug: str, schedule: str, pk: int)
 
 
 def _build_attachment_context(attachment: Attachment, user: User) -> dict[str, Any]:
-    section, run = attachment.section, build_attached_run(attachment)
+    section = attachment.section
+    run = build_attached_run(attachment)
     return {
         "attachment": attachment,
         "section": section,

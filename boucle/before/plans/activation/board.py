@@ -208,7 +208,8 @@ def list_facts(situation: Situation) -> list[Fact]:
     activation = Activation.objects.filter(situation=situation).select_related("situation").first()
     if activation is None:
         return []
-    stats, page = compute_stats(activation), reverse("plans:debrief", args=[activation.pk])
+    stats = compute_stats(activation)
+    page = reverse("plans:debrief", args=[activation.pk])
     tally = stats.tally
     minutes = npgettext_lazy("facts", "minute", "minutes", stats.first_minutes or 0)
     played = Fact(

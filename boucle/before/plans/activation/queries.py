@@ -208,7 +208,8 @@ def suggest_exercise_date() -> date:
 
 
 def list_managed_plans(place: Territory, user: accounts_queries.AnyUser) -> Sequence[Plan]:
-    inside, around = territories_queries.list_descendant_ids(place), territories_queries.list_ancestor_ids(place.pk)
+    inside = territories_queries.list_descendant_ids(place)
+    around = territories_queries.list_ancestor_ids(place.pk)
     plans = Plan.objects.filter(Q(territory__in=inside) | Q(territory__in=around))
     managed = plans.filter(territory__in=accounts_queries.list_coordinated_territories(user)).select_related(
         "territory"

@@ -76,7 +76,8 @@ class QuadrantChart:
             )
 
     def draw_axes(self, svg: Element) -> None:
-        across, up = scatter.WIDTH / 2, scatter.HEIGHT / 2
+        across = scatter.WIDTH / 2
+        up = scatter.HEIGHT / 2
         left, right, low, high = self.ends
         shapes.add_element(svg, "line", "grid", x1=0, x2=scatter.WIDTH, y1=up, y2=up)
         shapes.add_element(svg, "line", "grid", x1=across, x2=across, y1=0, y2=scatter.HEIGHT)

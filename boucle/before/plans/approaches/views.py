@@ -80,7 +80,8 @@ class PlacementForm(forms.Form):
         **options: Any,
     ) -> None:
         super().__init__(*args, **options)
-        self.subjects, self.mine = subjects, mine
+        self.subjects = subjects
+        self.mine = mine
         for code, _name in subjects:
             x, y = mine.get(code, CENTRE)
             self.fields[f"box-{code}"] = forms.BooleanField(
@@ -88,7 +89,8 @@ class PlacementForm(forms.Form):
             )
             self.fields[f"x-{code}"] = _build_axis_field(gettext_lazy("From top down to bottom up"))
             self.fields[f"y-{code}"] = _build_axis_field(gettext_lazy("From linear to circular"))
-            self.fields[f"x-{code}"].initial, self.fields[f"y-{code}"].initial = x, y
+            self.fields[f"x-{code}"].initial = x
+            self.fields[f"y-{code}"].initial = y
 
     def rows(self) -> list[PlacementRow]:
         return [
@@ -156,7 +158,8 @@ def _handle_placements(request: HttpRequest, plan: Plan, form: PlacementForm, to
 def _render_approaches(
     request: HttpRequest, plan: Plan, form: PlacementForm, *, message: str = "", status: int = 200
 ) -> HttpResponse:
-    approaches, subjects = placements.list_approaches(), placements.list_placements_by_subject(plan)
+    approaches = placements.list_approaches()
+    subjects = placements.list_placements_by_subject(plan)
     context: dict[str, Any] = {
         "plan": plan,
         "approaches": approaches,

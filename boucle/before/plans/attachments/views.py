@@ -19,7 +19,8 @@ from boucle.foundation.lifecycle.views import form_actions
 @member_view("GET", "POST")
 def attachment_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a plan's attachments for its crisis staff. Its managers can add one."""
-    plan, user = views.get_readable_plan(request, slug), request.user
+    plan = views.get_readable_plan(request, slug)
+    user = request.user
     rules.check_staff(plan, user)
     return form_actions.form_page(
         request,

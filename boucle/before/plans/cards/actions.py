@@ -18,7 +18,8 @@ def create_measures(entries: Sequence[Entry]) -> None:
 def update_measures(card: Card) -> None:
     """Make the card's measures match its steps. A new or reworded step joins every scenario that uses the card."""
     scenarios = list(Scenario.objects.filter(measures__card=card).distinct())
-    old, measures = list(card.measures.all()), _build_measures(card)
+    old = list(card.measures.all())
+    measures = _build_measures(card)
     for measure in measures:
         if same := next((each for each in old if each.title == measure.title), None):
             old.remove(same)

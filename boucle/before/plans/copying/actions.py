@@ -60,7 +60,8 @@ class _Copier:
     local_pattern: re.Pattern[str]
 
     def copy_section(self, numbered: NumberedSection, parent: Section | None) -> Section:
-        original, contribution = numbered.section, numbered.section.contribution
+        original = numbered.section
+        contribution = numbered.section.contribution
         url = settings.ORIGIN + queries.build_section_url(contribution.reference)
         credit = {"plan": self.source.name, "territory": self.source.territory.name, "url": url}
         section = sections_actions.add_section(

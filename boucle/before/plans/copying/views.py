@@ -35,7 +35,8 @@ class CopyForm(forms.Form):
 @member_view("GET", "POST")
 def copy_plan(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Copy the public parts of another territory's plan into a new, private plan."""
-    place, user = views.get_coordinated_territory(request, slug), request.user
+    place = views.get_coordinated_territory(request, slug)
+    user = request.user
     sources = queries.list_copyable_plans(place)
     return form_actions.form_page(
         request,

@@ -214,7 +214,8 @@ def _build_call_chain(rows: Sequence[EntryRow]) -> dict[str, Any]:
 
 def _get_person_key(row: EntryRow) -> object:
     """Return a key for merging the rows of one person. Rows with a service phone or on-call periods are not merged."""
-    entry, contact = row.entry, row.contact
+    entry = row.entry
+    contact = row.contact
     if not (isinstance(entry, Person) and contact and contact.name) or entry.public_phone or entry.on_call:
         return entry.pk
     return contact.name, contact.phone, contact.email

@@ -27,7 +27,9 @@ class SectionEntries(EntrySet):
             raise NotAllowedError(message % {"content": section.get_content_display()})
         if section.content not in types.BY_CONTENT:
             raise NotAllowedError(_("This section is text only: it has no lines."))
-        self.section, self.town, self.type = section, section.plan.territory, types.BY_CONTENT[section.content]
+        self.section = section
+        self.town = section.plan.territory
+        self.type = types.BY_CONTENT[section.content]
         self.lists_records = section.content in types.RELATIONS
 
     def select(self) -> QuerySet[Any]:

@@ -97,7 +97,8 @@ class _PlanBuilder:
         return markdown.format_block(block).replace(blocks.IMAGE, f"*({_('image: see the original document')})*")
 
     def add_exported(self, chapter: ExportedChapter, parent: Section | None) -> Section:
-        pieces, title = list(map(self.format_block, chapter.blocks)), Truncator(chapter.title).chars(MAX_TITLE_LENGTH)
+        pieces = list(map(self.format_block, chapter.blocks))
+        title = Truncator(chapter.title).chars(MAX_TITLE_LENGTH)
         pictures = [each for each in pieces if each in self.pictures.values()]  # only the staff text shows images
         first, *others = outline.split_text([each for each in pieces if each not in pictures], MAX_TEXT_LENGTH)
         section = self.add_text(title, first, parent, is_public=True, **chapter.fields)
@@ -114,17 +115,21 @@ class _PlanBuilder:
 
     def add_exported_entries(self, section: Section, rows: Sequence[dict[str, Any]]) -> None:
         communes = Territory.objects.filter(outward__outside=section.plan.territory)
-        drafts, principals = [], {}
-        principal, last_contact = None, None
+        drafts = []
+        principals = {}
+        principal = None
+        last_contact = None
         for index, row in enumerate(rows):
             fields = row | {"is_open": False}
-            contact, is_deputy = ContactDetails(**fields.pop("contact", {})), fields.pop("is_deputy", False)
+            contact = ContactDetails(**fields.pop("contact", {}))
+            is_deputy = fields.pop("is_deputy", False)
             fields |= {"territory": communes.filter(name=row["territory"]).first()} if "territory" in row else {}
             drafts.append(entries_editing.EntryDraft(fields, contact))
             if is_deputy and principal is not None:
                 principals[index] = principal
             elif not contact or contact != last_contact:  # a deputy follows a person's first role
-                principal, last_contact = index, contact
+                principal = index
+                last_contact = contact
         if drafts:
             entry_set = SectionEntries(section)
             added = entries_editing.add_entries(entry_set=entry_set, user=self.user, drafts=drafts, validates=True)

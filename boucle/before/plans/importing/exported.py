@@ -70,9 +70,11 @@ def _read_chapters(blocks: Sequence[Block], name: str) -> ExportedPlan | None:
     annexes |= {_("Table of updates"), _("Blank log"), _("Blank shelter register")}
     headings = {at: each for at, each in enumerate(blocks) if isinstance(each, Paragraph) and each.level}
     chapters: list[ExportedChapter] = []
-    introduction, generated = "", []
+    introduction = ""
+    generated = []
     for start, end in pairwise([*headings, len(blocks)]):
-        heading, content = headings[start], list(_restore_blocks(blocks[start + 1 : end]))
+        heading = headings[start]
+        content = list(_restore_blocks(blocks[start + 1 : end]))
         if heading.text in annexes:
             generated.append(heading.text)
         elif heading.text == _("Purpose") and not introduction and not chapters:
@@ -115,14 +117,16 @@ def _opens_list(block: Block) -> bool:
 def _read_list(chapter: ExportedChapter, first: Block, others: list[Block]) -> list[Block]:
     """Add one table, card or message to the chapter, and return what follows it."""
     if isinstance(first, Table):
-        content, rows = Content.DIRECTORY.value, list(_read_directory(first))
+        content = Content.DIRECTORY.value
+        rows = list(_read_directory(first))
     elif not isinstance(table := others[0], Table):
         content, rows = _read_card_or_message(first.text.split(SEPARATOR), others)
     elif first.text == _squeeze(_("To do when the plan is activated")):
         chapter.measures += [_clean(Measure, _read_measure(row)) for row in table.rows[1:]]
         return others[1:]
     else:
-        group, others = _find_tags([first.text], ownership=Ownership.choices), others[1:]
+        group = _find_tags([first.text], ownership=Ownership.choices)
+        others = others[1:]
         content = Content.MEANS.value if group else _find_tags([first.text], content=Content.choices)["content"]
         rows = [_read_entry(types.BY_CONTENT[content], table.rows[0], row) | group for row in table.rows[1:]]
     rows = [_clean(types.BY_CONTENT[content].model, row) for row in rows]
@@ -181,10 +185,8 @@ def _read_directory(table: Table) -> Iterator[Row]:
     rank = 0
     for order, post, name, details in table.rows[1:]:
         functions, _break, affiliation = post.partition("\n")
-        lines, tags = (
-            [each for each in details.splitlines() if each != _("No phone number")],
-            affiliation.split(SEPARATOR),
-        )
+        lines = [each for each in details.splitlines() if each != _("No phone number")]
+        tags = affiliation.split(SEPARATOR)
         row = _find_tags(tags[-1:], discipline=Discipline.choices)
         row["organisation"] = SEPARATOR.join(tags[:-1] if row else tags)
         if sum("@" not in each for each in lines) > bool(name):
@@ -238,7 +240,8 @@ def _restore_list_item(block: Block) -> Block:
     """Turn a typed bullet or number back into a list's."""
     if isinstance(block, Table) or block.style not in ("item", "subitem") or not (marker := MARKER.match(block.text)):
         return block
-    runs, left = [], marker.end()
+    runs = []
+    left = marker.end()
     for run in block.runs:
         runs.append(run._replace(text=run.text[left:]))
         left = max(0, left - len(run.text))

@@ -22,7 +22,8 @@ from boucle.foundation.files.engine.documents.blocks import Paragraph, Run, Tabl
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 MAX_CHAPTERS = 1000
-MAX_IMAGES, IMAGE_EXTENSIONS = 40, (".png", ".jpg", ".jpeg", ".gif", ".webp")
+MAX_IMAGES = 40
+IMAGE_EXTENSIONS = (".png", ".jpg", ".jpeg", ".gif", ".webp")
 MAX_TABLES = 900  # each is a field of the preview, and Django accepts 1,000 fields
 PLAN_TITLE = re.compile(r"(?i)(plan|pcs|pics|pgui|ppui|dicrim)\b.{5,110}")
 
@@ -101,7 +102,8 @@ def _list_margins(document: blocks.Document, own_name: str) -> list[blocks.Block
 
 def _read_outline(document: blocks.Document) -> Preview:
     content = [tables.add_missing_header(each) if isinstance(each, Table) else each for each in document.blocks]
-    chapters, notes = outline.split_chapters(content), []
+    chapters = outline.split_chapters(content)
+    notes = []
     first = chapters[0]
     lines = [first.title, *(block.text for block in first.blocks[:5] if isinstance(block, Paragraph))]
     title = next((line for line in lines if PLAN_TITLE.fullmatch(line) and not line.endswith(".")), "")

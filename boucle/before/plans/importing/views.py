@@ -24,7 +24,8 @@ MAX_TITLES_SHOWN = 10
 @member_view("GET", "POST")
 def upload_document(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Upload a docx, odt or PDF document to import as a plan."""
-    place, user = views.get_coordinated_territory(request, slug), request.user
+    place = views.get_coordinated_territory(request, slug)
+    user = request.user
 
     def save(data: dict[str, Any]) -> Attachment:
         content = data["file"].read()
@@ -47,7 +48,8 @@ def upload_document(request: MemberRequest, slug: str) -> HttpResponseBase:
 @member_view("GET", "POST")
 def confirm_import(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Preview an uploaded document, choose what each table is, and create the plan."""
-    place, user = views.get_coordinated_territory(request, slug), request.user
+    place = views.get_coordinated_territory(request, slug)
+    user = request.user
     original = or_404(Attachment.objects.filter(pk=number, created_by=user).first())
     if original.plan is not None:
         return redirect("plans:plan", original.plan.slug)

@@ -39,7 +39,8 @@ class Draft:
 
     def __init__(self, territory: Territory, answers: queries.Answers) -> None:
         answers = {step: UNASKED.get(step, {}) | answers.get(step, {}) for step in {*UNASKED, *answers}}
-        self.territory, self.answers = territory, answers
+        self.territory = territory
+        self.answers = answers
         self.imported = ImportedPlan(territory, answers)
         self.team = queries.list_team(territory, answers)
         self.services = {
@@ -66,7 +67,8 @@ class Draft:
         rules = model_text.fill(model_text.load("shared")["channels"], terms)
         with translation.override("fr"):
             channel_names = ", ".join(str(Channel(code).label) for code in channels)
-        risks, references = self.answers["risks"], self.model["references"]
+        risks = self.answers["risks"]
+        references = self.model["references"]
         local = risks["local"] and f"{LOCAL_RISKS} {risks['local']}"
         unknown_past = f"{LOCAL_RISKS} [à compléter : dates et secteurs, ou « aucun événement connu »]"
         post = self.imported.find_section(terms["post_topic"])

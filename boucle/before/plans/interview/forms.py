@@ -29,7 +29,9 @@ class StepForm(forms.Form):
 
     def __init__(self, data: Any, *, territory: Territory, answers: queries.Answers, step: str) -> None:
         super().__init__(data, initial=answers.get(step))
-        self.territory, self.answers, self.phone_country = territory, answers, territory.country
+        self.territory = territory
+        self.answers = answers
+        self.phone_country = territory.country
         self.country = model_text.load_model(territory)
         self.is_group = model_text.writes_pics(territory)
         self.imported = imported.ImportedPlan(territory, answers)
@@ -269,7 +271,8 @@ class EquipmentForm(StepForm):
         )
         if not (self.imported.is_drafted or self.is_group):
             self.add_group("", {"channels": channels})
-        stock, known = enumerate(model_text.load("shared")["equipment"]), self.known_entries
+        stock = enumerate(model_text.load("shared")["equipment"])
+        known = self.known_entries
         self.add_group(
             str(self.stock_legend),
             {

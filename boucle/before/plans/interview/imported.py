@@ -77,10 +77,13 @@ class ImportedPlan:
 
     def __init__(self, territory: Territory, answers: dict[str, Any]) -> None:
         slug = answers.get("risks", {}).get("plan")
-        self.territory, self.plan, self.is_drafted = territory, None, False
+        self.territory = territory
+        self.plan = None
+        self.is_drafted = False
         if slug:
             drafted = list_drafted_plans(territory).filter(slug=slug).first()
-            self.plan, self.is_drafted = drafted or list_plans(territory).filter(slug=slug).first(), bool(drafted)
+            self.plan = drafted or list_plans(territory).filter(slug=slug).first()
+            self.is_drafted = bool(drafted)
         self.country = model_text.load_model(territory)
 
     def list_entries(self, content: str) -> Sequence[Any]:

@@ -29,7 +29,8 @@ def rekey_people(territory: Territory, answers: Answers) -> Answers:
     """
     if not (before := answers.get("people")):
         return answers
-    entered, known = dict(answers.get("team", {})), list_known_people(territory, answers)
+    entered = dict(answers.get("team", {}))
+    known = list_known_people(territory, answers)
     for old, new in _map_keys(before, known, territory.country).items():
         for name in ("name", "phone", "email"):
             if not old.startswith(PERSON_PREFIX) and not known[new][name]:

@@ -34,7 +34,8 @@ def answer_interview(request: MemberRequest, slug: str) -> HttpResponseBase:
     if "plan" in request.GET:
         form.initial = {**form.initial, "plan": request.GET["plan"]}
     if form.is_valid():
-        user, is_paused = request.user, "pause" in request.POST
+        user = request.user
+        is_paused = "pause" in request.POST
         actions.save_step(territory=place, user=user, step=step, data=form.cleaned_data, is_paused=is_paused)
         if is_paused:
             messages.success(request, _("Your answers are saved. You can resume from this page."))

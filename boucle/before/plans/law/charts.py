@@ -34,7 +34,8 @@ def build_coverage_chart(checklist: Checklist, coverage: Coverage) -> Figure:
 
 
 def _format_coverage_headline(counts: Mapping[Verdict, int]) -> str:
-    covered, total = engine.count_covered(counts), sum(counts.values())
+    covered = engine.count_covered(counts)
+    total = sum(counts.values())
     message = ngettext("%(n)s of %(all)s points is covered", "%(n)s of %(all)s points are covered", covered)
     return _add_gaps(message % {"n": covered, "all": total}, counts)
 

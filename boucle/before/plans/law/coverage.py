@@ -189,7 +189,8 @@ def _build_answer(code: str, section: Any, *, is_partial: bool) -> Answer:
     `section` must have the annotations that `_list_claims` adds. Text from the model plan covers nothing until somebody
     reviews it. A draft, an empty list or a text with blanks covers a requirement only in part.
     """
-    contribution, due_on = section.contribution, section.review_due_on
+    contribution = section.contribution
+    due_on = section.review_due_on
     is_empty = not (contribution.text.strip() or section.is_listing or section.is_filled)
     is_whole = not is_partial and not section.has_blanks and (section.content == Content.TEXT or section.is_listing)
     cited = CoveringSection(

@@ -53,10 +53,8 @@ class ClockState:
 def evaluate_clock(clock: Clock, facts: Iterable[DatedMilestone], today: date) -> ClockState:
     """Return the state of a legal deadline on `today`, given the plan's milestones (`facts`) in any order."""
     milestones = list(facts)
-    start_dates, done = (
-        _list_milestone_dates(milestones, clock.counts_from),
-        max(_list_milestone_dates(milestones, clock.done_by), default=None),
-    )
+    start_dates = _list_milestone_dates(milestones, clock.counts_from)
+    done = max(_list_milestone_dates(milestones, clock.done_by), default=None)
     if clock.kind == "stay":
         return _evaluate_waiting_period(clock, max(start_dates, default=None), today)
     if clock.kind == "again":

@@ -148,7 +148,8 @@ def compare_checklist_version(request: MemberRequest, slug: str, code: str, sinc
             lambda: adoption.adopt_checklist(plan=plan, user=user, code=code, version=day),
         )
         return redirect("plans:law", plan.slug)
-    old, new = checklists.find_checklist(chosen.code, chosen.version), checklists.find_checklist(code, day)
+    old = checklists.find_checklist(chosen.code, chosen.version)
+    new = checklists.find_checklist(code, day)
     changes = regimes.compare_checklists(old, new) if old and new else None
     return _render_law_page(request, plan, "version", {"chosen": chosen, "new": new, "changes": changes})
 

@@ -277,8 +277,10 @@ def lock_note(note: Note, user: User, note_seen: int | None) -> Note:
 def _record_answer(
     note: Note, user: User, resolution: NoteResolution, words: str, revisions: tuple[int, int] | None = None
 ) -> Note:
-    note.resolution, note.answer = resolution, words[:MAX_ANSWER_LENGTH]
-    note.answered_at, note.answered_by = clock.now(), user
+    note.resolution = resolution
+    note.answer = words[:MAX_ANSWER_LENGTH]
+    note.answered_at = clock.now()
+    note.answered_by = user
     note.save()
     if (
         note.contribution.state == State.PROPOSED
@@ -294,7 +296,8 @@ def _record_answer(
 
 
 def _notify_author(note: Note) -> None:
-    row, template = note.contribution, Template.NOTE_ANSWERED
+    row = note.contribution
+    template = Template.NOTE_ANSWERED
     dedupe = f"note:{row.uid}:{note.answered_at:%Y%m%d%H%M%S%f}"
     context = {
         "fate": NoteResolution(note.resolution).value,

@@ -12,7 +12,8 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
 def can_see(note: Note, user: AnyUser) -> bool:
-    contribution, plan = note.contribution, note.section.plan
+    contribution = note.contribution
+    plan = note.section.plan
     if note.is_public:
         return True
     if not user.is_authenticated or contribution.state not in (State.PROPOSED, State.PUBLISHED):

@@ -119,7 +119,8 @@ def build_leaflet(whole_plan: PlanContent) -> Leaflet:
 
 
 def build_document(whole_plan: PlanContent) -> Document:
-    plan, leaflet = whole_plan.plan, build_leaflet(whole_plan)
+    plan = whole_plan.plan
+    leaflet = build_leaflet(whole_plan)
     numbers = Table("", ("", ""), leaflet.numbers, widths=(3, 2), numbers=(False, True), has_row_headers=False)
     inside = [*_list_map_parts(leaflet), Part("", blocks=leaflet.panels), *_list_record_parts(leaflet)]
     inside = [part for part in (*inside, *leaflet.texts, *_list_keepsake_parts()) if part.blocks]

@@ -223,7 +223,8 @@ def _list_coverage_blocks(covered_list: ChecklistCoverage) -> Iterator[Block]:
     assert figure is not None
     yield blocks.Prose(Markdown(f"**{covered_list.name}.** {figure.headline}."))
     table = figure.table
-    head, rows = tuple(str(cell) for cell in table.head), [tuple(str(cell) for cell in row) for row in table.rows]
+    head = tuple(str(cell) for cell in table.head)
+    rows = [tuple(str(cell) for cell in row) for row in table.rows]
     yield blocks.Table(table.caption, head, tuple(rows), (False, *(True for _cell in head[1:])))
     duties = tuple((localize(each.point.title), format_duty_status(each)) for each in covered_list.duties)
     yield blocks.Table(covered_list.duties_headline, (_("Legal duty"), _("Formalities")), duties, (False, False))

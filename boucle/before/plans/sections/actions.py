@@ -72,7 +72,9 @@ def add_section(
     section = Section.objects.select_related("contribution", "plan").get(pk=proposal.contribution.pk)
     if proposal.is_new:
         last = plan.sections.filter(parent=parent).exclude(pk=section.pk).aggregate(last=Max("position"))["last"] or 0
-        section.parent, section.position, section.keeper = parent, last + 1, keeper
+        section.parent = parent
+        section.position = last + 1
+        section.keeper = keeper
         section.save()
         if not starts_empty:
             listing.list_town_records(section=section, user=user)

@@ -29,5 +29,6 @@ class CommandPost:
 
 
 def find_command_posts(texts: Iterable[str]) -> list[CommandPost]:
-    text, patterns = "\n".join(texts), {_("Command post"): MEETING, _("Fallback location"): FALLBACK}
+    text = "\n".join(texts)
+    patterns = {_("Command post"): MEETING, _("Fallback location"): FALLBACK}
     return [CommandPost(label, found[1].strip()) for label, each in patterns.items() if (found := each.search(text))]

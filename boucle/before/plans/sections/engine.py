@@ -65,10 +65,12 @@ def list_published_versions(steps: Iterable[HistoryStep]) -> list[PublishedVersi
     A version's `why` field holds the note entered at publication, or else the note entered with the revision.
     """
     published_versions: list[PublishedVersion] = []
-    last, note = 0, ""
+    last = 0
+    note = ""
     for step in steps:
         if step.verb in (PROPOSE, REVISE):
-            last, note = last + 1, step.note
+            last = last + 1
+            note = step.note
         elif step.verb == PUBLISH and last:
             published_versions.append(PublishedVersion(last, step.number, step.note or note))
     return published_versions

@@ -35,7 +35,8 @@ def list_candidates(territory: Territory, reader: User | None) -> list[Candidate
 
     Those named in the territory's plan come first, in call order, then those entered in an unfinished plan interview.
     """
-    plan, country = recipients.find_own_plan(territory), territory.country
+    plan = recipients.find_own_plan(territory)
+    country = territory.country
     people = _list_named_people(plan)[:MAX_CANDIDATES] if plan else []
     if reader and people:
         lifecycle_actions.log_contact_access(contacts=[each.contact for each in people if each.contact], reader=reader)
@@ -72,7 +73,8 @@ def link_new_member(*, scope: Scope, **kwargs: Any) -> None:
     if (plan := recipients.find_own_plan(scope.territory)) is None:
         return
     copy_phones_to_accounts(plan)
-    people, staff = _list_named_people(plan), recipients.list_crisis_staff(plan, scope.territory)
+    people = _list_named_people(plan)
+    staff = recipients.list_crisis_staff(plan, scope.territory)
     for index, user in recipients.match_accounts(people, staff, scope.territory.country).items():
         if user == scope.user:
             _fill_email(people[index], user.email)
@@ -131,7 +133,8 @@ def copy_phones_to_accounts(plan: Plan, *, replaced_phone: str = "") -> None:
 
     An account is updated only if it has no number, or if its number is `replaced_phone`.
     """
-    country, people = plan.territory.country, _list_named_people(plan)
+    country = plan.territory.country
+    people = _list_named_people(plan)
     if not people:
         return
     outdated = set(phones.list_numbers(replaced_phone, country))

@@ -53,7 +53,8 @@ def next_inject(context: template.Context, situation: Situation) -> dict[str, An
     activation = Activation.objects.filter(situation=situation).select_related("situation", "scenario").first()
     if activation is None or not rules.is_playable(activation):
         return {}
-    cues, request = board.list_cues(activation, clock.now()), context["request"]
+    cues = board.list_cues(activation, clock.now())
+    request = context["request"]
     waiting = [cue for cue in cues if not cue.played]
     return {
         "request": request,

@@ -50,7 +50,8 @@ def list_all_documents(whole_plan: PlanContent) -> list[DocumentLink]:
 
 
 def _list_plan_documents(whole_plan: PlanContent) -> Iterator[DocumentLink]:
-    plan, is_staff = whole_plan.plan, whole_plan.is_private
+    plan = whole_plan.plan
+    is_staff = whole_plan.is_private
     whole = _build_plan_link(plan, is_staff=is_staff, note=_("cover, contents, all sections, legal requirements"))
     if leaflet.is_dicrim(plan):
         leaflet_url = whole.url

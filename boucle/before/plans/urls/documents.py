@@ -35,7 +35,8 @@ patterns: list[URLPattern] = [
     path(f"{PLAN}offline/lasting/", offline.offline_copy_without_contacts, name="offline_lasting"),
 ]
 for extension in ("docx", "odt"):
-    view, options = documents.download_plan, {"extension": extension}
+    view = documents.download_plan
+    options = {"extension": extension}
     patterns += [
         path(f"{PLAN}plan.{extension}", view, options, name=f"plan_{extension}"),
         path(

@@ -8,7 +8,8 @@ from boucle.before.town.models import Means, Stake
 ENTRIES = "s/<str:reference>/entries/"
 ENTRY = f"{ENTRIES}<int:number>/"
 PLAN = "plans/<slug:slug>/"
-STAKES, MEANS = {"model": Stake}, {"model": Means}
+STAKES = {"model": Stake}
+MEANS = {"model": Means}
 
 patterns = [
     path(ENTRIES, detail.entry_list, name="entries"),

@@ -25,7 +25,8 @@ class HolderForm(forms.Form):
     seen = forms.CharField(widget=forms.HiddenInput, required=False)
 
     def __init__(self, data: Any, *, holder: Holder) -> None:
-        contact, self.phone_country = holder.contact, holder.town.country
+        contact = holder.contact
+        self.phone_country = holder.town.country
         initial = {"name": contact.name, "phone": contact.phone, "email": contact.email}
         super().__init__(data, initial=initial | {"seen": queries.format_details(holder)})
         self.fields["name"].required = bool(contact.name)

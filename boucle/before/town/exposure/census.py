@@ -42,7 +42,8 @@ class Exposure:
     """Who is in one zone. Each part is computed when it is first read."""
 
     def __init__(self, zone: HazardZone, census: Census) -> None:
-        self.zone, self.census = zone, census
+        self.zone = zone
+        self.census = census
         self.area = coverage.Area(shapely.geometry.shape(zone.geometry), census.gazetteer)
 
     @property

@@ -43,5 +43,6 @@ def format_zone(merged: Any) -> dict[str, Any]:
         raise TranslatableError(PROJECTED)
     tolerance = TOLERANCE_DEGREES
     while shapely.get_num_coordinates(merged) > MAX_POINTS and tolerance < 20 * TOLERANCE_DEGREES:
-        merged, tolerance = merged.simplify(tolerance), tolerance * 2
+        merged = merged.simplify(tolerance)
+        tolerance = tolerance * 2
     return dict(orjson.loads(shapely.to_geojson(shapely.multipolygons(shapely.get_parts(merged)))))

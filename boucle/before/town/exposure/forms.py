@@ -35,7 +35,8 @@ class ZoneForm(forms.Form):
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
-        file, drawing = data.pop("file", None), data.pop("drawing", "")
+        file = data.pop("file", None)
+        drawing = data.pop("drawing", "")
         if self.errors:
             return data
         if bool(file) == bool(drawing):

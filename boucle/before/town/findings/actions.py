@@ -127,7 +127,8 @@ def _build_contact(model: type[Target], facts: Facts) -> ContactDetails | None:
 
 
 def _update_record(line: Suggestion, user: User) -> None:
-    record, facts = line.record, {name: line.facts[name] for name in line.changes}
+    record = line.record
+    facts = {name: line.facts[name] for name in line.changes}
     assert record is not None
     if isinstance(record, HazardZone):
         exposure_actions.update_zone(zone=record, user=user, geometry=line.findings[0].geometry)

@@ -58,7 +58,8 @@ class Surroundings:
 
     def complete(self, line: Suggestion) -> Facts:
         """Add what the address base tells: an address's point, the street near a point, a name for the nameless."""
-        facts, street = dict(line.facts), ""
+        facts = dict(line.facts)
+        street = ""
         if "point" in facts:
             street = self.houses.find_street_near(facts["point"][0], facts["point"][1], NEAR_METRES)
         elif (
@@ -90,7 +91,8 @@ class Line:
 
     @property
     def details(self) -> list[str]:
-        facts, parts = self.facts, [capfirst(str(self.suggestion.kind.label))]
+        facts = self.facts
+        parts = [capfirst(str(self.suggestion.kind.label))]
         parts += [facts[name] for name in ("address", "phone") if name in facts]
         if "people" in facts:
             parts.append(formatting.format_people_count(facts["people"]))
@@ -116,13 +118,16 @@ class Line:
 
 def build_lines(town: Territory, suggestions: Sequence[Suggestion]) -> list[Line]:
     """Mark the lines as `draw_map` does: zones by letter, places by number. Those set aside are not on the map."""
-    surroundings, lines = Surroundings(town), []
+    surroundings = Surroundings(town)
+    lines = []
     zones = places = 0
     for each in suggestions:
-        facts, mark = surroundings.complete(each), ""
+        facts = surroundings.complete(each)
+        mark = ""
         is_drawn = each.state != State.ASIDE and each.kind not in engine.SERVICES
         if is_drawn and each.kind == FindingKind.FLOOD_ZONE:
-            mark, zones = chr(ord("A") + zones), zones + 1
+            mark = chr(ord("A") + zones)
+            zones = zones + 1
         elif is_drawn and "point" in facts:
             places += 1
             mark = str(places)

@@ -87,7 +87,8 @@ def are_distinct(one: Thing, other: Thing) -> bool:
         return one.owner != other.owner
     if one.reference and other.reference:
         return one.reference != other.reference
-    levels, other_levels = one.words & LEVELS, other.words & LEVELS
+    levels = one.words & LEVELS
+    other_levels = other.words & LEVELS
     return one.family != other.family or bool(levels and other_levels and levels.isdisjoint(other_levels))
 
 
@@ -157,7 +158,8 @@ def group(things: Sequence[Thing]) -> list[list[int]]:
         return not thing.reference, not thing.own_words, not thing.words & LEVELS
 
     groups: list[list[int]] = []
-    placed, group_of = Index(), dict[int, int]()
+    placed = Index()
+    group_of = dict[int, int]()
     for index in sorted(range(len(things)), key=rank):
         thing = things[index]
         candidates = (

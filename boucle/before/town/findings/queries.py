@@ -169,7 +169,8 @@ def _find_twins(town: Territory, lines: Sequence[Suggestion], linked: set[Target
         number = None if record in linked else engine.find_closest(typed, candidates)
         if number is not None:
             line = lines[number]
-            line.state, line.record = State.TWIN, record
+            line.state = State.TWIN
+            line.record = record
             line.changes = [name for name in line.facts if name in _list_writable(record, {}) and name not in facts]
             del free[number]
 

@@ -50,7 +50,8 @@ def find_correction(entry: Entry, form: Any, given: Mapping[str, str], *, is_sta
 
 def rebase_contact(correction: Correction) -> ContactDetails | None:
     """Return the contact details to save, keeping what an earlier row changed for the same person in another role."""
-    read, new = getattr(correction.entry, "contact", None), correction.contact
+    read = getattr(correction.entry, "contact", None)
+    new = correction.contact
     if read is None or new is None or new.name != read.name:
         return new
     stored = Contact.objects.get(pk=read.pk)
@@ -113,7 +114,9 @@ def _merge_phones(stored: str, form: Any, name: str) -> str:
     - Stored mobiles are dropped if the row has at least as many mobiles.
     - All stored numbers are dropped if the row also has at least as many landlines, or if the result is too long.
     """
-    given, country, limit = text.clean_line(form.cleaned_data[name]), form.phone_country, form.fields[name].max_length
+    given = text.clean_line(form.cleaned_data[name])
+    country = form.phone_country
+    limit = form.fields[name].max_length
     old, new = ({phones.normalize(each, country): each for each in phones.split(cell)} for cell in (stored, given))
     if new.keys() <= old.keys():
         return stored

@@ -147,7 +147,8 @@ def rank_unlisted(people: Iterable[Person], taken: Collection[int]) -> dict[Pers
     """
     if not taken:
         return {each: each.rank for each in people if each.rank}
-    ranks, last = {}, max(taken) if 1 in taken else 0
+    ranks = {}
+    last = max(taken) if 1 in taken else 0
     for person in sorted((each for each in people if each.rank), key=lambda each: (each.rank, each.position)):
         last = max(last + 1, person.rank or 0)
         while last in taken:

@@ -190,7 +190,9 @@ def _reassign_deputy_phones(mapping: Mapping[str, str]) -> dict[str, str]:
 
     The column is mapped to the deputy's phone field. It is left unmapped if that field is missing or already used.
     """
-    result, deputy_column, has_holder_phone = dict(mapping), "", False
+    result = dict(mapping)
+    deputy_column = ""
+    has_holder_phone = False
     for column, field in mapping.items():
         names_deputy = bool(_list_words(column) & DEPUTY_WORDS)
         if field not in ("contact_phone", "public_phone"):

@@ -54,7 +54,8 @@ def import_sheet(
     report = EntryReport(notes=list(sheet.notes), unused_columns=[each for each in mapping if not mapping[each]])
     row_importer = RowImporter(entry_set, mapping, rows, variety, public)
     row_importer.is_staff = bool(row_importer.existing) and entry_set.can_read_contacts(user)
-    report.variety, report.offers = row_importer.parser.variety, row_importer.offers
+    report.variety = row_importer.parser.variety
+    report.offers = row_importer.offers
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
     report.notes += row_importer.move_unlisted(drafts)
     report.notes += row_importer.list_successor_notes(drafts) + row_importer.list_missing_entry_notes()
@@ -120,7 +121,8 @@ def read_sheet(file: BinaryIO, content: str, worksheet: str = "") -> sheets.Shee
 
 
 def guess_mapping(sheet: sheets.Sheet, content: str) -> dict[str, str]:
-    columns, rows = sheet.table.columns, [row.cells for row in sheet.rows]
+    columns = sheet.table.columns
+    rows = [row.cells for row in sheet.rows]
     guessed = engine.guess_column_mapping(columns, content, rows[:SAMPLE_ROWS])
     return engine.add_phone_columns(guessed, files_queries.collect_samples(rows, columns))
 

@@ -44,7 +44,8 @@ class Offer:
 
 class PublicationCheck:
     def __init__(self, columns: Mapping[str, str], rows: Sequence[files.Row], country: str) -> None:
-        self.columns, self.country = columns, country
+        self.columns = columns
+        self.country = country
         self.flags = cells.list_flag_columns({column for row in rows for column in row.cells})
 
     def find_file_refusal(self, row: files.Row) -> str:

@@ -58,7 +58,10 @@ class RowImporter:
         public: Container[str],
     ) -> None:
         type_ = entry_set.type
-        self.entry_set, self.type, self.public, self.rows = entry_set, type_, public, rows
+        self.entry_set = entry_set
+        self.type = type_
+        self.public = public
+        self.rows = rows
         self.check = publication.PublicationCheck(columns, rows, entry_set.town.country)
         self.offers: list[publication.Offer] = []
         self.form_class: Any = import_string(type_.form_class)
@@ -181,7 +184,8 @@ class RowImporter:
         return editing.EntryDraft({**form.get_entry_values(), "is_open": is_open}, form.get_contact_details())
 
     def describe(self, form: Any) -> Display:
-        title, details = self.type.key[0], []
+        title = self.type.key[0]
+        details = []
         for name, label in self.type.labels.items():
             if name != title and (value := form.data.get(name)):
                 choices = dict(form.fields[name].choices) if name in self.parser.choices else {}
@@ -263,7 +267,8 @@ class RowImporter:
     @cached_property
     def contacts(self) -> directory_import.Contacts:
         """The contact details of a directory's people, from the file or else from the plan."""
-        stored, listed = self.stored_people, self.file_people
+        stored = self.stored_people
+        listed = self.file_people
         reachable = {contact.name: contact for _function, contact in stored if contact.name and contact.phone}
         listed = [(function, each if each.phone else reachable.get(each.name, each)) for function, each in listed]
         return directory_import.index_contacts(stored + listed)

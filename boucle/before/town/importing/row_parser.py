@@ -84,7 +84,9 @@ class RowParser:
         territory_name: str = "",
     ) -> None:
         self.territory_words = " ".join(text.tokenize(territory_name))
-        self.columns, self.choices, self.type_keywords = columns, choices, TYPE_KEYWORDS.get(content, {})
+        self.columns = columns
+        self.choices = choices
+        self.type_keywords = TYPE_KEYWORDS.get(content, {})
         self.decimal_separators = {
             column: numbers.detect_decimal_separator({row.cells.get(column, "") for row in rows})
             for column, name in columns.items()
@@ -228,7 +230,8 @@ class RowParser:
 
     def fill_type(self, parsed: ParsedRow) -> None:
         """Set the row's `variety`. Add a note if it had to be guessed or defaulted."""
-        cell, name = parsed.data.get("variety", ""), parsed.data.get("name", "")
+        cell = parsed.data.get("variety", "")
+        name = parsed.data.get("name", "")
         found = engine.find_choice(cell, self.choices["variety"]) or kinds.find_kind(cell, self.type_keywords)
         if not found:
             parsed.is_guess = True
@@ -307,9 +310,11 @@ def _append_to_name(parsed: ParsedRow) -> None:
     The rest of the remark appears only in the import report, because the name may become public.
     """
     amount = parsed.data.pop("quantity") if any(map(str.isalpha, parsed.data.get("quantity", ""))) else ""
-    remark, name = parsed.data.pop("remark", ""), parsed.data.get("name", "")
+    remark = parsed.data.pop("remark", "")
+    name = parsed.data.get("name", "")
     state = statuses.find_condition(remark)
-    parsed.amount, parsed.condition = amount, state or ("" if WORKING_STATE.fullmatch(text.fold(remark)) else None)
+    parsed.amount = amount
+    parsed.condition = state or ("" if WORKING_STATE.fullmatch(text.fold(remark)) else None)
     if name and (added := ", ".join(filter(None, [amount, state]))):
         parsed.data["name"] = f"{name}{REMARK_SEPARATOR}{added}"[:MAX_NAME_LENGTH]
         parsed.notes.append(_("“%(words)s” is added to the name.") % {"words": added})
@@ -341,7 +346,8 @@ def revise_name(stored: str, parsed: ParsedRow) -> str:
 
 
 def _pop_deputy(parsed: ParsedRow, name_field: str, phone_field: str) -> str:
-    name, phone = parsed.data.pop(name_field, ""), parsed.data.pop(phone_field, "")
+    name = parsed.data.pop(name_field, "")
+    phone = parsed.data.pop(phone_field, "")
     answer = None if scalars.has_remark(name) else scalars.parse_boolean(name)
     if answer:
         parsed.notes.append(_("Remark not imported: “%(remark)s”.") % {"remark": name})

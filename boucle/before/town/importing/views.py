@@ -94,7 +94,9 @@ class EntryImporter(FileImporter):
     entry_set: EntrySet
     user: User
     choices: dict[str, Any]  # from `ChoicesForm`
-    text_field, needs_go, keeps_withdrawn = "pasted", True, True
+    text_field = "pasted"
+    needs_go = True
+    keeps_withdrawn = True
     slot = "town/import_choices.html"
 
     @property
@@ -123,7 +125,8 @@ class EntryImporter(FileImporter):
 
     def run(self, sheet: sheets.Sheet, *, is_dry_run: bool) -> Report[None]:
         dropped = {row.line: row for row in sheet.rows if row.is_withdrawn and not self.options["keeps_withdrawn"]}
-        variety, public = self.choices["variety"], set(self.choices["public"])
+        variety = self.choices["variety"]
+        public = set(self.choices["public"])
         report = importer.import_sheet(
             entry_set=self.entry_set,
             user=self.user,
@@ -154,7 +157,8 @@ class NationalImporter(FileImporter):
     user: User
     text: str = ""
     kept_text: str = ""
-    text_field, needs_go = "pasted", True
+    text_field = "pasted"
+    needs_go = True
 
     def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
         notes: list[files.Note] = []
@@ -199,7 +203,8 @@ def import_list(request: MemberRequest, entry_set: EntrySet, **context: Any) -> 
     """Upload, preview, then save when "go" is posted. Raises Http404 if the set's type cannot be imported."""
     if not can_import(entry_set.type):
         raise Http404
-    is_national, user = entry_set.type.content == Content.RISKS, request.user
+    is_national = entry_set.type.content == Content.RISKS
+    user = request.user
     lede = _(
         "The national list of the risks of each commune: in France the file “risques” of GASPAR, from Géorisques. Only"
         " the communes of this plan are taken."

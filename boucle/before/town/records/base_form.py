@@ -43,7 +43,8 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
     seen = forms.IntegerField(widget=forms.HiddenInput, required=False)
 
     def __init__(self, *args: Any, entry_set: EntrySet, **options: Any) -> None:
-        self.entry_set, self.type = entry_set, entry_set.type
+        self.entry_set = entry_set
+        self.type = entry_set.type
         entry = options.get("instance")
         options["initial"] = {**self.build_initial(entry), **(options.get("initial") or {})}
         super().__init__(*args, **options)
@@ -127,7 +128,8 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
 
     def question_inherited_details(self) -> None:
         """A successor must not get the predecessor's number or mailbox because the form showed it."""
-        old, name = self.instance.contact, self.cleaned_data["contact_name"]
+        old = self.instance.contact
+        name = self.cleaned_data["contact_name"]
         if old is None or not old.name or is_same_person(old.name, name):
             return
         fields = {"contact_phone": old.phone, "contact_email": old.email}
@@ -163,11 +165,15 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
             return None
         name, phone, email = (text.clean_line(self.cleaned_data[field]) for field in CONTACT_FIELDS)
         if member := self.cleaned_data.get("member"):
-            name, phone, email = name or fit(Contact, "name", member.name), phone or member.phone, email or member.email
+            name = name or fit(Contact, "name", member.name)
+            phone = phone or member.phone
+            email = email or member.email
         if self.is_typed and name and not (phone or email):
             known = queries.find_contact_by_name(self.entry_set.town, name, self.instance.contact_id)
             if known is not None:
-                name, phone, email = known.name, known.phone, known.email
+                name = known.name
+                phone = known.phone
+                email = known.email
         return ContactDetails(name=name, phone=phone, email=email)
 
 

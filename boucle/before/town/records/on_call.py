@@ -14,7 +14,8 @@ MOMENT = re.compile(
     r"(?<!\d)(\d{1,2})[/.](\d{1,2})[/.](\d{4}|\d\d)(?!\d)(?:,? +(?:[àa] +)?(\d{1,2}) ?[:h] ?(\d\d)?(?![\d/]))?",
     re.IGNORECASE,
 )
-DAY, WEEK = timedelta(days=1), timedelta(days=7)
+DAY = timedelta(days=1)
+WEEK = timedelta(days=7)
 FIRST_MONDAY = datetime.fromisoformat("2024-01-01")  # weekly periods are placed in this week
 DAY_NAMES = (
     "lundi mardi mercredi jeudi vendredi samedi dimanche",
@@ -68,7 +69,8 @@ def parse_periods(text: str) -> list[Period]:
 
 def _parse_dated(line: str) -> Period:
     moments = MOMENT.findall(line)
-    start, end = _build_moment(moments[0], is_end=False), _build_moment(moments[-1], is_end=True)
+    start = _build_moment(moments[0], is_end=False)
+    end = _build_moment(moments[-1], is_end=True)
     # A leftover digit belongs to a date or a time that was not understood.
     if len(moments) > 2 or end <= start or re.search(r"\d", MOMENT.sub("", line)):
         raise ValueError
@@ -103,7 +105,9 @@ def _tokenize_weekly(line: str) -> tuple[str, list[int], list[timedelta]]:
     line = fold(line.replace("–", "-"))
     for pattern, meaning in SHORTHANDS.items():
         line = re.sub(pattern, meaning, line)
-    shape, days, times = "", [], []
+    shape = ""
+    days = []
+    times = []
     for token in WEEKLY_TOKEN.finditer(line):
         if token[1] and int(token[1]) <= 24 and int(token[2] or 0) < 60:
             shape += "T"
@@ -117,7 +121,8 @@ def _tokenize_weekly(line: str) -> tuple[str, list[int], list[timedelta]]:
 
 
 def _expand_days(shape: str, days: list[int]) -> list[int]:
-    remaining, expanded = iter(days), []
+    remaining = iter(days)
+    expanded = []
     for part in re.findall(r"D-D|D", shape):
         first = next(remaining)
         last = next(remaining) if part == "D-D" else first

@@ -39,7 +39,8 @@ def settle_doubt(*, town: Territory, user: User, doubt: queries.Doubt, kept_id: 
 
 def _merge_holder(kept: Holder, other: Holder, user: User) -> None:
     """The kept details fill their blanks from the other's, who stays as a former holder for running call-outs."""
-    own, spare = kept.contact, other.contact
+    own = kept.contact
+    spare = other.contact
     contacts.correct_contact(own, ContactDetails(own.name, own.email or spare.email, own.phone or spare.phone), user)
     for record in records_queries.list_roles([spare.pk]):
         record.contact, record.version = own, record.version + 1
@@ -65,7 +66,8 @@ def _redirect_references(kept: Model, other: Model) -> None:
     """Deputies, open shelters and committed equipment follow the kept record."""
     relations: Any = type(kept)._meta.get_fields(include_hidden=True)
     for relation in (each for each in relations if each.one_to_many):
-        model, name = relation.related_model, relation.field.name
+        model = relation.related_model
+        name = relation.field.name
         if not model._meta.auto_created and model is not PersonPhoneKey:
             model._base_manager.filter(**{name: other}).update(**{name: kept})
 

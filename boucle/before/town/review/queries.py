@@ -64,7 +64,8 @@ def select_unlocated(model: type[Stake | Refuge]) -> QuerySet[Any]:
 def list_new_risks(town: Territory) -> list[KnownRisk]:
     """A town has an official risk if it has its code, its name, or a hazard that the register lists only once."""
     recorded = list(queries.select_records(Risk, town))
-    codes, labels = {each.code for each in recorded}, {each.label.casefold() for each in recorded}
+    codes = {each.code for each in recorded}
+    labels = {each.label.casefold() for each in recorded}
     official = list(KnownRisk.objects.filter(territory=town).order_by("code"))
     hazards = {each.hazard for each in recorded} & find_single_hazards(official)
     return [

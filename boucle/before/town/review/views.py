@@ -36,7 +36,8 @@ class DoubtForm(ButtonForm):
 def overview(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Show what a town must check in its records."""
     town = views.get_town(request, slug)
-    pending, tabs = checks_queries.count_pending(town), views.build_tabs(town)
+    pending = checks_queries.count_pending(town)
+    tabs = views.build_tabs(town)
     leavers = records_queries.select_current_holders(town).filter(has_left=True)
     context = {
         "holder_count": pending.pop(checks_queries.PEOPLE),

@@ -30,7 +30,8 @@ Point = tuple[float, float]
 
 
 def compute_padded_box(points: Sequence[Point], *, margin: float = MARGIN) -> tiles.Box:
-    lats, lons = [lat for lat, _ in points], [lon for _, lon in points]
+    lats = [lat for lat, _ in points]
+    lons = [lon for _, lon in points]
     half_height = max((max(lats) - min(lats)) * (1 + 4 * margin), MIN_SPAN_DEGREES) / 2
     half_width = max((max(lons) - min(lons)) * (1 + 4 * margin), MIN_SPAN_DEGREES) / 2
     lat, lon = (max(lats) + min(lats)) / 2, (max(lons) + min(lons)) / 2
@@ -124,9 +125,11 @@ def build_background(territory: Territory, box: tiles.Box, width: int, height: i
 
 @territories_queries.cache_by_revision
 def _build_background(territory: Territory, box: tiles.Box, width: int, height: int, _basemap: object) -> Background:
-    communes, view = list_largest_communes(territory), outlines.fit_viewport(box, width, height)
+    communes = list_largest_communes(territory)
+    view = outlines.fit_viewport(box, width, height)
     paths = territories_queries.build_outline_paths(communes, box, width, height, max_length=MAX_PATHS_LENGTH)
-    placed, size = streets.place_tiles(view), max(MIN_FONT_SIZE, width // 45)
+    placed = streets.place_tiles(view)
+    size = max(MIN_FONT_SIZE, width // 45)
     names = streets.choose_names(list_names(communes, placed, view), view, size, MAX_NAMES)
     return Background(territory.slug, box, view, [path for _commune, path in paths], placed, names, size)
 

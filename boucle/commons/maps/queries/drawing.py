@@ -60,12 +60,15 @@ def draw_map(territory: Territory, zones: Sequence[Area], places: Sequence[Place
     if box is None:
         return None
     ground = background.build_background(territory, box, WIDTH, HEIGHT)
-    view, shapes = ground.view, [*_draw_background(territory, ground)]
+    view = ground.view
+    shapes = [*_draw_background(territory, ground)]
     if not (zones or places or ground.borders or STREETS_CREDIT in shapes[-1]):
         return None
-    legend, marks = [], []
+    legend = []
+    marks = []
     for index, zone in enumerate(zones):
-        mark, colour = ascii_uppercase[index % 26] + str(index // 26 or ""), COLOURS[index % len(COLOURS)]
+        mark = ascii_uppercase[index % 26] + str(index // 26 or "")
+        colour = COLOURS[index % len(COLOURS)]
         shape = engine.project_area(zone.geometry, view)
         style = f"fill:{colour};fill-opacity:.22;fill-rule:evenodd;stroke:{colour};stroke-width:1.5"
         shapes.append(f'<path d="{engine.format_area(shape, MAX_ZONE_LENGTH)}" style="{style}"/>')

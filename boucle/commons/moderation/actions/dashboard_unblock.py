@@ -34,7 +34,8 @@ def assign(*, contribution: Contribution, by: User, to: User) -> Contribution:
         raise rules.NotAllowedError(_("This listing is no longer awaiting a decision."))
     if not accounts_rules.can(to, Right.DECIDE, territory_id=locked.territory_id, theme_id=locked.theme_id):
         raise rules.NotAllowedError(_("This person may not decide on this listing: choose another one."))
-    locked.held_by, locked.held_until = to, clock.now() + ASSIGNMENT_DURATION
+    locked.held_by = to
+    locked.held_until = clock.now() + ASSIGNMENT_DURATION
     locked.save(update_fields=["held_by", "held_until"])
     _email_referent(locked, to)
     return locked

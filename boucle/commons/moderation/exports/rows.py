@@ -87,7 +87,8 @@ class RecordAdapter:
     """Wraps a contribution for the open data columns, which expect `theme` to be a slug."""
 
     def __init__(self, contribution: Contribution) -> None:
-        self.row, self.theme = contribution, contribution.theme.slug if contribution.theme else ""
+        self.row = contribution
+        self.theme = contribution.theme.slug if contribution.theme else ""
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self.row, name)

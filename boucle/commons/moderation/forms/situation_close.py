@@ -23,7 +23,8 @@ class CloseForm(forms.Form):
 
     def __init__(self, *args: Any, theme_groups: Sequence[ThemeGroup], **options: Any) -> None:
         super().__init__(*args, **options)
-        themes, fiches = self.fields["themes"], self.fields["fiches"]
+        themes = self.fields["themes"]
+        fiches = self.fields["fiches"]
         assert isinstance(themes, IdSetField)
         assert isinstance(fiches, IdSetField)
         themes.choices = [(group.key, str(group.theme or "")) for group in theme_groups]

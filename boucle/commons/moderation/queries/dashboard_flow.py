@@ -35,11 +35,13 @@ def compute_flow(scope: stats.Scope, to_decide: int, count: int = 11) -> list[Da
     grouped = transitions.annotate(bucket=bucket).values_list("bucket", "verb", "source", "target")
     days = {index: [0, 0, 0] for index in range(-1, count)}  # proposed, published, change in backlog
     for index, verb, source, target, amount in grouped.annotate(amount=Count("id")):
-        enters, leaves = (target == State.PROPOSED), (source == State.PROPOSED)
+        enters = target == State.PROPOSED
+        leaves = source == State.PROPOSED
         days[index][0] += amount * (verb == Verb.PROPOSE)
         days[index][1] += amount * (verb == Verb.PUBLISH and leaves)
         days[index][2] += amount * (enters - leaves)
-    backlog, result = to_decide, []
+    backlog = to_decide
+    result = []
     for index in range(count - 1, -1, -1):
         proposed, published, gain = days[index]
         result.append(DailyFlow(dates[index], proposed, published, max(0, backlog)))

@@ -97,7 +97,8 @@ def _expand_theme_ids(theme_ids: frozenset[int]) -> list[int]:
 
 def preview_closing(situation: Situation, hand_over: HandOver) -> ClosingPreview:
     contributions = select_affected_by_closing(situation).order_by()
-    total, published = contributions.count(), contributions.filter(state=State.PUBLISHED).count()
+    total = contributions.count()
+    published = contributions.filter(state=State.PUBLISHED).count()
     handed_over = contributions.filter(match_handed_over(situation, hand_over)).count()
     return ClosingPreview(
         handed_over=handed_over, archived=total - handed_over, published=published if can_hand_over(situation) else 0

@@ -79,7 +79,9 @@ def list_situation_facts(situation: Situation) -> list[Fact]:
 
 
 def _list_decision_figures(counts: SituationCounts) -> list[tuple[object, float | None, object]]:
-    by_verb, delay, waiting = counts.decisions, counts.delay, counts.waiting
+    by_verb = counts.decisions
+    delay = counts.delay
+    waiting = counts.waiting
     refused = by_verb.get(Verb.REJECT, 0) + by_verb.get(Verb.MERGE, 0)
     return [
         (_("Listings submitted"), counts.proposed, ""),

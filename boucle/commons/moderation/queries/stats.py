@@ -179,7 +179,8 @@ def select_stuck(scope: Scope) -> QuerySet[Contribution]:
     Each is annotated with `since`, the time of its last transition.
     """
     # UNION of two indexed queries: an OR would scan every row.
-    waiting, returned = Contribution.objects.filter(WAITING), Contribution.objects.filter(state=State.RETURNED)
+    waiting = Contribution.objects.filter(WAITING)
+    returned = Contribution.objects.filter(state=State.RETURNED)
     candidate_ids = waiting.order_by().values("pk").union(returned.order_by().values("pk"), all=True)
     rows = select_contributions(scope).filter(pk__in=candidate_ids).annotate(since=_build_since_subquery())
     is_readable = territories_queries.match_granting([scope.territory.pk], GroupAccess.NAMES)

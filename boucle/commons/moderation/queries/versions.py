@@ -42,10 +42,13 @@ def list_published_versions(contribution: Contribution) -> list[Version]:
     """Return published versions, newest first, in two queries. Pending and rejected revisions are excluded."""
     transitions = Transition.objects.filter(contribution=contribution.pk).order_by("number")
     contents = dict(contribution.revisions.values_list("number", "content"))
-    revision_number, why, found = 0, "", list[Version]()
+    revision_number = 0
+    why = ""
+    found = list[Version]()
     for transition in transitions:
         if transition.verb in REVISION_VERBS:
-            revision_number, why = revision_number + 1, transition.note
+            revision_number = revision_number + 1
+            why = transition.note
         elif transition.verb == Verb.PUBLISH and transition.target == State.PUBLISHED and revision_number in contents:
             found.append(Version(revision_number, contribution.kind, contents[revision_number], transition.at, why))
     return found[::-1]

@@ -25,7 +25,8 @@ def bulk_decide(request: MemberRequest) -> HttpResponse:
     rules.check_moderate(request.user)
     if request.method != "POST":
         return _render_bulk(request, BulkForm())
-    form, chosen = BulkForm(request.POST), request.POST.getlist("item")[:MAX_ITEMS]
+    form = BulkForm(request.POST)
+    chosen = request.POST.getlist("item")[:MAX_ITEMS]
     if not chosen:
         form.add_error(None, _("Tick at least one listing."))
     if not form.is_valid():
@@ -34,7 +35,8 @@ def bulk_decide(request: MemberRequest) -> HttpResponse:
 
 
 def _decide_and_render_report(request: HttpRequest, form: BulkForm, chosen: list[str]) -> HttpResponse:
-    user, seen = current_user.get_member(request), dict(_parse_choice(each) for each in chosen)
+    user = current_user.get_member(request)
+    seen = dict(_parse_choice(each) for each in chosen)
     contributions = _list_visible(request, list(seen))
     outcomes = decide.decide_many(
         contributions=contributions,

@@ -33,7 +33,8 @@ def build_charts(board: Dashboard) -> dict[str, Any]:
 
 
 def _build_flow_chart(days: Sequence[DailyFlow]) -> Figure:
-    proposed, published = sum(day.proposed for day in days), sum(day.published for day in days)
+    proposed = sum(day.proposed for day in days)
+    published = sum(day.published for day in days)
     top = max(days, key=lambda day: (day.proposed, day.day))
     marked = days.index(top) if top.proposed else None
     return Figure(

@@ -76,7 +76,9 @@ def _format_speed(delay: DelayStats) -> str:
 
 
 def _format_backlog(board: Dashboard) -> str:
-    silent, stuck, searched = board.silent_total, board.stuck_total, len(board.searches)
+    silent = board.silent_total
+    stuck = board.stuck_total
+    searched = len(board.searches)
     parts = []
     if stuck:
         parts.append(ngettext("one listing is stuck", "%(count)d listings are stuck", stuck) % {"count": stuck})

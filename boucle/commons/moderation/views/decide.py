@@ -44,7 +44,9 @@ def decide(request: MemberRequest, reference: str) -> HttpResponse:
 
 
 def _apply_decision(request: HttpRequest, contribution: Contribution, form: DecisionForm) -> HttpResponse:
-    user, tab, cleaned = current_user.get_member(request), workspace.get_tab(request), form.cleaned_data
+    user = current_user.get_member(request)
+    tab = workspace.get_tab(request)
+    cleaned = form.cleaned_data
     following = queue.build_queue(user, tab).get_neighbours(contribution.reference)[1]
     details = {name: cleaned[name] for name in ("question", "reason", "note", "seen")}
     try:

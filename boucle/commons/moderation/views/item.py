@@ -31,7 +31,8 @@ def item_contacts(request: MemberRequest, reference: str) -> HttpResponse:
 @member_view("POST")
 def claim_item(request: MemberRequest, reference: str) -> HttpResponse:
     """Claim an item, or extend or release the claim."""
-    contribution, user = workspace.get_item_or_404(request, reference), request.user
+    contribution = workspace.get_item_or_404(request, reference)
+    user = request.user
     if CommandForm.parse(request)["do"] == "release":
         lifecycle_actions.release_claim(contribution=contribution, user=user)
         messages.success(request, _("Returned to the queue: “%(title)s”.") % {"title": contribution.title})

@@ -17,7 +17,8 @@ from boucle.foundation.lifecycle.models import Contribution
 @member_view("GET", "POST")
 def merge_items(request: MemberRequest, reference: str, other: str) -> HttpResponse:
     """Compare two fiches and merge them. The duplicate's URL then redirects to the fiche that is kept."""
-    contribution, similar = workspace.get_item_or_404(request, reference), queries.find_by_reference(other)
+    contribution = workspace.get_item_or_404(request, reference)
+    similar = queries.find_by_reference(other)
     if similar is None or not rules.can_see(similar, rules.Principal(user=request.user)):
         raise Http404(_("No listing has this reference."))
     if request.method != "POST":

@@ -129,8 +129,10 @@ def _try_import_row(importer: RowImporter, row: ImportRow) -> RowResult:
 
 
 def _set_row_result(row: ImportRow, result: RowResult) -> None:
-    row.outcome, row.sentence = result.outcome, result.message[:MAX_MESSAGE_LENGTH]
-    row.title, row.contribution = fit(ImportRow, "title", result.title), result.contribution
+    row.outcome = result.outcome
+    row.sentence = result.message[:MAX_MESSAGE_LENGTH]
+    row.title = fit(ImportRow, "title", result.title)
+    row.contribution = result.contribution
 
 
 def _save_unknown_places(run: ImportRun, unknown: Mapping[str, str]) -> None:

@@ -20,7 +20,9 @@ MAX_CHECKED_ROWS = 12  # each cell costs a place search
 
 class ColumnGuesser:
     def __init__(self, run: ImportRun, sample: list[dict[str, str]], targets: frozenset[str]) -> None:
-        self.run, self.sample, self.targets = run, sample, targets
+        self.run = run
+        self.sample = sample
+        self.targets = targets
         self.columns: list[str] = list(run.columns)  # without those found to describe another place
         self.resolver = CommuneResolver(run.territory, {})
         self.list_communes = cache(self.resolver.list_exact)
@@ -42,7 +44,8 @@ class ColumnGuesser:
     def find_rivals(self, guessed: Mapping[str, str]) -> dict[str, str]:
         """Return {column left out: column chosen} where both may give the commune, or both the street."""
         chosen = {target: column for column, target in guessed.items()}
-        free, rivals = self._list_free(guessed), {}
+        free = self._list_free(guessed)
+        rivals = {}
         if commune := chosen.get("commune") or chosen.get(synonyms.POSTAL_CODE):
             rivals = dict.fromkeys(_filter_commune_headers(free), commune)
         for column in free if "address" in chosen else ():

@@ -26,7 +26,8 @@ def read_point(draft: Draft) -> tuple[float, float] | None:
 
 class RowChecker:
     def __init__(self, run: ImportRun, communes: CommuneResolver) -> None:
-        self.run, self.communes = run, communes
+        self.run = run
+        self.communes = communes
         self.list_communes = cache(communes.list_exact)
         details = (column for column, target in run.mapping.items() if target == synonyms.DETAILS)
         self.capacities = [each for each in details if checks.CAPACITY_HEADER.search(files.normalize_header(each))]
@@ -67,5 +68,6 @@ class RowChecker:
 
 
 def _is_other_street(one: str, other: str) -> bool:
-    first, second = set(text.tokenize(one)), set(text.tokenize(other))
+    first = set(text.tokenize(one))
+    second = set(text.tokenize(other))
     return not (first <= second or second <= first)

@@ -45,7 +45,8 @@ class FicheWriter:
     """
 
     def __init__(self, run: ImportRun, drafts: Collection[Draft]) -> None:
-        self.run, self.is_dry_run = run, run.stage == Stage.DRY_RUNNING
+        self.run = run
+        self.is_dry_run = run.stage == Stage.DRY_RUNNING
         self.matcher = FicheMatcher(run, drafts)
         self.by = lifecycle_rules.Principal(user=run.user, is_system=True)
         self.is_bulk = registry.get_kind(run.kind).build is not None
@@ -126,10 +127,12 @@ class FicheWriter:
         if fiche.state not in (State.PROPOSED, State.RETURNED, State.PUBLISHED) or fiche.merged_into_id:
             message = _("Already imported; status: %(state)s.") % {"state": fiche.get_state_display().lower()}
             return RowResult(Outcome.KNOWN, message, content["title"], fiche)
-        is_changed, note = False, ""
+        is_changed = False
+        note = ""
         if not draft.has_erased_contact:
             is_changed, note = contacts.update_contact(run=self.run, row=row, fiche=fiche, cells=draft.contact)
-        number, was_published = fiche.number, fiche.state == State.PUBLISHED
+        number = fiche.number
+        was_published = fiche.state == State.PUBLISHED
         result = self._revise(fiche, content, draft, digest, publishes=publishes)
         # Undoing must not publish a version that nobody has reviewed.
         if result.outcome == Outcome.REVISED and not self.is_dry_run and (was_published or not publishes):

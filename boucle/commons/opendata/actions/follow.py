@@ -24,7 +24,8 @@ from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories import actions as territories_actions
 
-MAX_BYTES, TIMEOUT_SECONDS = 50 * 1024 * 1024, 60
+MAX_BYTES = 50 * 1024 * 1024
+TIMEOUT_SECONDS = 60
 THREAD_NAME = "followed files"
 logger = logging.getLogger(__name__)
 
@@ -56,10 +57,12 @@ def _download(followed: FollowedFile) -> bytes | None:
         raise rules.ImportRefusedError(http_errors.format_error(error.reason)) from error
     if response.status not in (HTTPStatus.OK, HTTPStatus.NOT_MODIFIED):
         raise rules.ImportRefusedError(http_errors.format_error(str(response.status)))
-    followed.checked_at, followed.error = clock.now(), ""
+    followed.checked_at = clock.now()
+    followed.error = ""
     if response.status == HTTPStatus.NOT_MODIFIED:
         return None
-    previous, followed.digest = followed.digest, hashlib.sha256(response.content).hexdigest()
+    previous = followed.digest
+    followed.digest = hashlib.sha256(response.content).hexdigest()
     followed.etag = fit(FollowedFile, "etag", response.headers.get("etag", ""))
     followed.last_modified = fit(FollowedFile, "last_modified", response.headers.get("last-modified", ""))
     return None if followed.digest == previous else response.content

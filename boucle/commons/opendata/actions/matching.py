@@ -56,7 +56,8 @@ class FicheMatcher:
 
         If several rows share a title, the address must match too. Otherwise a common title would load too many fiches.
         """
-        titles, shared = {draft.data["title"] for draft in drafts} - {""}, set(self.run.namesakes)
+        titles = {draft.data["title"] for draft in drafts} - {""}
+        shared = set(self.run.namesakes)
         addresses = {draft.data.get("address", "") for draft in drafts}
         return Q(title__in=titles) & (Q(title__in=titles - shared) | Q(address__in=addresses))
 

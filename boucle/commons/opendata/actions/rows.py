@@ -68,7 +68,8 @@ class RowImporter:
         self.choices = imports.get_choice_labels(run.kind)
         self.theme_names = imports.list_theme_names(run.situation)
         self.theme_labels = {theme.slug: theme.names[get_language() == "en"] for theme in self.theme_names}
-        shared, columns = frozenset(run.namesakes), run.ordered_mapping
+        shared = frozenset(run.namesakes)
+        columns = run.ordered_mapping
         readable = (row for row in rows if row.problem in ImportRow.READABLE)
         self.drafts = {row.pk: drafts.build_draft(row.cells, columns, shared) for row in readable}
         self.status_columns = cells.list_status_columns(run.columns)
@@ -155,7 +156,8 @@ class RowImporter:
         if self._is_erased(draft):
             if self.run.lists_people:
                 return RowResult(Outcome.SKIPPED, _("This person was erased or removed. Add them by hand if they ask."))
-            draft.contact, draft.has_erased_contact = {}, True
+            draft.contact = {}
+            draft.has_erased_contact = True
         validation = self.validations[row.pk]
         if validation.error:
             return self._skip_invalid(draft, validation.error)
@@ -173,7 +175,8 @@ class RowImporter:
         return bool(draft.contact) and self.suppressed.has(details.name, details.phone, details.email, details.street)
 
     def _skip_invalid(self, draft: drafts.Draft, error: str) -> RowResult:
-        matcher, title = self.writer.matcher, draft.data["title"]
+        matcher = self.writer.matcher
+        title = draft.data["title"]
         source = matcher.get_source(draft)
         # A title identifies a row only if it has no identifier and no namesake.
         namesakes = () if draft.has_identifier else matcher.by_title.get((source, title), ())
@@ -246,7 +249,8 @@ class RowImporter:
         marks = [confidentiality.find_row_mark(row.cells), *map(confidentiality.find_mark, surrounding_text)]
         words = min(filter(None, marks), key=confidentiality.is_weak_mark, default="")
         warning = _("The file may mark this row as confidential (“%(words)s”).") % {"words": words or "…"}
-        fiche, effect = result.contribution, _("A referent decides whether to publish it.")
+        fiche = result.contribution
+        effect = _("A referent decides whether to publish it.")
         if fiche and fiche.state == State.PUBLISHED:
             was_reviewed = ImportRow.objects.filter(contribution=fiche, problem=ImportRow.SECRET).exclude(digest="")
             is_kept = confidentiality.is_weak_mark(words) or was_reviewed.exists()
@@ -260,7 +264,8 @@ class RowImporter:
         publishes = self.run.publishes and (self.run.publishes_personal_data or not details) and not row.problem
         if row.problem == ImportRow.WITHDRAWN:
             notes.insert(0, _("This row is hidden or struck through in the file, so the import does not publish it."))
-        content, place = validation.content, validation.place
+        content = validation.content
+        place = validation.place
         if content.get("address") and place == self.run.territory and place.level != Level.COMMUNE:
             notes.append(_("No commune was found: the listing is listed for all of %(name)s.") % {"name": place})
         row.doubt = " ".join(self.checker.iter_doubts(row.cells, draft, place))[:MAX_DOUBT_LENGTH]
@@ -301,7 +306,8 @@ class RowImporter:
             data["commune"] = f"{draft.postal_code} {draft.commune}".strip()
         for name, offered in self.choices.items():
             if data.get(name):
-                cell, label = data[name], self.labels[name]
+                cell = data[name]
+                label = self.labels[name]
                 matched, unmatched = mapping.match_choices(cell, offered)
                 data[name] = matched if self.is_multiple_choice(name) else "".join(matched[:1])
                 if unmatched and name == "audiences":  # the text may restrict who can come, so keep it
@@ -358,7 +364,8 @@ class RowImporter:
             return default
         hints = (draft.keywords, draft.data["title"], draft.data["text"][:THEME_HINT_LENGTH])
         own = (mapping.guess_theme(raw, self.theme_names) for raw in hints)
-        guessed, list_theme = next(filter(None, own), ""), self.run.themes.get("", "")
+        guessed = next(filter(None, own), "")
+        list_theme = self.run.themes.get("", "")
         if guessed or list_theme:
             names = next(theme.names for theme in self.theme_names if theme.slug == (guessed or list_theme))
             raw = {"theme": names[0]}

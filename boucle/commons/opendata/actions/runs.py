@@ -106,7 +106,8 @@ def _guess_licence(raw: str) -> str:
 
 
 def _save_rows(run: ImportRun, rows: Iterable[files.Row]) -> int:
-    rest, count = iter(rows), 0
+    rest = iter(rows)
+    count = 0
     while batch := list(islice(rest, BATCH_SIZE)):
         count += len(batch)
         if count > MAX_ROWS:
@@ -170,7 +171,8 @@ def save_choices(*, run: ImportRun, choices: ImportChoices) -> ImportRun:
     run.rivals = {} if choices.columns and choices.confirms_columns else guesser.find_rivals(run.ordered_mapping)
     run.default_theme = choices.default_theme
     run.licence = choices.licence or run.licence
-    run.publishes, run.publishes_personal_data = choices.publishes, choices.publishes_personal_data
+    run.publishes = choices.publishes
+    run.publishes_personal_data = choices.publishes_personal_data
     theme_names = imports.list_theme_names(run.situation)
     categories, run.namesakes = imports.find_categories_and_duplicates(run)
     run.source = fit(ImportRun, "source", text.clean_line(choices.source)) or _guess_source(run)

@@ -57,10 +57,8 @@ def _undo_row(run: ImportRun, row: ImportRow, fiche: Contribution) -> str:
     elif row.replaced_revision is None:
         return _("Not undone: correct this listing by hand.")
     else:
-        by, content = (
-            lifecycle_rules.Principal(user=run.user),
-            fiche.revisions.get(number=row.replaced_revision).content,
-        )
+        by = lifecycle_rules.Principal(user=run.user)
+        content = fiche.revisions.get(number=row.replaced_revision).content
         if lifecycle_actions.revise(contribution=fiche, content=content, by=by).has_waiting_revision:
             lifecycle_actions.publish(contribution=fiche, by=by)
     row.digest = ""

@@ -40,7 +40,8 @@ def api_docs(request: HttpRequest) -> HttpResponse:
     ]
     schemas = {name: content for name, content in schema["components"]["schemas"].items() if "Proposal_" in name}
     proposals = {name.removeprefix("Proposal_"): content for name, content in schemas.items()}
-    view, kind = _choose(request.GET.get("view", ""), VIEWS), _choose(request.GET.get("kind", ""), proposals)
+    view = _choose(request.GET.get("view", ""), VIEWS)
+    kind = _choose(request.GET.get("kind", ""), proposals)
     rows: Sequence[Any] = _list_schema_fields(proposals[kind]) if view == "proposals" else columns.list_columns()
     context = {
         "views": [(key, label, key == view) for key, label in VIEWS.items()],

@@ -39,7 +39,8 @@ def follow(request: HttpRequest) -> dict[str, Any]:
 def revise(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> dict[str, Any]:  # type: ignore[type-arg]  # noqa: B008
     contribution, secret = request.auth  # type: ignore[attr-defined]  # set by the bearer
     content = dict(sent)
-    note, seen = str(content.pop("note", "") or "")[:1000], content.pop("seen", None)
+    note = str(content.pop("note", "") or "")[:1000]
+    seen = content.pop("seen", None)
     if seen is not None and not isinstance(seen, int):
         raise InvalidInputError({"seen": [_("The number of a step.")]})
     form = inputs.parse_with_form(

@@ -24,7 +24,8 @@ PROBLEM_RESPONSE = {
     "description": "A problem (RFC 9457)",
     "content": {"application/problem+json": {"schema": {"$ref": "#/components/schemas/Problem"}}},
 }
-TEXT, OPTIONAL_TEXT = {"type": "string"}, {"type": ["string", "null"]}
+TEXT = {"type": "string"}
+OPTIONAL_TEXT = {"type": ["string", "null"]}
 
 
 def _build_object(required: dict[str, Any], **optional: Any) -> dict[str, Any]:

@@ -45,7 +45,8 @@ NON_FORM_TARGETS = {
 }
 DESCRIPTION_FALLBACKS = ("theme", synonyms.KEYWORDS, synonyms.DETAILS)  # the columns used when a row has no description
 DATE_TARGETS = (synonyms.DATES, "starts_on", "ends_on")
-ISO_DATE, TIME_OF_DAY = re.compile(r"\d{4}-\d\d-\d\d"), re.compile(r" (?!00:00)\d{1,2} ?(h|:\d\d)", re.IGNORECASE)
+ISO_DATE = re.compile(r"\d{4}-\d\d-\d\d")
+TIME_OF_DAY = re.compile(r" (?!00:00)\d{1,2} ?(h|:\d\d)", re.IGNORECASE)
 MIN_STABLE_LENGTH = 6  # a shorter identifier may be a row number, which changes when the list is sorted
 FULL_ADDRESS = re.compile(r"\d{1,3}\b.*[^\W\d_]{3}.* |(bp|cs) ?\d", re.IGNORECASE)
 SECOND_ADDRESS_NOTE = _("The column “%(column)s” holds a second address, which is not imported.")
@@ -100,7 +101,8 @@ def build_draft(cells: Mapping[str, str], mapping: Mapping[str, str], shared: Co
     own_key = opendata_cells.make_row_key([data["title"], *where, *(when if data["title"] in shared else ())])
     if identifier in shared:
         identifier = f"{identifier[:100]} {data['title'][:90]}"
-    postal_code, commune = fields.get(synonyms.POSTAL_CODE, ""), fields.get("commune", "")
+    postal_code = fields.get(synonyms.POSTAL_CODE, "")
+    commune = fields.get("commune", "")
     if not commune and (town := _find_town(data.get("address", ""))):
         data["address"], postal_code, commune = town[1] or "", postal_code or town[2], town[3]
     return Draft(

@@ -107,9 +107,11 @@ def protect_columns(mapping: Mapping[str, str], columns: Sequence[str]) -> dict[
     A column is private if its header says so, or if it holds contact details and follows a column of people's names. In
     `Association;Président;Téléphone`, the number is probably the president's.
     """
-    protected, person = dict(mapping), ""
+    protected = dict(mapping)
+    person = ""
     for index, column in enumerate(columns):
-        target, name = mapping.get(column, ""), files.normalize_header(column)
+        target = mapping.get(column, "")
+        name = files.normalize_header(column)
         is_plain = set(re.sub(r"\bfixe\b|\badresse\b", "", name).split()) <= PLAIN_CONTACT_WORDS
         is_second = any(mapping.get(each) == target for each in columns[:index])
         is_home = target == "address" and (is_second or synonyms.OFFICER_HEADER.search(person))
@@ -153,7 +155,8 @@ def find_personal_details(data: Mapping[str, str], *, is_person: bool, country: 
     """
     found = find_personal_text(data.values(), country) + _find_homes(data)
     if is_person_name(data["title"]):
-        found, is_person = [data["title"], *found], True
+        found = [data["title"], *found]
+        is_person = True
     found += [data[name] for name in ("organisation", "source") if is_person_name(data.get(name, ""))]
     last_day = data.get("ends_on", "")
     if re.fullmatch(r"\d{4}-\d\d-\d\d", last_day) and int(last_day[:4]) <= datetime.now(UTC).year - MIN_BIRTH_AGE:

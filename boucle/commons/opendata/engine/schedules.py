@@ -74,13 +74,16 @@ def _format_day_remark(column: str, cell: str) -> str:
 
 
 def _parse_columns(cells: Mapping[str, str], columns: Sequence[str], *, is_one_day: bool) -> ParsedCell[str]:
-    joined, has_day_without_hours = "", False
+    joined = ""
+    has_day_without_hours = False
     for column in sorted(columns, key=lambda each: classify_column(each)[0] != "days"):
-        (part, days), cell = classify_column(column), cells.get(column, "")
+        (part, days) = classify_column(column)
+        cell = cells.get(column, "")
         if not cell or (len(columns) > 1 and _adds_no_hours(column, cells, columns)):
             continue
         if days and _parse_tick(cell) and _is_part_of_day(column):
-            cell, has_day_without_hours = column, True
+            cell = column
+            has_day_without_hours = True
         elif days:
             has_day_without_hours |= not (_parse_tick(cell) or HOURS_OR_CLOSED.search(cell))
             cell = days if _parse_tick(cell) else f"{days} {cell}"

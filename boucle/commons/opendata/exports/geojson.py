@@ -23,7 +23,8 @@ def stream(records: Iterable[Record]) -> Iterator[bytes]:
         batch.append(_build_feature(record))
         if len(batch) == FEATURES_PER_CHUNK:
             yield separator + orjson.dumps(batch, option=ORJSON_OPTIONS)[1:-1]
-            separator, batch = b",", []
+            separator = b","
+            batch = []
     yield (separator + orjson.dumps(batch, option=ORJSON_OPTIONS)[1:-1] if batch else b"") + b"]}\n"
 
 

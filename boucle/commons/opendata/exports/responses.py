@@ -102,7 +102,8 @@ def _json_response(request: HttpRequest, search_filter: BaseFilter) -> HttpRespo
 
 
 def _csv_response(request: HttpRequest, search_filter: BaseFilter) -> StreamingHttpResponse:
-    has_hxl, is_for_excel = "hxl" in request.GET, "tableur" in request.GET
+    has_hxl = "hxl" in request.GET
+    is_for_excel = "tableur" in request.GET
     return _attachment_response(
         csv_file.stream(
             _prefetch_first(records.iter_records(search_filter)), has_hxl=has_hxl, is_for_excel=is_for_excel

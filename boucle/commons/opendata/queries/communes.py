@@ -66,7 +66,8 @@ class CommuneResolver:
         if self.is_official and (commune := territories_queries.find_by_code(name.zfill(5))):
             return self._choose([each for each in self._search(commune.name) if each.territory == commune])
         if found := LEADING_CODE.fullmatch(name):
-            postal_code, name = postal_code or found[1], found[2]
+            postal_code = postal_code or found[1]
+            name = found[2]
         codes = scalars.list_postal_codes(name if name.isdecimal() else postal_code)
         return self._match(codes, "" if name.isdecimal() else name)
 
@@ -74,7 +75,8 @@ class CommuneResolver:
         """Choose a commune. Try in order: name and postal code together, exact name, postal code, similar name."""
         if name.casefold() == self.territory.name.casefold() and not codes:
             return Resolution(self.territory.code)
-        named, coded = self._search(name), [each for code in codes for each in self._search(code) if each.is_exact]
+        named = self._search(name)
+        coded = [each for code in codes for each in self._search(code) if each.is_exact]
         exact = [each for each in named if each.is_exact]
         both = [each for each in coded if each.territory in [other.territory for other in exact]]
         values = {"code": "/".join(codes[:1]), "name": name}

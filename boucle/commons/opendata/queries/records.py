@@ -152,7 +152,8 @@ class RecordLoader:
         return [pk for pk in ids if pk in agreed]
 
     def build_record(self, values: Sequence[Any]) -> Record:
-        batch, width = list(values), len(SHARED_FIELDS)
+        batch = list(values)
+        width = len(SHARED_FIELDS)
         for index, convert in self.converted:
             if batch[index] is not None:
                 batch[index] = convert(batch[index])

@@ -80,7 +80,8 @@ def match_groups(
     search_filter: BaseFilter, groups: tuple[engine.StemGroup, ...], limit: int = COUNT_LIMIT, below: int = 0
 ) -> Matches:
     """Return up to `limit` + 1 of the newest matches of the stem groups. If `below` is set, read only lower ids."""
-    words, phrases = [group for group in groups if group], excerpts.list_phrases(search_filter.q)
+    words = [group for group in groups if group]
+    phrases = excerpts.list_phrases(search_filter.q)
     limit = COUNT_LIMIT if phrases else limit
     full, rest = (
         _fetch_matches(search_filter, words, limit + 1, below)

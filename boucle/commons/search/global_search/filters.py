@@ -123,7 +123,8 @@ class GlobalFilterParser(parser.FilterParser):
         return raw
 
     def parse_date_range(self) -> dict[str, date | None]:
-        first, last = self.parse_date("du"), self.parse_date("au")
+        first = self.parse_date("du")
+        last = self.parse_date("au")
         if first and last and first > last:
             self.warn(_("The first day was after the last: we have swapped them."))
             first, last = last, first

@@ -91,7 +91,8 @@ def _assemble_histogram(search_filter: GlobalFilter, starts: Sequence[date], cou
 
 def _build_month(search_filter: GlobalFilter, first: date, number: int) -> Month:
     last = _next_month_start(first) - timedelta(days=1)
-    begins, ends = max(first, search_filter.first or first), min(last, search_filter.last or last)
+    begins = max(first, search_filter.first or first)
+    ends = min(last, search_filter.last or last)
     url = search_filter.to_query(du=begins.isoformat(), au=ends.isoformat(), apres="") if number else ""
     return Month(first, last, min(number, COUNT_LIMIT), number > COUNT_LIMIT, url)
 

@@ -97,7 +97,8 @@ class GlobalPage:
 
 def get_global_page(search_filter: GlobalFilter, text_matches: TextMatches | None = None) -> GlobalPage:
     """Return one page; pass `text_matches` to reuse a full-text search already run."""
-    after, size = search_filter.after, search_filter.size
+    after = search_filter.after
+    size = search_filter.size
     batch = (
         pagination.fetch_batch(search_filter, after, size)
         if text_matches is None

@@ -149,7 +149,8 @@ def _list_cells(box: tiles.Box, bits: int) -> list[int]:
     left, top = tiles.to_column_row(box.north, box.west)
     right, bottom = tiles.to_column_row(box.south, box.east)
     shift = bits // 2
-    columns, lines = range(left >> shift, (right >> shift) + 1), range(top >> shift, (bottom >> shift) + 1)
+    columns = range(left >> shift, (right >> shift) + 1)
+    lines = range(top >> shift, (bottom >> shift) + 1)
     return sorted(tiles.interleave(column, line) for column in columns for line in lines)
 
 
@@ -180,7 +181,8 @@ def _build_cluster(
     is_truncated: bool = False,
 ) -> Cluster:
     """Build a cluster, placed midway between its first and last tiles so that it stays inside its cell."""
-    here, there = engine.tile_to_point(first_tile), engine.tile_to_point(last_tile)
+    here = engine.tile_to_point(first_tile)
+    there = engine.tile_to_point(last_tile)
     assert here is not None and there is not None
     shift = bits // 2
     column, line = tiles.deinterleave(cell)

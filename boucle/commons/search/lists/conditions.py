@@ -78,7 +78,9 @@ def get_territory_and_theme(search_filter: BaseFilter) -> tuple[int, int]:
 
 
 def match_age(search_filter: BaseFilter) -> Conditions:
-    conditions, since, until = Conditions(), search_filter.since, search_filter.until
+    conditions = Conditions()
+    since = search_filter.since
+    until = search_filter.until
     if since is not None:
         conditions.add("s.rank >= %s", to_milliseconds(since))
     return conditions if until is None else conditions.add("s.rank < %s", to_milliseconds(until))

@@ -58,7 +58,8 @@ def decode_cursor(value: str) -> Cursor | None:
         signed = base64.urlsafe_b64decode(value + "=" * (-len(value) % 4))
     except (binascii.Error, ValueError):
         return None
-    signature, body = signed[:SIGNATURE_BYTES], signed[SIGNATURE_BYTES:]
+    signature = signed[:SIGNATURE_BYTES]
+    body = signed[SIGNATURE_BYTES:]
     if not crypto.constant_time_compare(signature, _sign_cursor(body)):
         return None
     # Older cursors, which may be bookmarked, have no `below`.

@@ -166,7 +166,9 @@ class FilterParser:
         If a commune was chosen, the default radius covers that commune. For a text search around any other point, the
         default is AROUND_ME_KM.
         """
-        raw, point, place = self.get_text("distance"), fields.get("point"), fields.get("place")
+        raw = self.get_text("distance")
+        point = fields.get("point")
+        place = fields.get("place")
         if raw and point is None:
             if raw != "0":
                 self.warn(_("Enter a starting point: a commune, a postcode or coordinates."))

@@ -138,7 +138,8 @@ class Projection:
         )
 
     def read(self, values: Sequence[Any], name: str) -> Any:
-        value, convert = values[self.at[name]], self.converters[name]
+        value = values[self.at[name]]
+        convert = self.converters[name]
         return value if convert is None else convert(value)
 
     def fetch(self, ids: Sequence[int]) -> dict[int, Sequence[Any]]:
@@ -164,7 +165,8 @@ class Projection:
             converted = [self.read(values, f"{alias}.{field.column}") for field in fields]
             instances[alias] = None if part[0] is None else model.from_db(connection.alias, names, converted)
         contribution: Contribution = instances["c"]
-        contribution.territory, contribution.theme = instances["t"], instances["h"]
+        contribution.territory = instances["t"]
+        contribution.theme = instances["h"]
         contribution._state.fields_cache[self.kind.code] = instances["k"]
         instances["k"]._state.fields_cache["contribution"] = contribution
         return contribution

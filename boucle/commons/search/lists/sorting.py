@@ -64,7 +64,8 @@ def _scan_index(search_filter: BaseFilter, after: Cursor | None, number: int) ->
     accepts = conditions.build_circle_test(search_filter)
     operator, direction, anchor = _get_cursor_comparison(after)
     matched: list[FoundRow] = []
-    scanned, step = 0, number if _is_sql_only(search_filter) else max(number, FIRST_SCAN_SIZE)
+    scanned = 0
+    step = number if _is_sql_only(search_filter) else max(number, FIRST_SCAN_SIZE)
     while scanned < MAX_SCANNED_ROWS:
         inner = build_keyset_sql(search_filter, operator, direction, anchor, step)
         fetched = fetch_rows(*conditions.add_extras_column(search_filter, *inner, COLUMNS))
@@ -72,7 +73,8 @@ def _scan_index(search_filter: BaseFilter, after: Cursor | None, number: int) ->
         if len(matched) >= number or len(fetched) < step:
             return ScanResult(matched[:number])
         anchor = FoundRow(*fetched[-1][:2])
-        scanned, step = scanned + step, min(step * SCAN_GROWTH, MAX_SCAN_SIZE)
+        scanned = scanned + step
+        step = min(step * SCAN_GROWTH, MAX_SCAN_SIZE)
     return ScanResult(matched, anchor)
 
 
@@ -167,7 +169,8 @@ def build_candidates_sql(
 ) -> tuple[str, list[Any]]:
     """Build an unordered query for the rows that match the filter, ignoring its text and the kind's own filters."""
     where = conditions.match_index_key(search_filter).join(conditions.match_age_and_area(search_filter))
-    tables, ranges = "search_shelf s", conditions.list_area_ranges(search_filter)
+    tables = "search_shelf s"
+    ranges = conditions.list_area_ranges(search_filter)
     if ranges is not None:
         tables, condition = conditions.join_ranges(ranges)
         where = where.add(condition)
@@ -180,7 +183,8 @@ def fetch_nearest(search_filter: Filter, after: Cursor | None, number: int) -> l
         reach = min(-after.key / 10 + 1, MAX_RADIUS_M)
         return slice_at_cursor(_fetch_circle(search_filter, reach)[0] + _fetch_unlocated(search_filter), after, number)
     limit = search_filter.distance * 1000.0 if search_filter.distance else MAX_RADIUS_M
-    too_small, radius = 0.0, max(FIRST_RADIUS_M, -after.key / 10 if after else 0.0)
+    too_small = 0.0
+    radius = max(FIRST_RADIUS_M, -after.key / 10 if after else 0.0)
     halvings = 0
     while True:
         radius = min(radius, limit)

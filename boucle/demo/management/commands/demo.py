@@ -34,7 +34,8 @@ class Command(BaseCommand):
     def handle(self, *args: Any, **options: Any) -> None:
         if not settings.BOUCLE["DEMO"]:
             raise CommandError(_("The demo has a database of its own. Run: make demo, or set BOUCLE_DEMO=1."))
-        host, port = options["host"], options["port"]
+        host = options["host"]
+        port = options["port"]
         self.print_line = progress.print_to(self.stdout)
         schema.migrate(on_progress=self.print_line)
         if story.has_other_data():

@@ -64,7 +64,8 @@ def _copy_cases(situation: Situation, ids: list[int], is_ordered: dict[int, bool
         if key in copied:
             continue
         copy = copies[case.pk] = Case(**{name: getattr(case, name) for name in names})
-        copy.situation, copy.continued_as_id = situation, case.root_id
+        copy.situation = situation
+        copy.continued_as_id = case.root_id
         copy.key = key
         if case.zone_id and not is_ordered[case.pk]:
             copy.evacuated = 0

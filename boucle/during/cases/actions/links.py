@@ -39,7 +39,8 @@ def propose_links(situation: Situation, cases: Sequence[Case]) -> None:
     entries = [
         lookalikes.Entry(case.pk, case.root_id, case.origin, case.name, case.phones, case.address) for case in described
     ]
-    index, new = lookalikes.Index(_iter_listed(situation, entries)), {case.pk for case in cases}
+    index = lookalikes.Index(_iter_listed(situation, entries))
+    new = {case.pk for case in cases}
     for case, entry in zip(described, entries, strict=True):
         case.similar_to_id = index.find(entry, distinct=case.distinct_ids or (), new=new)
     doubtful = [case for case in described if case.similar_to_id]
@@ -148,7 +149,8 @@ def _give_back(kept: Case, merged: Case) -> None:
     kept.is_fragile = kept.is_fragile and FRAGILE not in lent
     numbers = {number for at, number in enumerate(merged.phones.splitlines()) if f"{PHONE}{at}" in lent}
     kept.phones = "\n".join(number for number in kept.phones.splitlines() if number not in numbers)
-    merged.merged_into_id, merged.lent = None, ""
+    merged.merged_into_id = None
+    merged.lent = ""
     bulk_update([kept, merged], [*BORROWED, "merged_into", "lent"])
 
 

@@ -60,7 +60,8 @@ def add_cases(*, situation: Situation, drafts: Sequence[Case]) -> list[Case]:
         return []
     events.list_changing.send(Case, situation=situation)
     stored = _load_stored(situation, [draft.key for draft in drafts])
-    found, new = [], []
+    found = []
+    new = []
     for draft in drafts:
         draft.territory_id = draft.territory_id or situation.territory_id
         same = stored.setdefault(draft.key, [])

@@ -45,7 +45,8 @@ def record(*, case: Case, report: Report) -> Case:
         events.returning_home.send(Case, case=root, user=report.user)
     report = _keep_site_counts(root, replace(report, seen_at=_find_seen_at(root, report)))
     report = _settle_return(root, report)
-    values, now = dict(vars(report)), clock.acted_at()
+    values = dict(vars(report))
+    now = clock.acted_at()
     values["note"] = f"{report.note} {values.pop('details')}".strip()
     updates = [StatusUpdate(case=row, at=now, **values)]
     if is_alarming := _is_alarming(root, report):

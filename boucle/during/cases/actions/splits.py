@@ -39,7 +39,9 @@ def split(*, case: Case, member: Case | None, name: str, size: int, report: repo
 def _add_part(root: Case, name: str, size: int, form_key: UUID) -> Case:
     identity = listing.describe(root.situation, name, [], root.address, "")
     part = Case(key=f"split:{form_key}", kind=CaseKind.HOUSEHOLD, size=size, headcount=size, **identity)
-    part.territory_id, part.situation_id, part.since = root.territory_id, root.situation_id, root.since
+    part.territory_id = root.territory_id
+    part.situation_id = root.situation_id
+    part.since = root.since
     links.copy_order(root, part)
     part.save()
     for listed in root.listings.select_related("situation"):

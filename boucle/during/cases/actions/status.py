@@ -48,7 +48,8 @@ def _refresh_chunk(ids: list[int]) -> list[Case]:
     # Locked before the updates are read, so that the later of two writers sees both.
     rows = {row.pk: row for row in grouped.select_for_update()}
     stays = _find_stays([row.pk for row in rows.values() if row.origin == "stay"])
-    groups, updates = defaultdict(list), defaultdict(list)
+    groups = defaultdict(list)
+    updates = defaultdict(list)
     for row in rows.values():
         groups[row.root_id].append(row)
     for update in StatusUpdate.objects.filter(case__in=rows):
@@ -97,7 +98,8 @@ def _gather_facts(root: Case, group: list[Case], hours: int, stays: dict[int, st
 @transaction.atomic
 def ask_again(*, cases: QuerySet[Case], source: StatusSource) -> list[Case]:
     """Put the cases back to "to warn". Grave statuses and presence in a shelter stay."""
-    now, rows = clock.now(), list(cases.values_list("pk", "status", "status_at"))
+    now = clock.now()
+    rows = list(cases.values_list("pk", "status", "status_at"))
     for ids in iter_chunks(row[0] for row in rows):
         asked = Case.objects.filter(pk__in=ids)
         # Those who were found after the return are not lost again by being asked for news.

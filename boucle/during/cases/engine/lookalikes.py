@@ -73,7 +73,8 @@ def may_be_same(entry: Entry, other: Entry) -> bool:
 
 def score(entry: Entry, other: Entry) -> int:
     """An address alone counts only for somebody without a name: a block of flats has many households."""
-    is_within, contains = entry.spelt.is_within(other.spelt), other.spelt.is_within(entry.spelt)
+    is_within = entry.spelt.is_within(other.spelt)
+    contains = other.spelt.is_within(entry.spelt)
     shares_phone = not entry.numbers.isdisjoint(other.numbers)
     points = 2 * shares_phone + (is_within or contains) + 2 * (is_within and contains)
     shares_house = bool(entry.house) and entry.house == other.house

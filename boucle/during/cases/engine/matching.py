@@ -66,7 +66,8 @@ class Query:
             return True
         if not self.words or not all(number in address or number in name for number in self.numbers):
             return False  # most of a town's addresses stop here
-        own_words, address_words = list_words(name) if name else [], text.tokenize(address)
+        own_words = list_words(name) if name else []
+        address_words = text.tokenize(address)
         if not self.numbers <= {word.rstrip("abcdeirst") for word in (*own_words, *address_words)}:  # "5bis" is at 5
             return False
         joined = f"{''.join(own_words)} {''.join(address_words)}"

@@ -70,7 +70,8 @@ def read_sms_answer(message: str) -> str:
 
 def has_same_name(name: str, other: str) -> bool:
     """Return whether one name has every word of the other. With the same phone number, that is sure."""
-    first, second = matching.Name(name), matching.Name(other)
+    first = matching.Name(name)
+    second = matching.Name(other)
     return first.is_within(second) or second.is_within(first)
 
 

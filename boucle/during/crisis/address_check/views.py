@@ -25,7 +25,8 @@ def check_address(request: HttpRequest, slug: str) -> HttpResponseBase:
         return redirect("crisis:public_alerts", slug)
     layout.set_page_territory(request, territory)
     answer = queries.check_address(territory, request.POST.get("address", ""))
-    drawing, found = public_map.build_map(answer.home.place), answer.home.found
+    drawing = public_map.build_map(answer.home.place)
+    found = answer.home.found
     context = {"place": territory, "answer": answer, "order_map": drawing}
     if drawing and found:
         context["homes"] = background.project_points(drawing.ground.view, [(found.lat, found.lon)])

@@ -38,7 +38,8 @@ def list_approvers(room: Room, *, uid: UUID, writer_id: int) -> list[Approver]:
         for email in OutgoingEmail.objects.filter(dedupe__in=[_build_dedupe_key(uid, user) for user in users])
     }
     sent = OutgoingSms.objects.filter(batch=f"approval:{uid}", status__in=(Status.SENT, Status.DELIVERED))
-    numbers, country = set(sent.values_list("number", flat=True)), room.situation.territory.country
+    numbers = set(sent.values_list("number", flat=True))
+    country = room.situation.territory.country
     return [
         Approver(user, emails.get(user.pk), not numbers.isdisjoint(phones.list_numbers(user.phone, country)))
         for user in users

@@ -35,7 +35,8 @@ class Change:
             ZoneKind.FLOOD: _("Since %(day)s at %(time)s, this zone is no longer reported as flooded: %(name)s."),
             ZoneKind.EVACUATED: _("Since %(day)s at %(time)s, the evacuation of this zone has ended: %(name)s."),
         }[self.kind]
-        day, time = formatting.format_compact_date(self.at), formatting.format_compact_time(self.at)
+        day = formatting.format_compact_date(self.at)
+        time = formatting.format_compact_time(self.at)
         change = template % {"day": day, "time": time, "name": self.name}
         instead = _("If you must leave, this shelter is open: %(shelter)s.")  # the alert may say to stay indoors
         return f"{change} {instead % {'shelter': self.instead}}" if self.instead else change

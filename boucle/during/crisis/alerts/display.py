@@ -181,7 +181,8 @@ class LocalizedAlert:
     @property
     def scope(self) -> str:
         """The limits of an alert that is not for whole communes, as a sentence. "" if its headline gives them."""
-        alert, language = self.alert, get_page_language()
+        alert = self.alert
+        language = get_page_language()
         places = list_places(alert, language)
         is_named = bool(places) and all(each in self.first.headline for each in places)
         only = _("Only for: %(area)s") % {"area": _format_covered_area(alert)}
@@ -246,7 +247,8 @@ def build_alert_texts(alert: PublicAlert) -> list[AlertText]:
     is_over = alert.type == CapMessageType.CANCEL
     is_real = alert.status == CapStatus.ACTUAL
     address = build_page_url(get_page_territory(alert).slug)
-    end, today = timezone.localtime(alert.expires_at), clock.today()
+    end = timezone.localtime(alert.expires_at)
+    today = clock.today()
     return [
         AlertText(
             language=text["language"],
@@ -283,7 +285,8 @@ def _correct_steps(alert: PublicAlert, steps: Sequence[str], language: str) -> l
 
     The published alert itself never changes.
     """
-    place, corrected = alert.room.situation.territory, []
+    place = alert.room.situation.territory
+    corrected = []
     shelters = list_real_shelters(place)
     # Ignore shelters that closed before the alert was written: the alert may be announcing their closure.
     lost = [each for each in shelters if (each.closed_at >= alert.written_at if each.closed_at else each.is_evacuated)]
@@ -300,10 +303,8 @@ def _correct_steps(alert: PublicAlert, steps: Sequence[str], language: str) -> l
             corrected.append(phrases.join_with_colon(label, other, language))
         if not (named_shelters.find_replacement(place) and tokenize(step)[: len(start)] == start):
             with _use_language(language):
-                closed, evacuated = (
-                    _("DO NOT GO TO %(name)s, which has closed. The instruction was:"),
-                    _("DO NOT GO TO %(name)s, which is being evacuated. The instruction was:"),
-                )
+                closed = _("DO NOT GO TO %(name)s, which has closed. The instruction was:")
+                evacuated = _("DO NOT GO TO %(name)s, which is being evacuated. The instruction was:")
             corrected.append(f"{(closed if shelter.closed_at else evacuated) % {'name': shelter.name}} « {step} »")
     return list(dict.fromkeys(corrected))
 

@@ -30,7 +30,8 @@ def list_evacuated(room: Room, *, follows: PublicAlert | None = None) -> dict[st
         alerts = list(filter(queries.is_shown, queries.list_room_alerts(room)))
         zones = list(room.zones.filter(kind=ZoneKind.EVACUATED, ended_at=None))
     else:
-        alerts, zones = queries.list_shown(territory), list_public_zones(territory)
+        alerts = queries.list_shown(territory)
+        zones = list_public_zones(territory)
     found = {f"alert-{each.pk}": _describe_alert(each) for each in alerts if queries.is_evacuation(each)}
     found |= {f"zone-{each.pk}": describe_zone(each) for each in zones if not is_announced(each, alerts)}
     if follows is not None:
@@ -55,7 +56,8 @@ def list_public_zones(territory: Territory) -> list[Zone]:
 
 def is_announced(zone: Zone, alerts: list[PublicAlert]) -> bool:
     """Return whether the orders to evacuate among `alerts` name the whole zone."""
-    area, orders = describe_zone(zone), [each for each in alerts if queries.is_evacuation(each)]
+    area = describe_zone(zone)
+    orders = [each for each in alerts if queries.is_evacuation(each)]
     if area["polygon"]:
         return any(each.polygon == area["polygon"] for each in orders)
     return {fold(name) for name in area["streets"]} <= {fold(name) for each in orders for name in each.streets}

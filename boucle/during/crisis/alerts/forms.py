@@ -132,7 +132,8 @@ class AlertForm(forms.Form):
         self, *args: Any, place: Territory, evacuated: Mapping[str, Exclusion] | None = None, **options: Any
     ) -> None:
         super().__init__(*args, **options)
-        self.place, self.evacuated = place, evacuated or {}
+        self.place = place
+        self.evacuated = evacuated or {}
         self.main, *self.others = phrases.list_languages(place.country)
         language = initial_data.get_preset_language()
         self.set_choices("event", [("", "—"), *phrases.list_presets("events", language)])
@@ -262,7 +263,8 @@ class AlertForm(forms.Form):
     def clean_area(self, data: dict[str, Any]) -> None:
         if data.get("to"):
             self.keep_chosen_area(data)
-        data["circle"], data["covered_communes"] = None, []
+        data["circle"] = None
+        data["covered_communes"] = []
         if data.get("hazard_zone"):
             data["polygon"] = shapes.format_alert_polygon(shapes.load_hazard_zone(data["hazard_zone"].geometry))
         data["streets"] = [
@@ -306,10 +308,8 @@ class AlertForm(forms.Form):
                 _("An area needs from 3 to %(limit)d corners that are not in a line.") % {"limit": areas.MAX_POINTS},
             )
             return
-        data["polygon"], data["covered_communes"] = (
-            areas.normalize_rings(data["polygon"]),
-            maps_queries.list_communes_in_polygon(self.place, polygon),
-        )
+        data["polygon"] = areas.normalize_rings(data["polygon"])
+        data["covered_communes"] = maps_queries.list_communes_in_polygon(self.place, polygon)
         if not data["covered_communes"]:
             self.add_error("polygon", _("This place is outside %(place)s.") % {"place": self.place.name})
 

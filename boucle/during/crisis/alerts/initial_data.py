@@ -202,7 +202,8 @@ def _format_place(streets: Sequence[str], communes: Sequence[Territory], place: 
 
 def _get_custom_headline(alert: PublicAlert, text: dict[str, Any]) -> str:
     """Return the alert's headline if staff wrote it, or "" if it was generated and should be generated again."""
-    place, communes = alert.room.situation.territory, list(alert.communes.all())
+    place = alert.room.situation.territory
+    communes = list(alert.communes.all())
     named = [alert.centre] if alert.polygon and alert.centre else alert.streets
     default = build_default_headline(text["event"], named, communes, place, text["language"])
     return "" if text["headline"] in (default, default.removesuffix("…")) else str(text["headline"])
@@ -232,7 +233,8 @@ def build_all_clear_texts(alert: PublicAlert, streets: Sequence[str] = ()) -> li
     quoted only if another alert is in force for the same event, so that readers can tell which one has ended.
     An order's end names its area instead, or the `streets` for which it ends.
     """
-    place, communes = alert.room.situation.territory, list(alert.communes.all())
+    place = alert.room.situation.territory
+    communes = list(alert.communes.all())
     others = (
         each for each in queries.list_current(place) if each.pk != alert.pk and each.type != CapMessageType.CANCEL
     )

@@ -89,7 +89,8 @@ def _build_outlasting_alert_source() -> ItemSource:
 
 
 def _build_outlasting_alert_item(alert: PublicAlert) -> OpenItem:
-    expired_at, reminder_at = if_past(alert.expires_at), if_past(alert.expires_at - REMINDER_LEAD)
+    expired_at = if_past(alert.expires_at)
+    reminder_at = if_past(alert.expires_at - REMINDER_LEAD)
     return OpenItem(
         key=f"kept_alert:{alert.pk}",
         title=alert.texts[0]["headline"],
@@ -169,7 +170,8 @@ def _build_report_item(report: SituationReport) -> OpenItem:
 
 
 def _build_notice_item(notice: Notice) -> OpenItem:
-    row, situation = notice.contribution, notice.contribution.situation
+    row = notice.contribution
+    situation = notice.contribution.situation
     assert situation is not None
     return OpenItem(
         key=f"notice:{notice.pk}",

@@ -48,7 +48,8 @@ class Order:
         return any(each == place or each.level != Level.COMMUNE for each in self.area.communes)
 
     def overlaps(self, other: "Order") -> bool:
-        one, two = self.area, other.area
+        one = self.area
+        two = other.area
         if not one.is_drawn:
             return any(two.touches(one, name) for name in one.streets)
         if not two.is_drawn:
@@ -115,7 +116,8 @@ class LocalizedOrder:
     def until(self) -> str:
         """An order does not lapse, so it gives its start."""
         start = self.zone.created_at
-        day, time = formatting.format_compact_date(start), formatting.format_compact_time(start)
+        day = formatting.format_compact_date(start)
+        time = formatting.format_compact_time(start)
         return _("Since %(day)s at %(time)s") % {"day": day, "time": time}
 
     @property
@@ -328,7 +330,8 @@ def format_communes(order: Order) -> str:
 
 
 def summarize_names(names: Sequence[str], limit: int) -> str:
-    listed, more = ", ".join(names[:limit]), len(names) - limit
+    listed = ", ".join(names[:limit])
+    more = len(names) - limit
     if more <= 0:
         return listed
     text = ngettext("%(names)s and %(count)d other street", "%(names)s and %(count)d other streets", more)

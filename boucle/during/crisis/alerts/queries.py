@@ -88,7 +88,8 @@ def _may_overlap(one: PublicAlert, other: PublicAlert) -> bool:
         return not set(map(fold, one.streets)).isdisjoint(map(fold, other.streets))
     if one.polygon and other.polygon:
         return bool(areas.parse_polygon(one.polygon).intersects(areas.parse_polygon(other.polygon)))
-    communes, others = set(one.communes.all()), set(other.communes.all())
+    communes = set(one.communes.all())
+    others = set(other.communes.all())
     return not (communes and others and communes.isdisjoint(others))
 
 

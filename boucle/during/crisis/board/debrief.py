@@ -147,7 +147,8 @@ def list_facts(situation: Situation) -> list[Fact]:
 
 
 def list_people_facts(room: Room) -> list[Fact]:
-    tally, page = cases_tally.count_cases(room.situation), reverse("crisis:people", args=[room.pk])
+    tally = cases_tally.count_cases(room.situation)
+    page = reverse("crisis:people", args=[room.pk])
     declared = room.reports.exclude(signed_at=None).aggregate(most=Max("evacuated"))["most"]
     evacuated = max(declared or 0, count_evacuated(room, tally) or 0)
     unit = "" if evacuated == declared else _("or more")
@@ -167,7 +168,8 @@ def list_people_facts(room: Room) -> list[Fact]:
 
 
 def list_shelter_facts(room: Room) -> list[Fact]:
-    shelters, page = list(room.shelters.all()), reverse("crisis:shelters", args=[room.pk])
+    shelters = list(room.shelters.all())
+    page = reverse("crisis:shelters", args=[room.pk])
     if not shelters:
         return []
     delay = min(each.opened_at for each in shelters) - room.situation.activated_at

@@ -43,7 +43,8 @@ class FirstSteps:
 
 def list_event_figures(room: Room, event: Event) -> list[KeyFigure]:
     """Return the totals of a group and of its communes' rooms."""
-    url, scope = reverse("crisis:group_board", args=[room.pk]), _("All communes")
+    url = reverse("crisis:group_board", args=[room.pk])
+    scope = _("All communes")
     total = event.total
     figures = list_open_figures(room, total.tally)
     if total.sheltered is not None:
@@ -54,7 +55,8 @@ def list_event_figures(room: Room, event: Event) -> list[KeyFigure]:
 def list_key_figures(room: Room) -> list[KeyFigure]:
     """Return the gravest figures."""
     roll_call = count_roll_call(list(Recipient.objects.filter(activation__situation=room.pk)))
-    tasks, people_page = reverse("crisis:tasks", args=[room.pk]), reverse("crisis:people", args=[room.pk])
+    tasks = reverse("crisis:tasks", args=[room.pk])
+    people_page = reverse("crisis:people", args=[room.pk])
     safe, total, oldest_at = cases_tally.count_registered(room.situation)
     others = [
         KeyFigure(safe, total, _("vulnerable people safe or taken care of"), people_page, format_age(oldest_at)),
@@ -71,7 +73,8 @@ def list_key_figures(room: Room) -> list[KeyFigure]:
 def _list_shelter_figures(room: Room) -> list[KeyFigure]:
     shelters = list(shelters_queries.select_shelters(room).filter(Q(closed_at=None) | Q(occupancy__gt=0)))
     capacities = [each.capacity or 0 for each in shelters if each.closed_at is None and each.room_id == room.pk]
-    present, url = people.count_sheltered(room, shelters), reverse("crisis:shelters", args=[room.pk])
+    present = people.count_sheltered(room, shelters)
+    url = reverse("crisis:shelters", args=[room.pk])
     if len(shelters) == 1:
         url = reverse("crisis:shelter", args=[shelters[0].room_id, shelters[0].pk])
     total = sum(capacities) if capacities and all(capacities) else None

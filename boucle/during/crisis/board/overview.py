@@ -29,16 +29,15 @@ class Change:
 
 def list_changes(room: Room) -> list[Change]:
     since = clock.now() - RECENT_PERIOD
-    log, signals = reverse("crisis:log", args=[room.pk]), reverse("crisis:signals", args=[room.pk])
+    log = reverse("crisis:log", args=[room.pk])
+    signals = reverse("crisis:signals", args=[room.pk])
     checks = Check.objects.filter(signal__room=room, at__gte=since).values_list("target").annotate(Count("id"))
     count_by_level = dict(checks.order_by())
     done = urlencode({"show": "done", "since": since.isoformat()})
     finished = Task.objects.filter(situation=room.situation, status=TaskStatus.DONE, ended_at__gte=since).count()
     new = room.signals.filter(first_at__gte=since, merged_into=None).count()
-    confirmed, denied = (
-        count_by_level.get(VerificationLevel.CONFIRMED, 0),
-        count_by_level.get(VerificationLevel.DENIED, 0),
-    )
+    confirmed = count_by_level.get(VerificationLevel.CONFIRMED, 0)
+    denied = count_by_level.get(VerificationLevel.DENIED, 0)
     written = room.entries.filter(written_at__gte=since).count()
     changes = [
         Change(new, ngettext("new signal", "new signals", new), signals),

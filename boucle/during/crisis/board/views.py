@@ -36,7 +36,8 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
         if rules.find_following_commune(Situation.objects.get(pk=number), request.user):
             return redirect("crisis:group_board", number)
         raise
-    room, reader = ctx.room, Reader(request, ctx.room.channel, ctx.last_event_id)
+    room = ctx.room
+    reader = Reader(request, ctx.room.channel, ctx.last_event_id)
     groups, rows, rows_version, latest = summary.load_summary(reader, room.situation)
     changes = reader.get("changes", lambda: overview.list_changes(room))
     context = {

@@ -35,9 +35,11 @@ def close_situation(request: HttpRequest, slug: str, name: str) -> HttpResponseB
     if situation.is_closed:
         return redirect("moderation:situation_public", slug, name)
     room = actions.get_or_create_room(situation)
-    inventory, theme_groups = queries.load_open_inventory(room), moderation_situation.group_by_theme(situation)
+    inventory = queries.load_open_inventory(room)
+    theme_groups = moderation_situation.group_by_theme(situation)
     form = ClosingForm(request.POST or None, theme_groups=theme_groups, inventory=inventory)
-    choices, step = form.get_choices(), form.cleaned_data["step"] if form.is_valid() else "choose"
+    choices = form.get_choices()
+    step = form.cleaned_data["step"] if form.is_valid() else "choose"
     if step == "close" or (step == "close_if_unchanged" and not _needs_preview(situation, inventory, choices)):
         return _close_and_redirect(request, situation, user, choices)
     context = {

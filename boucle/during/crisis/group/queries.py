@@ -129,7 +129,8 @@ def _select_inside(group: Territory) -> SituationQuerySet:
 
 def load_event(situation: Situation) -> Event:
     """Return the figures of a group's crisis and of its communes' crises."""
-    group, named = situation.territory, list(situation.communes.all())
+    group = situation.territory
+    named = list(situation.communes.all())
     crises = [situation, *list_commune_crises(situation)]
     rows, total = _count(group, crises, situation.closed_at or clock.now())
     for commune in named:
@@ -180,7 +181,8 @@ def _add_head_counts(rows: dict[int, Counts], crisis_ids: list[int]) -> None:
 def _add_rooms(rows: dict[int, Counts], crises: list[Situation]) -> None:
     rooms = _describe_rooms([each.pk for each in crises])
     for crisis in crises:
-        row, room = rows[crisis.territory_id], rooms[crisis.pk]
+        row = rows[crisis.territory_id]
+        room = rooms[crisis.pk]
         row.crises.append(crisis)
         row.closed_roads += room.get("closed_roads") or 0
         times = [row.news_at, crisis.activated_at, crisis.closed_at, room.get("logged_at")]

@@ -52,22 +52,26 @@ def entry_detail(request: HttpRequest, number: int, line: int) -> HttpResponseBa
     ctx = get_room_context(request, number)
     entry = _get_entry_or_404(ctx, line)
     form = EntryForm(form_actions.get_post_data(request), initial=_build_correction_initial(entry), room=ctx.room)
-    error_message, status = "", 200
+    error_message = ""
+    status = 200
     if request.method == "POST":
         try:
             _strike_and_correct(request, ctx, entry, form)
         except annotations.AlreadyStruckError as stale:
-            error_message, status = str(stale), form_actions.STATUS_CONFLICT
+            error_message = str(stale)
+            status = form_actions.STATUS_CONFLICT
             entry = stale.strike.correction or entry  # resubmitting the form will correct the latest version
         except NotAllowedError as error:
-            error_message, status = str(error), form_actions.STATUS_INVALID
+            error_message = str(error)
+            status = form_actions.STATUS_INVALID
         else:
             return redirect("crisis:line", number, line)
     return _render_entry(request, ctx, _get_entry_or_404(ctx, entry.number), form, error_message, status)
 
 
 def _strike_and_correct(request: HttpRequest, ctx: RoomContext, entry: LogEntry, form: EntryForm) -> None:
-    data, correction = StrikeForm.parse(request), None
+    data = StrikeForm.parse(request)
+    correction = None
     if data["corrected"]:
         if not form.is_valid():
             raise NotAllowedError(form.format_errors())
@@ -178,7 +182,8 @@ def redact_entry(request: HttpRequest, number: int, line: int) -> HttpResponseBa
     """Remove personal data from a log entry for good, leaving a trace."""
     ctx = get_room_context(request, number)
     rules.check_publish(ctx.room, ctx.user)
-    entry, url = _get_entry_or_404(ctx, line), reverse("crisis:line", args=[number, line])
+    entry = _get_entry_or_404(ctx, line)
+    url = reverse("crisis:line", args=[number, line])
     return form_page(
         request,
         RedactionForm,

@@ -52,7 +52,8 @@ def _get_author(entry: LogEntry) -> str:
 
 
 def _build_csv_row(shown: DisplayEntry) -> list[Any]:
-    entry, strike = shown.entry, shown.strike
+    entry = shown.entry
+    strike = shown.strike
     return [
         entry.number,
         _format_local_time(entry.happened_at),

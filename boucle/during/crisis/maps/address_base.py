@@ -53,7 +53,8 @@ def trace_streets(territory: Territory, box: tiles.Box) -> list[StreetLine]:
 
 def locate_streets(territory: Territory, names: list[str]) -> tuple[shapes.Shape | None, list[str]]:
     """Return (the houses of the named streets as one shape, the names that are unknown or ambiguous)."""
-    points, unknown = [], []
+    points = []
+    unknown = []
     for name in names if geocoder.has_addresses(territory) else ():
         if found := find_street(territory, name):
             points += list_street_points(found)

@@ -223,7 +223,8 @@ def _list_signal_places(room: Room, limit: int | None) -> list[Place]:
     shown = select_located_signals(room).order_by(*queue.build_order())
     if limit:  # a team must never be sent along a closed road that the map left out
         shown = shown.filter(IS_CLOSED_ROAD | Q(pk__in=shown.exclude(IS_CLOSED_ROAD).values("pk")[:limit]))
-    places, levels = [], {value: str(label) for value, label in VerificationLevel.choices}
+    places = []
+    levels = {value: str(label) for value, label in VerificationLevel.choices}
     for signal in shown.only("room", "title", "lat", "lon", "topic", "verification_level", "urgency", "ended_at"):
         assert signal.lat is not None and signal.lon is not None
         is_road = signal.topic == Topic.ROAD and signal.verification_level == VerificationLevel.CONFIRMED
@@ -344,7 +345,8 @@ def build_public_map(territory: Territory, zones: list[Place], shelters: list[Pl
     ]
     box = _round_outwards(_choose_box(territory, [*frames, *near]) or box)
     drawing = _draw_map(territory, box, [*near, *(replace(each, geometry=None) for each in zones)], [])
-    view, length = drawing.ground.view, max(MAX_PUBLIC_LENGTH // len(zones), MIN_ZONE_LENGTH)
+    view = drawing.ground.view
+    length = max(MAX_PUBLIC_LENGTH // len(zones), MIN_ZONE_LENGTH)
     paths = [(each.shape, _format_order(shape, view, length)) for each, shape in zip(zones, shapes, strict=True)]
     traced = drawing.traced  # the longest streets come first
     if len(traced) > MAX_PUBLIC_LENGTH:
@@ -355,18 +357,18 @@ def build_public_map(territory: Territory, zones: list[Place], shelters: list[Pl
 def _format_order(shape: maps_shapes.Shape, view: outlines.Viewport, max_length: int) -> str:
     if shape.geom_type != "MultiPoint":
         return maps_engine.format_area(maps_engine.project_area(shapely.geometry.mapping(shape), view), max_length)
-    points, step = view.project(shapely.get_coordinates(shape)), 2
+    points = view.project(shapely.get_coordinates(shape))
+    step = 2
     while len(dots := np.unique(np.rint(points / step).astype(int) * step, axis=0)) * DOT_LENGTH > max_length:
         step += 2
     return "".join(f"M{x} {y}h0" for x, y in dots.tolist())
 
 
 def _draw_map(territory: Territory, box: tiles.Box, places: list[Place], help_points: list[Point]) -> Map:
-    ground, has_addresses = (
-        background.build_background(territory, box, WIDTH, HEIGHT),
-        geocoder.has_addresses(territory),
-    )
-    view, traced = ground.view, ""
+    ground = background.build_background(territory, box, WIDTH, HEIGHT)
+    has_addresses = geocoder.has_addresses(territory)
+    view = ground.view
+    traced = ""
     if has_addresses and not ground.tiles:
         traced, names = _trace_streets(territory, box)
         ground = replace(ground, names=names)
@@ -389,7 +391,8 @@ def _format_zone(geometry: dict[str, Any], view: outlines.Viewport) -> str:
 
 @territories_queries.cache_by_revision
 def _trace_streets(territory: Territory, box: tiles.Box) -> tuple[str, list[streets.Name]]:
-    ground, reach = background.build_background(territory, box, WIDTH, HEIGHT), background.measure_span(box) / 2
+    ground = background.build_background(territory, box, WIDTH, HEIGHT)
+    reach = background.measure_span(box) / 2
     view = ground.view
     found = address_base.trace_streets(
         territory, tiles.Box(box.south - reach, box.west - reach, box.north + reach, box.east + reach)

@@ -11,7 +11,8 @@ from boucle.foundation.territories.models import Outline, Territory
 
 def list_communes_in_polygon(territory: Territory, polygon: shapely.Polygon) -> list[Territory]:
     communes = list(territories_queries.list_communes(territory))
-    outline_by_id, geometry = Outline.objects.in_bulk([each.pk for each in communes]), outlines.to_geojson(polygon)
+    outline_by_id = Outline.objects.in_bulk([each.pk for each in communes])
+    geometry = outlines.to_geojson(polygon)
 
     def intersects(commune: Territory) -> bool:
         if commune.pk in outline_by_id:

@@ -81,7 +81,8 @@ def names_street(address: str, street: str) -> bool:
 
     "rue Dormoy" names the rue Marx Dormoy. "allée du Moulin" does not name the avenue Jean Moulin.
     """
-    words, key_words = text.tokenize(address), list_key_words(street)
+    words = text.tokenize(address)
+    key_words = list_key_words(street)
     types = {get_road_type(words), get_road_type(text.tokenize(street))}
     if len(types - {""}) > 1 or not is_in_street(words, key_words):
         return False

@@ -50,7 +50,8 @@ def list_offers(territory: Territory, *, is_played: bool, is_for_places: bool) -
 
 
 def list_pool(group: Territory, *, is_played: bool) -> list[Offer]:
-    means, refuges = offers.select_offered_means(group), offers.select_offered_refuges(group)
+    means = offers.select_offered_means(group)
+    refuges = offers.select_offered_refuges(group)
     return count_free(list(means), list(refuges), is_played=is_played)
 
 

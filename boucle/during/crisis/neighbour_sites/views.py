@@ -69,7 +69,8 @@ def room_site_list(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def _take_step(request: HttpRequest, territory: Territory, room: Room | None) -> HttpResponseBase:
-    user, form = request.user, forms.StepForm(request.POST)
+    user = request.user
+    form = forms.StepForm(request.POST)
     assert isinstance(user, User)
     found = queries.select_requests(territory, room).filter(pk=forms.AnswerForm.parse(request)["request"]).first()
     if found is None:  # the group has passed it on
@@ -87,7 +88,8 @@ def _take_step(request: HttpRequest, territory: Territory, room: Room | None) ->
 
 def _build_context(request: HttpRequest, territory: Territory, room: Room | None) -> dict[str, Any]:
     listed = list(NeighbourSite.objects.filter(territory=territory).select_related("source"))
-    alerts, find_phone = queries.list_alerts(listed), cache(find_help_phone)
+    alerts = queries.list_alerts(listed)
+    find_phone = cache(find_help_phone)
     rows = [_build_row(each, find_phone) for each in queries.select_requests(territory, room)]
     neighbours = [
         {
@@ -105,7 +107,8 @@ def _build_context(request: HttpRequest, territory: Territory, room: Room | None
 
 
 def _build_row(request: ResourceRequest, find_phone: Callable[[Territory], str]) -> dict[str, Any]:
-    stuck, party = next((step for step in request.steps.all() if step.next_at), None), request.party
+    stuck = next((step for step in request.steps.all() if step.next_at), None)
+    party = request.party
     return {
         "request": request,
         "title": queries.describe(request),
@@ -121,9 +124,11 @@ def _build_row(request: ResourceRequest, find_phone: Callable[[Territory], str])
 @room_view
 def create_request(request: HttpRequest, number: int) -> HttpResponseBase:
     """Ask the owner of `?offer=<key>` for equipment or places in a shelter. Without it, ask the group."""
-    ctx, key = get_room_context(request, number), request.GET.get("offer", "")
+    ctx = get_room_context(request, number)
+    key = request.GET.get("offer", "")
     rules.check_publish(ctx.room, ctx.user)
-    territory, is_for_places = ctx.room.situation.territory, key.startswith("refuge")
+    territory = ctx.room.situation.territory
+    is_for_places = key.startswith("refuge")
     listed = offers.list_offers(territory, is_played=is_exercise(ctx.room), is_for_places=is_for_places)
     offer = next((each for each in listed if each.key == key), None)
     back_url = reverse("crisis:shelters" if is_for_places else "crisis:resources", args=[number])
@@ -162,7 +167,8 @@ def _flash_asked(request: HttpRequest, asked: loans.Asked) -> None:
 @room_view
 def assign_request(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Choose whose equipment or shelter answers a request that a commune made to its group."""
-    group, user = get_object_or_404(Territory, slug=slug), request.user
+    group = get_object_or_404(Territory, slug=slug)
+    user = request.user
     assert isinstance(user, User)
     check_manage_sources(group, user)
     layout.set_page_context(request, group, None)
@@ -191,7 +197,8 @@ def assign_request(request: HttpRequest, slug: str, number: int) -> HttpResponse
 @room_view
 def edit_site(request: HttpRequest, slug: str, number: int | None = None) -> HttpResponseBase:
     """Add or edit a neighbouring site. Also show the URL and key that the other site needs."""
-    territory, user = get_object_or_404(Territory, slug=slug), request.user
+    territory = get_object_or_404(Territory, slug=slug)
+    user = request.user
     assert isinstance(user, User)
     check_manage_sources(territory, user)
     layout.set_page_context(request, territory, None)

@@ -42,7 +42,8 @@ def open_item_list(request: HttpRequest) -> HttpResponseBase:
         return render(request, "crisis/open_items/summary.html", load_inbox(request.user))
     number = parse_int(request.GET.get("situation"), None)
     situation = None if number is None else get_room_context(request, number).room.situation
-    kind, page = request.GET.get("kind", ""), max(1, parse_page_number(request.GET))
+    kind = request.GET.get("kind", "")
+    page = max(1, parse_page_number(request.GET))
     limit = PAGE_SIZE if kind else OVERVIEW_SIZE
     options: dict[str, Any] = {"situation": situation, "user": request.user, "kind": kind, "limit": limit}
     groups = queries.list_open_items(**options, offset=(page - 1) * PAGE_SIZE if kind else 0)
@@ -55,7 +56,8 @@ def open_item_list(request: HttpRequest) -> HttpResponseBase:
 
 def load_inbox(user: Any) -> dict[str, Any]:
     """Return the staff home's crises, its gravest open items and its first fiches to moderate."""
-    summary, waiting = load_summary(user), moderation_queue.build_queue(user, Tab.MINE).order
+    summary = load_summary(user)
+    waiting = moderation_queue.build_queue(user, Tab.MINE).order
     groups = summary["groups"]
     return summary | {
         "rows": readings.name_people(ranking.rank_items(groups)[:INBOX_ITEMS], user),

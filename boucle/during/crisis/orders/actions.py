@@ -47,7 +47,8 @@ def issue_order(*, room: Room, user: User, role: str, draft: OrderDraft) -> Muni
         return existing
     if draft.repeals is not None and draft.repeals.repealed_by.exists():
         raise NotAllowedError(_("This order has already been lifted."))
-    last, now = room.orders.first(), clock.now()
+    last = room.orders.first()
+    now = clock.now()
     number = last.number + 1 if last else 1
     reference = draft.reference or f"{timezone.localtime(now).year}-C{room.pk}-{number}"
     if room.orders.filter(reference=reference).exists():

@@ -66,7 +66,8 @@ def _covers(order: MunicipalOrder, zone: Zone) -> bool:
 
 
 def build_zone_initial(zone: Zone) -> dict[str, Any]:
-    room, shelter = zone.room, zone.shelter
+    room = zone.room
+    shelter = zone.shelter
     initial = build_initial(room, OrderKind.EVACUATION)
     if shelter is not None and shelter.closed_at is None:
         initial["shelter"] = ", ".join(filter(None, [shelter.name, shelter.address]))

@@ -72,7 +72,8 @@ def create_order(request: HttpRequest, number: int) -> HttpResponseBase:
             **initial,
         }
     form = OrderForm(posted, kind=kind, initial=initial)
-    review, status = None, form_actions.get_form_status(form) if form.errors else 200
+    review = None
+    status = form_actions.get_form_status(form) if form.errors else 200
     if form.is_valid() and "back" not in request.POST:
         text = wording.build_text(ctx.room.situation.territory, kind, form.cleaned_data, repeals)
         review = OrderTextForm(request.POST if "text" in request.POST else None, initial={"text": text})

@@ -29,9 +29,11 @@ def format_authority(territory: Territory) -> str:
 
 def build_text(territory: Territory, kind: str, data: Mapping[str, Any], repeals: MunicipalOrder | None) -> str:
     """Return an order's paragraphs, one per line. `data` is the cleaned data of an `OrderForm`."""
-    model, country = _load_models()["kinds"][kind], _load_models()[_get_country(territory)]
+    model = _load_models()["kinds"][kind]
+    country = _load_models()[_get_country(territory)]
     values = {name: value.rstrip(". ") for name, value in data.items() if isinstance(value, str)}
-    values["repealed"], values["until"] = repeals.reference if repeals else "", "jusqu’à nouvel ordre"
+    values["repealed"] = repeals.reference if repeals else ""
+    values["until"] = "jusqu’à nouvel ordre"
     if ends_at := data.get("ends_at"):
         with translation.override(LANGUAGE):
             values["until"] = "jusqu’au " + formatting.format_datetime(ends_at)

@@ -157,7 +157,8 @@ def list_buttons(case: Case) -> tuple[list[tuple[str, str]], list[tuple[str, str
     usual = by_order.get(case.instruction, ALERT_BUTTONS if case.origin == "subscriber" else ROUND_BUTTONS)
     instruction = case.instruction
     if case.is_displaced and case.is_lifted:  # nothing about them may say "home"
-        usual, instruction = ROUND_BUTTONS, ""
+        usual = ROUND_BUTTONS
+        instruction = ""
     unfit = CaseStatus.WELL if case.is_evacuating else CaseStatus.REFUSES
     others = [*CaseStatus.values, HABITABLE if case.is_displaced else DISPLACED]
     rare = [each for each in others if each not in (*usual, unfit)]

@@ -24,7 +24,8 @@ from boucle.foundation.personal_data.engine import MASK
 from boucle.foundation.situations.models import Situation
 
 MAX_TEXTS, MAX_TEXT_LENGTH = 3, 300
-USUAL_MARKS, RARE_MARKS = ("left", "warned", UNANSWERED), ("transport", "refuses", "help")
+USUAL_MARKS = ("left", "warned", UNANSWERED)
+RARE_MARKS = ("transport", "refuses", "help")
 CHECK_MARKS, RARE_CHECK_MARKS = ("left", "well", UNANSWERED), ("help",)  # after the return, nobody is told to leave
 RESIDENT_KINDS = (CaseKind.PERSON, CaseKind.HOUSEHOLD)
 
@@ -131,7 +132,8 @@ def list_streets(situation: Situation, names: list[str] | None = None) -> list[d
     streets = {each["street"]: each for each in queries.list_streets(situation, names)}
     cases = queries.select_doors(situation, list(streets))
     for door in _group(_list_neighbours(cases, Q(kind__in=RESIDENT_KINDS))):
-        street, rows = streets[door.row.case.street], list(map(Row, door.cases))
+        street = streets[door.row.case.street]
+        rows = list(map(Row, door.cases))
         street["doors"] -= len(rows) - 1
         street["remaining"] -= max(sum(row.is_open for row in rows) - 1, 0)
     return list(streets.values())
@@ -163,7 +165,8 @@ def _load_words(case_ids: set[int]) -> dict[int, list[tuple[datetime, str]]]:
     words: dict[int, list[tuple[datetime, str]]] = defaultdict(list)
     if not case_ids:
         return words
-    is_theirs, root = Q(case__in=case_ids) | Q(case__merged_into__in=case_ids), Coalesce("case__merged_into", "case")
+    is_theirs = Q(case__in=case_ids) | Q(case__merged_into__in=case_ids)
+    root = Coalesce("case__merged_into", "case")
     messages = Message.objects.filter(is_theirs, case__updates__status__in=engine.EMERGENCIES)
     messages = messages.exclude(Q(text=MASK) | Q(origin=Origin.LOG)).distinct()
     requests = Need.objects.filter(is_theirs, urgent_since__isnull=False)

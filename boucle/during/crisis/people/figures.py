@@ -38,7 +38,8 @@ def describe_safe(tally: Tally) -> str:
 
 def list_open_figures(room: Room, tally: Tally) -> list[KeyFigure]:
     """Return who is not accounted for, the doors that are left, and the casualties."""
-    url, grave = reverse("crisis:people", args=[room.pk]), tally.count(*engine.GRAVE)
+    url = reverse("crisis:people", args=[room.pk])
+    grave = tally.count(*engine.GRAVE)
     figures = []
     if tally.total:
         parts = ((_("in difficulty: %(count)d"), grave), (_("to tell of the return: %(count)d"), tally.to_tell))
@@ -51,7 +52,8 @@ def list_open_figures(room: Room, tally: Tally) -> list[KeyFigure]:
             tone = ""
         figures.append(KeyFigure(tally.open_people, tally.total, _("people not accounted for"), url, note, tone))
     if tally.addresses:
-        doors, tone = reverse("crisis:door_streets", args=[room.pk]), "warning" * bool(tally.open_addresses)
+        doors = reverse("crisis:door_streets", args=[room.pk])
+        tone = "warning" * bool(tally.open_addresses)
         figures.append(KeyFigure(tally.open_addresses, tally.addresses, _("doors to check"), doors, tone=tone))
     if count := tally.count(*engine.CASUALTIES):
         note = _("deceased: %(count)d") % {"count": tally.count("deceased")} if tally.count("deceased") else ""

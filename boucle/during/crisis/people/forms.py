@@ -241,7 +241,8 @@ class DeclarationForm(HelpRequestForm):
         data = self.cleaned_data
         # Somebody who only wrote a note must be read by a person.
         status = data["status"] or CaseStatus.HELP
-        note, details = data["note"], ""
+        note = data["note"]
+        details = ""
         if data["size"] and self._read_size() is None:
             question = site_gettext("Number of people to check: “%(text)s”.") % {"text": data["size"][:200]}
             note = f"{question} {note}".strip()

@@ -144,7 +144,8 @@ def _build_evacuation_item(zone: Zone) -> OpenItem:
     cases = zone.cases.filter(continued_as=None)
     found = cases.aggregate(count=Count("pk", filter=IS_WAITING), marked=Max("status_at"), tried=Max("tried_at"))
     due_at = max(filter(None, [zone.created_at, found["marked"], found["tried"]])) + MAX_IDLE
-    count, status = found["count"], _("people and doors still to check: %(count)d")
+    count = found["count"]
+    status = _("people and doors still to check: %(count)d")
     if zone.ended_at:
         due_at = max(due_at, zone.ended_at + MAX_IDLE)
         unfound = cases.filter(IS_WAITING, instruction=Instruction.CHECK).count()

@@ -39,7 +39,9 @@ class Unaccounted:
     @property
     def summary(self) -> str:
         """One line without a name, for the log."""
-        people, doors, homes = self.people, self.doors, self.displaced
+        people = self.people
+        doors = self.doors
+        homes = self.displaced
         parts = (
             (people, ngettext("%(count)d person not accounted for", "%(count)d people not accounted for", people)),
             (doors, ngettext("%(count)d door to check", "%(count)d doors to check", doors)),

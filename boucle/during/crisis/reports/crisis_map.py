@@ -31,7 +31,9 @@ def list_public_parts(room: Room, at: datetime) -> list[Part]:
 
 def list_parts(room: Room, zones: Iterable[Zone], shelters: Iterable[Shelter]) -> list[Part]:
     """Return the map and its legend, or nothing if nothing is located. What cannot be drawn is named above it."""
-    areas, places, missing = [], [], []
+    areas = []
+    places = []
+    missing = []
     for zone in zones:
         if zone.geometry:
             areas.append(drawing.Area(zone.title, zone.get_kind_display(), zone.geometry))

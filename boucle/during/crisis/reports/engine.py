@@ -24,7 +24,8 @@ def merge_edit(base: str, submitted: str, current: str) -> tuple[str, bool]:
 
 
 def _merge_lines(first: str, second: str) -> str:
-    old, new = first.split("\n"), second.split("\n")
+    old = first.split("\n")
+    new = second.split("\n")
     lines: list[str] = []
     for tag, old_from, old_to, new_from, new_to in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
         lines += old[old_from:old_to]
@@ -35,7 +36,8 @@ def _merge_lines(first: str, second: str) -> str:
 
 def is_correction(before: str, after: str) -> bool:
     """Return whether `after` is a light edit of `before`: at least half of its words are unchanged."""
-    old, new = before.split(), after.split()
+    old = before.split()
+    new = after.split()
     unchanged = sum(block.size for block in SequenceMatcher(None, old, new, autojunk=False).get_matching_blocks())
     return bool(new) and unchanged >= MIN_UNCHANGED_SHARE * len(new)
 

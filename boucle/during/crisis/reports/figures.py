@@ -184,7 +184,8 @@ def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
 
 def _build_tally_figures(room: Room) -> Iterator[Figure]:
     """Yield the casualties, who is not accounted for, and how old the good news is."""
-    tally, page = cases_tally.count_cases(room.situation), reverse("crisis:people", args=[room.pk])
+    tally = cases_tally.count_cases(room.situation)
+    page = reverse("crisis:people", args=[room.pk])
     for name, label in CASUALTY_LABELS.items():
         address = page if name == "missing" else f"{page}?show=casualties"
         yield _build_figure(f"people.{name}", label, tally.count(name) if tally.rows.total() else None, address)
@@ -211,7 +212,8 @@ def build_people_figures(room: Room, evacuated: int | None, *, with_communes: bo
 
 
 def _build_event_figures(room: Room, event: group_queries.Event) -> Iterator[Figure]:
-    total, page = event.total, reverse("crisis:group_board", args=[room.pk])
+    total = event.total
+    page = reverse("crisis:group_board", args=[room.pk])
     held = cases_queries.select_held(event.crisis_ids, room.situation.closed_at or clock.now())
     safe, registered, _oldest_at = cases_tally.count_vulnerable(held)
     values = {
@@ -237,7 +239,8 @@ def _build_commune_figures(room: Room, event: group_queries.Event) -> Iterator[F
         code = row.place.code
         label: Any = row.place.name
         if row is event.total:
-            code, label = "all", _("All communes")
+            code = "all"
+            label = _("All communes")
         elif row.place == event.total.place:
             label = _("Commune not known")
         for column in group_queries.COMMUNE_COLUMNS:
@@ -247,7 +250,8 @@ def _build_commune_figures(room: Room, event: group_queries.Event) -> Iterator[F
 
 
 def _build_own_figures(room: Room) -> Iterator[Figure]:
-    counts, shelters = people.count_people(room), reverse("crisis:shelters", args=[room.pk])
+    counts = people.count_people(room)
+    shelters = reverse("crisis:shelters", args=[room.pk])
     items = f"{reverse('crisis:open_items')}?situation={room.pk}"
     calls = reverse("crisis:people", args=[room.pk])
     yield from _build_tally_figures(room)
@@ -295,7 +299,8 @@ def _build_log_figures(room: Room, since: datetime, now: datetime) -> Iterator[F
     waiting = log_queries.select_open_entries(room).count()
     page = reverse("crisis:log", args=[room.pk])
     period = {"since": _format_filter_datetime(since), "until": _format_filter_datetime(now)}
-    urgent, decisions = {**period, "urgent": "on"}, {**period, "kind": EntryKind.DECISION.value}
+    urgent = {**period, "urgent": "on"}
+    decisions = {**period, "kind": EntryKind.DECISION.value}
     yield _build_figure("log.lines", _("New log entries"), counts["lines"], f"{page}?{urlencode(period)}")
     yield _build_figure("log.urgent", _("Urgent entries"), counts["urgent"], f"{page}?{urlencode(urgent)}")
     yield _build_figure("log.decisions", _("Decisions taken"), counts["decisions"], f"{page}?{urlencode(decisions)}")

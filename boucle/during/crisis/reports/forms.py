@@ -102,7 +102,8 @@ class ReportForm(forms.Form):
 
     def build_draft(self, post: Mapping[str, Any]) -> ReportDraft:
         """Build the draft from a valid form. `post` holds the submitted buttons and checkboxes."""
-        data, is_all_read = self.cleaned_data, post.get("do") == "read"
+        data = self.cleaned_data
+        is_all_read = post.get("do") == "read"
         edits = {
             section.name: SectionEdit(
                 text=data[section.name],

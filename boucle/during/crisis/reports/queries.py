@@ -56,7 +56,8 @@ class PendingStep:
 def get_pending_step(report: SituationReport) -> PendingStep:
     if report.ready_at is None:
         return PendingStep(False, [format_member(report.room, report.written_by, report.written_at)])
-    room, writer = report.room, report.written_by
+    room = report.room
+    writer = report.written_by
     territory_id = room.situation.territory_id
     signers = Scope.objects.filter(
         accounts_queries.match_covering(territory_id, None), accounts_queries.match_right(Right.DECIDE)

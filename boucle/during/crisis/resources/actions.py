@@ -106,7 +106,8 @@ def commit(*, room: Room, user: User, stock: Stock, draft: CommitmentDraft) -> l
 def repair(*, room: Room, user: User, stock: Stock) -> None:
     """Put back in service a resource whose name says that it is out of order."""
     rules.check_operate(room, user)
-    room, now = actions.lock_room(room), clock.now()
+    room = actions.lock_room(room)
+    now = clock.now()
     stock = _lock_stock(room, stock)
     assert stock.resource is not None
     if not stock.fault:
@@ -145,12 +146,11 @@ def release(*, room: Room, user: User, commitment: Commitment, is_broken: bool =
     rooms = [actions.lock_room(each) for each in sorted({room, commitment.room}, key=lambda each: each.pk)]
     current = Commitment.objects.filter(pk=commitment.pk, released_at=None)
     if is_broken:
-        changed, state = (
-            current.filter(is_out_of_service=False).update(is_out_of_service=True),
-            site_gettext("Out of service: %(count)d"),
-        )
+        changed = current.filter(is_out_of_service=False).update(is_out_of_service=True)
+        state = site_gettext("Out of service: %(count)d")
     else:
-        changed, state = current.update(released_at=clock.now()), site_gettext("Available again: %(count)d")
+        changed = current.update(released_at=clock.now())
+        state = site_gettext("Available again: %(count)d")
     line = f"{commitment.resource.name} – {state % {'count': commitment.quantity}}"
     for each in rooms if changed else ():
         entries.create_entry(room=each, draft=entries.EntryDraft(line, sender=str(user), is_follow_up=True))

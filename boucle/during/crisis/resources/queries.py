@@ -121,7 +121,8 @@ def list_owner_stocks(means: Sequence[Means], *, is_played: bool) -> list[Stock]
     """Return each piece of equipment as its owner has it, in real crises or in running exercises."""
     is_counted = Q(room__isnull=False, room__situation__closed_at=None) if is_played else Q(room=None)
     counted = Resource.objects.filter(is_counted, means__in=means)
-    rows, loans = defaultdict(list), map_loans(means, is_played=is_played)
+    rows = defaultdict(list)
+    loans = map_loans(means, is_played=is_played)
     for row in counted.prefetch_related(Prefetch("commitments", select_current())):
         rows[row.means_id].append(row)
     return [build_stock(each, rows[each.pk], loans[each.pk]) for each in means]
@@ -129,7 +130,8 @@ def list_owner_stocks(means: Sequence[Means], *, is_played: bool) -> list[Stock]
 
 def select_usable_means(territory: Territory) -> QuerySet[Means]:
     """Select what a room commits without asking. What its group offers is lent, even if a shared plan lists it."""
-    usable, group = presets.select_usable_entries(Means, territory), find_lending_group(territory)
+    usable = presets.select_usable_entries(Means, territory)
+    group = find_lending_group(territory)
     if group is None or group == territory:
         return usable
     return usable.exclude(pk__in=offers.select_offered_means(group).filter(town=group).values("pk"))
@@ -137,7 +139,8 @@ def select_usable_means(territory: Territory) -> QuerySet[Means]:
 
 def _match_added_in_nearby_crisis(room: Room) -> Q:
     """Match the resources that staff added by hand in another open, real crisis whose territory overlaps."""
-    path, territory_id = "room__situation__territory", room.situation.territory_id
+    path = "room__situation__territory"
+    territory_id = room.situation.territory_id
     is_running = Q(room__situation__nature__in=PUBLIC_NATURES, room__situation__closed_at=None)
     return is_running & Q(match_containing(territory_id, path) | match_granting([territory_id], GroupAccess.ACT, path))
 
@@ -155,7 +158,8 @@ def list_stocks(room: Room) -> list[Stock]:
         *(build_stock(each, [row for row in rows if row.means_id == each.pk], loans[each.pk]) for each in means),
         *(build_stock(each, [row for row in rows if row.reserve_id == each.pk], []) for each in teams),
     ]
-    means_ids, team_ids = {each.pk for each in means}, {each.pk for each in teams}
+    means_ids = {each.pk for each in means}
+    team_ids = {each.pk for each in teams}
     others = [row for row in rows if row.means_id not in means_ids and row.reserve_id not in team_ids]
     return planned + [
         Stock(None, row, list(row.commitments.all()), is_usable=not (row.means_id or row.reserve_id)) for row in others

@@ -22,7 +22,9 @@ from boucle.foundation.lifecycle.views import form_actions
 def resource_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """List, add, commit and release equipment and teams. `?resource=<key>` shows the form to commit a resource."""
     ctx = get_room_context(request, number)
-    room, post, stocks = ctx.room, request.POST, queries.list_stocks(ctx.room)
+    room = ctx.room
+    post = request.POST
+    stocks = queries.list_stocks(ctx.room)
     if "release" in post or "broken" in post:
         _release(request, ctx, stocks)
         return redirect("crisis:resources", number)

@@ -51,7 +51,9 @@ def _parse_details(rest: str) -> dict[str, str]:
     phone, address, needs = [*(cell.strip() for cell in rest.split(";", maxsplit=2)), "", ""][:3]
     if any(map(str.isalpha, phone)):  # the line does not follow the expected columns, so somebody must read it all
         number = PHONE_NUMBER.search(phone)
-        phone, address, needs = number[0] if number else "", "", rest.strip()
+        phone = number[0] if number else ""
+        address = ""
+        needs = rest.strip()
     elif address and not needs and not ADDRESS.search(text.fold(address)):
         address, needs = "", address
     return {"phone": phone, "address": address, "needs": needs}

@@ -268,7 +268,8 @@ def list_item_sources() -> list[ItemSource]:
 
 
 def _build_need_item(household: Household) -> OpenItem:
-    shelter, due_at = household.shelter, household.arrived_at + NEED_DEADLINE
+    shelter = household.shelter
+    due_at = household.arrived_at + NEED_DEADLINE
     return OpenItem(
         key=f"shelter_need:{household.pk}",
         title=Truncator(household.needs).chars(200),

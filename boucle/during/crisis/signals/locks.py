@@ -11,6 +11,7 @@ def lock_signal(signal: Signal, user: User) -> Signal:
     rules.check_operate(signal.room, user)
     room = actions.lock_room(signal.room)
     locked = Signal.objects.select_for_update(of=("self",)).select_related("holder").get(pk=signal.pk)
-    locked.room, locked.last_seen_message = room, signal.last_seen_message
+    locked.room = room
+    locked.last_seen_message = signal.last_seen_message
     signals_rules.check_not_merged(locked)
     return locked

@@ -51,7 +51,8 @@ def search_stations(territory: Territory) -> tuple[list[hubeau.Station], dict[st
     shape = footprints.load_shape(territory)
     if shape is None:
         return [], {presets.name_gauge_networks(territory): "no position"}
-    stations, errors = list[hubeau.Station](), {}
+    stations = list[hubeau.Station]()
+    errors = {}
     for network in presets.KIWIS_URLS if territory.country == "BE" else [""]:
         try:
             stations += _search_kiwis(network, shape) if network else _search_hubeau(shape)

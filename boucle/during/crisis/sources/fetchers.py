@@ -28,7 +28,8 @@ class FetchError(Exception):
 
     def __init__(self, code: str, headers: Mapping[str, str] | None = None) -> None:
         super().__init__(code)
-        self.code, self.headers = code, headers or {}
+        self.code = code
+        self.headers = headers or {}
 
 
 @dataclass(frozen=True)
@@ -152,11 +153,13 @@ def fetch_posts(source: Source) -> FetchResult:
         account = mastodon.parse_account_id(fetch_url(mastodon.build_account_lookup_url(timeline)).content)
         if not account:
             raise FetchError("no posts")
-    url, found = mastodon.build_posts_url(timeline, account, after), list[tuple[str, Entry]]()
+    url = mastodon.build_posts_url(timeline, account, after)
+    found = list[tuple[str, Entry]]()
     headers: Mapping[str, str] = {}
     for _page in range(MAX_PAGES if after else 1):
         response = fetch_url(url)
-        posts, headers = mastodon.parse_posts(response.content, source.address), response.headers
+        posts = mastodon.parse_posts(response.content, source.address)
+        headers = response.headers
         if posts is None:
             raise FetchError("no posts", headers)
         found += posts
@@ -184,7 +187,8 @@ def fetch_alerts(source: Source, known: Mapping[str, str], is_wanted: Callable[[
     if response.status == 304:
         validators = CacheValidators(source.etag, source.modified)
         return FetchResult(validators=validators, headers=response.headers, is_unchanged=True)
-    embedded, feed = parse_alerts(response), parse_feed(response)
+    embedded = parse_alerts(response)
+    feed = parse_feed(response)
     if embedded:
         result = FetchResult(alerts=[("", each) for each in embedded])
     elif feed is None:

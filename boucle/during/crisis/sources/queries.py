@@ -98,7 +98,8 @@ def list_warnings(territory: Territory) -> list[ExternalAlert]:
     zones = footprints.load_zone_names()
     for each in near:
         certainty = areas.assess_stored_area(each.shape, each.codes, each.area, footprint, zones)
-        each.is_nearby, each.is_uncertain = certainty == "neighbour", certainty != "here"
+        each.is_nearby = certainty == "neighbour"
+        each.is_uncertain = certainty != "here"
     near.sort(key=_rank_warning)
     return list(near[:MAX_WARNINGS])
 

@@ -132,7 +132,8 @@ class Area:
 
     def _has_known_street(self, recipient: Recipient) -> bool:
         """Return whether the address names a street. If an address base is loaded, the street must be in it."""
-        words, place = streets.parse_street(recipient.address), recipient.territory_id
+        words = streets.parse_street(recipient.address)
+        place = recipient.territory_id
         if not words:
             return False
         if place not in self._street_words:
@@ -153,7 +154,8 @@ class Audience:
 
     def __init__(self, alert: PublicAlert) -> None:
         is_end = alert.type == CapMessageType.CANCEL
-        self.area, self.earlier_areas = Area(alert), [Area(each) for each in alerts_queries.list_predecessors(alert)]
+        self.area = Area(alert)
+        self.earlier_areas = [Area(each) for each in alerts_queries.list_predecessors(alert)]
         self.areas = [self.area, *self.earlier_areas] if is_end else [self.area]
         self.texts = {each.language: each for each in display.build_alert_texts(alert)}
 
@@ -253,7 +255,8 @@ def preview_audience(alert: PublicAlert) -> Preview:
     sender_id = alert.room.situation.territory_id
     preview = Preview(sender_id, sms_queries.get_blocking_error(sender_id), streets=dict.fromkeys(alert.streets, 0))
     prefix = sms_queries.get_reachable_prefix()
-    skipped, callees = set(OptOut.objects.values_list("number", flat=True)), Callees()
+    skipped = set(OptOut.objects.values_list("number", flat=True))
+    callees = Callees()
     after: int | None = 0
     while after is not None:
         recipients, after = load_subscribers(after)

@@ -55,7 +55,8 @@ def compare_with_stored(
     for person, row in accepted:
         for destination in row.destinations:
             listed[(destination, *text.tokenize(row.address))].append((person, row))
-    languages, warnings = {}, []
+    languages = {}
+    warnings = []
     for stored in queries.select_subscribers(territory).exclude(channel=AlertChannel.PUSH):
         if not (household := listed.get((stored.destination, *text.tokenize(stored.address)))):
             continue

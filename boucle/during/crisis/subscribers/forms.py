@@ -36,10 +36,12 @@ class SubscriberForm(PlaceForm):
     def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
         super().__init__(*args, **options)
         self.home = self.place = territory
-        self.channel, self.region = AlertChannel.EMAIL, phones.get_region(territory.country, territory.code)
+        self.channel = AlertChannel.EMAIL
+        self.region = phones.get_region(territory.country, territory.code)
         language = self.fields["language"]
         assert isinstance(language, forms.ChoiceField)
-        language.choices, language.initial = phrases.list_languages(territory.country), (get_language() or "fr")[:2]
+        language.choices = phrases.list_languages(territory.country)
+        language.initial = (get_language() or "fr")[:2]
         self.fields["address"].help_text = _("Without an address, every alert of the commune is sent.")
         self.fields["commune"].help_text = _("Its name or its postal code.")
 
@@ -70,11 +72,13 @@ class SignUpForm(SubscriberForm):
         super().__init__(*args, **options)
         self.accept_whole_group()
         field = self.fields["destination"]
-        self.has_sms, self.has_email = sms_queries.has_gateway(), not mail_server.is_unconfigured()
+        self.has_sms = sms_queries.has_gateway()
+        self.has_email = not mail_server.is_unconfigured()
         field.label = DESTINATION_LABELS[self.has_sms, self.has_email]
         field.help_text = _("We send a code there, to check that it is yours.")
         if self.data.get("push"):
-            field.required, field.disabled = False, True
+            field.required = False
+            field.disabled = True
 
     @property
     def can_send_code(self) -> bool:
@@ -105,7 +109,8 @@ class SignUpForm(SubscriberForm):
             except ValueError:
                 self.add_error(None, _("Notifications could not be set up on this device. Use SMS or email."))
             # Enable the field again, in case the form is redisplayed with an error.
-            self.fields["destination"].required, self.fields["destination"].disabled = True, False
+            self.fields["destination"].required = True
+            self.fields["destination"].disabled = False
         return data
 
 

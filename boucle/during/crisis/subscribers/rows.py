@@ -25,7 +25,8 @@ CALLS_ONLY = re.compile(  # refuses calls but accepts SMS
     r"(?!.*\b(alert|ni\b)).*\bappel\w*.*\b(fixe|(sms|textos?) (uniquement|seulement)|(uniquement|seulement) (par )?sms)"
 )
 SMS_ONLY = re.compile(r"(?!.*\balert).*\b(sms|textos?)\b.*")
-YES, NO = ("oui", "o", "x", "1", "vrai", "true", "yes", "ja"), ("non", "n", "0", "faux", "false", "no", "nee")
+YES = ("oui", "o", "x", "1", "vrai", "true", "yes", "ja")
+NO = ("non", "n", "0", "faux", "false", "no", "nee")
 LANGUAGE_NAMES = {
     "fr": "french frans", "nl": "neerlandais flamand dutch vlaams", "de": "allemand german duits",
     "en": "anglais engels", "es": "espagnol spanish", "it": "italien italian", "pt": "portugais portuguese",
@@ -99,16 +100,16 @@ def _apply_consent(row: Row, answers: dict[str, str]) -> None:
     If a question is only about SMS or only about email, a refusal may remove just that channel.
     """
     accepted = [_normalize(column) for column, cell in answers.items() if consent.is_yes(cell)]
-    has_yes, accepts_sms = bool(accepted), any(map(columns.SMS_COLUMN.search, accepted))
+    has_yes = bool(accepted)
+    accepts_sms = any(map(columns.SMS_COLUMN.search, accepted))
     landlines = [number for number in row.numbers if not phones.is_mobile(number)]
     for column, cell in answers.items():
         if consent.is_yes(cell):
             continue
-        header, quoted = (
-            _normalize(column),
-            _("%(who)s: %(words)s") % {"who": column, "words": cell[:120] or _("blank")},
-        )
-        is_email, is_sms = columns.EMAIL_COLUMN.search(header), columns.SMS_COLUMN.search(header)
+        header = _normalize(column)
+        quoted = _("%(who)s: %(words)s") % {"who": column, "words": cell[:120] or _("blank")}
+        is_email = columns.EMAIL_COLUMN.search(header)
+        is_sms = columns.SMS_COLUMN.search(header)
         has_only_landlines = landlines and row.destinations == landlines
         if is_email and not is_sms and (has_yes or (has_only_landlines and not cell and "alert" not in header)):
             if not row.emails:
@@ -180,7 +181,8 @@ def _parse_cell(row: Row, column: str, value: str, country: str) -> None:
             row.problems.append(_("“%(value)s” is not a valid email address") % {"value": value})
     elif LANGUAGE_COLUMN.search(column):
         if language := _find_language(value, country):
-            row.language, row.has_language = language, True
+            row.language = language
+            row.has_language = True
         else:
             row.problems.append(_("“%(value)s” is not a language of the alerts") % {"value": value})
     elif _is_broken_number(column, value, country):

@@ -87,7 +87,8 @@ def send_push(endpoint: str, keys: dict[str, str], payload: dict[str, str], *, t
 
 def _get_authorization(endpoint: str) -> str:
     """Return the VAPID header for an endpoint's push service. Each process reuses it for TOKEN_REUSE_SECONDS."""
-    parts, now = urlsplit(endpoint), time.time()
+    parts = urlsplit(endpoint)
+    now = time.time()
     claims = {"aud": f"{parts.scheme}://{parts.netloc}", "sub": f"https://{urlsplit(settings.ORIGIN).hostname}"}
     key = (*claims.values(), get_public_key())
     with _tokens_lock:

@@ -27,7 +27,8 @@ def list_standing(context: template.Context, situation: Situation, lines: Sequen
     "Evacuate only when told to" goes while an order to leave is shown. What was written for the danger does not come
     back once its order is lifted, until a coordinator saves it again.
     """
-    alerts, kept = context["alerts_now"], list(filter(None, [lines] if isinstance(lines, str) else lines))
+    alerts = context["alerts_now"]
+    kept = list(filter(None, [lines] if isinstance(lines, str) else lines))
     if situation.nature not in PUBLIC_NATURES:
         return kept
     if is_superseded_by(situation, alerts) or _was_written_before_return(situation):

@@ -47,7 +47,8 @@ class Line:
 @register.inclusion_tag("crisis/neighbour_sites/offers.html", takes_context=True)
 def room_offers(context: template.Context, room: Room, request_type: str) -> dict[str, Any]:
     """List what a room may ask for. `variety` is "places" or "means"."""
-    territory, is_for_places = room.situation.territory, request_type == PLACES
+    territory = room.situation.territory
+    is_for_places = request_type == PLACES
     group = None if room.situation.is_closed else find_lending_group(territory)
     if group is None:
         return {}
@@ -148,7 +149,8 @@ def group_requests(context: template.Context, group: Territory, is_played: bool 
 
 
 def _build_group_line(request: ResourceRequest, group: Territory, pool: list[offers.Offer]) -> Line:
-    borrower, lender = request.partner, request.territory
+    borrower = request.partner
+    lender = request.territory
     assert borrower is not None
     may_read = request.record is not None or borrower.group_access >= GroupAccess.NAMES  # else it was typed
     what = request.name if may_read else request.get_variety_display().capitalize()

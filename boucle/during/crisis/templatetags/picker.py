@@ -24,7 +24,8 @@ def list_questions(
     asked = {stay: stay.case.similar_to_id for stay in stays if stay.case}
     if not asked or getattr(context["request"], "is_read_only", False):
         return []
-    situation, is_by_link = shelter.room.situation, user is None
+    situation = shelter.room.situation
+    is_by_link = user is None
     offered = select_expected(shelter) if is_by_link else select_offered(situation, is_by_link=False)
     cases = offered.in_bulk(list(asked.values()))
     shown = [(stay, cases[pk]) for stay, pk in asked.items() if pk in cases][:MAX_QUESTIONS]
@@ -36,7 +37,8 @@ def list_questions(
 @register.inclusion_tag("crisis/people/call_question.html", takes_context=True)
 def call_question(context: template.Context, calls: Sequence[Message]) -> dict[str, Any]:
     """Ask about the lookalike of the reader's last call, which a browser without scripts could not offer."""
-    user, situation = context["user"], context["situation"]
+    user = context["user"]
+    situation = context["situation"]
     row = next((call.case for call in calls if call.entered_by_id == user.pk), None)
     if row is None or row.similar_to_id is None:
         return {}

@@ -68,7 +68,8 @@ def claim_signal(*, signal: Signal, user: User, role: str = "", is_taking_over: 
     previous_holder = (
         signals_rules.get_claimant_name(locked) if signals_queries.is_claimed(locked) and not was_mine else ""
     )
-    locked.holder, locked.held_until = user, clock.now() + CLAIM_DURATION
+    locked.holder = user
+    locked.held_until = clock.now() + CLAIM_DURATION
     if was_mine:
         locked.save(update_fields=["held_until"])
         live_actions.broadcast(locked.room.channel, what="signal", id=locked.pk)
@@ -170,7 +171,8 @@ def retract_decision(*, signal: Signal, user: User, reason: str, role: str = "")
     clean_reason = core_text.clean_line(reason)[:MAX_NOTE_LENGTH]
     if not clean_reason:
         raise NotAllowedError(_("Enter why the decision is being reversed."))
-    locked.holder, locked.held_until = user, clock.now() + CLAIM_DURATION
+    locked.holder = user
+    locked.held_until = clock.now() + CLAIM_DURATION
     _set_level(locked, VerificationLevel.CHECKING, user=user, role=role, note=clean_reason)
     notices_actions.retract_notices(signal=locked, user=user, role=role)
     notifications.notify_reporters(signal=locked)

@@ -30,7 +30,8 @@ from boucle.foundation.lifecycle.views import form_actions
 def claim_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """Claim a signal, to show that the user is verifying it. The POST field `over` takes over a colleague's claim."""
     ctx = get_room_context(request, number)
-    found, data = get_signal_or_404(request, ctx, signal), ClaimForm.parse(request)
+    found = get_signal_or_404(request, ctx, signal)
+    data = ClaimForm.parse(request)
     form_actions.run_with_message(
         request,
         _("You are checking it: the whole room can see this."),
@@ -56,7 +57,8 @@ def release_signal(request: HttpRequest, number: int, signal: int) -> HttpRespon
 def retract_decision(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """Retract the decision on a signal, giving a reason."""
     ctx = get_room_context(request, number)
-    found, reason = get_signal_or_404(request, ctx, signal), RetractionForm.parse(request)["reason"]
+    found = get_signal_or_404(request, ctx, signal)
+    reason = RetractionForm.parse(request)["reason"]
     form_actions.run_with_message(
         request,
         _("Decision reversed. The check is assigned to you."),
@@ -86,7 +88,8 @@ def decide_signal(request: HttpRequest, number: int, signal: int, level: str) ->
     action = actions.confirm_signal if level == VerificationLevel.CONFIRMED else actions.deny_signal
 
     def save(data: dict[str, Any]) -> None:
-        evidence, answer = form.build_evidence(), data.get("answer", "")
+        evidence = form.build_evidence()
+        answer = data.get("answer", "")
         action(signal=found, user=ctx.user, role=ctx.role, evidence=evidence, answer=answer, seen=data["seen"])
 
     return form_actions.form_page(

@@ -74,7 +74,8 @@ class StartForm(KeyedForm):
             groups.setdefault(group, []).append((key, str(event)))
         self.set_choices("event", [("", "—"), *groups.items(), (OTHER, _("Something else"))])
         self.set_choices("nature", [(each, NATURE_CHOICES[each]) for each in (Nature.REAL, Nature.EXERCISE)])
-        field, communes = self.fields["communes"], territories_queries.list_communes(territory)
+        field = self.fields["communes"]
+        communes = territories_queries.list_communes(territory)
         assert isinstance(field, forms.ModelMultipleChoiceField)
         field.queryset = communes.order_by("name")
         if not 1 < communes.count() <= MAX_COMMUNE_CHECKBOXES:
@@ -96,7 +97,8 @@ class StartForm(KeyedForm):
         return start
 
     def build_draft(self) -> CrisisDraft:
-        data, event = self.cleaned_data, self.events.get(self.cleaned_data["event"])
+        data = self.cleaned_data
+        event = self.events.get(self.cleaned_data["event"])
         place = event.plan.territory if isinstance(event, Scenario) else self.territory
         default_name = situations_queries.build_default_name(str(event or _("Crisis")), place)
         return CrisisDraft(

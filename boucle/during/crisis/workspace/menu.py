@@ -33,7 +33,8 @@ CRISIS, MUTUAL_AID = "boucle.during.crisis", "boucle.during.mutual_aid"
 ACTIVATION_VIEWS = "boucle.before.plans.activation.views"
 # Mutual aid is in both menus. Its pages keep the one that led to them: a parameter names it, a cookie remembers it.
 MENU_CHOICE, MAIN_MENU, CRISIS_MENU = "menu", "main", "crisis"
-KEEP_MAIN_MENU, KEEP_CRISIS_MENU = f"?{MENU_CHOICE}={MAIN_MENU}", f"?{MENU_CHOICE}={CRISIS_MENU}"
+KEEP_MAIN_MENU = f"?{MENU_CHOICE}={MAIN_MENU}"
+KEEP_CRISIS_MENU = f"?{MENU_CHOICE}={CRISIS_MENU}"
 
 
 @dataclass(frozen=True)
@@ -185,7 +186,8 @@ def build_workspace(request: HttpRequest) -> Workspace | None:
     channel = Room(pk=situation.pk).channel
     reader = Reader(request, channel, live_queries.get_last_event_number(channel))
     counts = reader.get("menu", lambda: _count_waiting(situation), can_lag=True)
-    arguments, menu = _build_route_arguments(situation), []
+    arguments = _build_route_arguments(situation)
+    menu = []
     allowed = _list_allowed_pages(situation, request.user)
     for section in SECTIONS:
         links = [
@@ -199,7 +201,8 @@ def build_workspace(request: HttpRequest) -> Workspace | None:
             if page.route in allowed
         ]
         if links:
-            is_current, count = any(link.is_current for link in links), sum(link.count for link in links)
+            is_current = any(link.is_current for link in links)
+            count = sum(link.count for link in links)
             children = [link for link in links if link.label != section.label] if links[1:] else []
             link = NavLink(section.label, links[0].url, is_current, count, children, section.icon, section.short_label)
             is_urgent = section.pages[0].route == "crisis:signals" and counts["emergencies"] > 0

@@ -23,12 +23,14 @@ def start_crisis(request: HttpRequest, slug: str) -> HttpResponseBase:
         scenarios=queries.list_scenarios(territory, user),
         initial={name: request.GET.get(name, "") for name in ("event", "nature")},
     )
-    same, status = None, form_actions.get_form_status(form)
+    same = None
+    status = form_actions.get_form_status(form)
     if form.is_valid():
         try:
             situation = actions.start_crisis(territory=territory, user=user, draft=form.build_draft())
         except actions.SameCrisisError as error:
-            same, status = error.situation, form_actions.STATUS_CONFLICT
+            same = error.situation
+            status = form_actions.STATUS_CONFLICT
         else:
             return redirect("crisis:board", situation.pk)
     running = list(queries.select_running(territory))

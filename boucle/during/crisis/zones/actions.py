@@ -136,7 +136,8 @@ def restore_order(*, zone: Zone, draft: ZoneDraft | None) -> None:
 
 
 def _set_area(zone: Zone, draft: ZoneDraft) -> None:
-    changed, names = build_zone(zone.room, draft), ["title", "streets", "geometry"]
+    changed = build_zone(zone.room, draft)
+    names = ["title", "streets", "geometry"]
     for name in names:
         setattr(zone, name, getattr(changed, name))
     zone.save(update_fields=names)
@@ -208,7 +209,8 @@ def start_calls(*, impact: Impact, user: User, script: str, with_unlocated: bool
     `with_unlocated` adds the people whose address could not be located. Anybody who is waiting for a call in another
     campaign of the crisis stays in that campaign.
     """
-    zone, people = impact.zone, impact.people.inside + (impact.people.unlocated if with_unlocated else [])
+    zone = impact.zone
+    people = impact.people.inside + (impact.people.unlocated if with_unlocated else [])
     situation = _lock_open_zone(zone).situation
     if is_exercise(zone.room):
         raise NotAllowedError(_("In an exercise, people of the register are neither named nor called."))

@@ -64,7 +64,8 @@ def compute_cascade(zone: Zone, user: User) -> Cascade:
         if not own:
             continue
         rest = [outage for other in others for outage in _list_outages(town, other, origin)]
-        before, after = _find_first_losses(town, rest, horizon), _find_first_losses(town, rest + own, horizon)
+        before = _find_first_losses(town, rest, horizon)
+        after = _find_first_losses(town, rest + own, horizon)
         direct = dict(own)
         cascade.failures += [Failure(town.services[row], zone.created_at, None) for row in direct]
         cascade.failures += [

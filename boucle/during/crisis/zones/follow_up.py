@@ -18,7 +18,8 @@ from boucle.foundation.tasks.actions import TaskDraft
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.enums import Level
 
-TASK_DELAY, MIN_TASK_DELAY = timedelta(hours=1), timedelta(minutes=15)
+TASK_DELAY = timedelta(hours=1)
+MIN_TASK_DELAY = timedelta(minutes=15)
 MAX_SERVICE_TASKS = 20
 ALERT_STEPS = {
     ZoneKind.ROAD: ["avoid"],
@@ -44,7 +45,8 @@ def list_task_drafts(impact: Impact, role: str) -> list[TaskDraft]:
     One task secures the zone, and one checks each sensitive site in it. One more is added for each vital service that
     is expected to fail, up to `MAX_SERVICE_TASKS`.
     """
-    zone, now = impact.zone, clock.now()
+    zone = impact.zone
+    now = clock.now()
 
     def build(key: str, title: str, place: str = "", point: Any = None, due_at: datetime | None = None) -> TaskDraft:
         return TaskDraft(
@@ -61,9 +63,13 @@ def list_task_drafts(impact: Impact, role: str) -> list[TaskDraft]:
     drafts = [build("zone", _("Secure and check on site: %(name)s") % {"name": zone.title}, point=centre)]
     for site in impact.sites.inside:
         if site.variety in NEVER_OPEN_STAKES:
-            name, place, point = f"{site.get_variety_display()} ({site.pk})", "", None
+            name = f"{site.get_variety_display()} ({site.pk})"
+            place = ""
+            point = None
         else:
-            name, place, point = site.name, site.address, (site.lat, site.lon)
+            name = site.name
+            place = site.address
+            point = (site.lat, site.lon)
         drafts.append(build(f"site {site.pk}", _("Warn and check: %(name)s") % {"name": name}, place, point))
     vital = [each for each in impact.cascade.failures if each.service.is_vital and each.service.pk != zone.service_id]
     for failure in vital[:MAX_SERVICE_TASKS]:

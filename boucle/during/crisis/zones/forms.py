@@ -128,7 +128,8 @@ class OutageForm(KeyedForm):
         self.services = field.queryset = cascade.select_services(territory, user)
 
     def build_draft(self) -> ZoneDraft:
-        key, service = self.cleaned_data["form_key"], self.cleaned_data["service"]
+        key = self.cleaned_data["form_key"]
+        service = self.cleaned_data["service"]
         return ZoneDraft(key, ZoneKind.OUTAGE, follow_up.get_loggable_name(service), service=service)
 
 

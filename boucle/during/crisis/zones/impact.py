@@ -57,9 +57,12 @@ class Impact:
     """
 
     def __init__(self, zone: Zone, user: User | None = None) -> None:
-        self.zone, self.user, self.territory = zone, user, zone.room.situation.territory
+        self.zone = zone
+        self.user = user
+        self.territory = zone.room.situation.territory
         self.shape = shapes.load_shape(zone.geometry) if zone.geometry else None
-        self.is_outage, self.is_drawn = zone.kind == ZoneKind.OUTAGE, zone.is_drawn
+        self.is_outage = zone.kind == ZoneKind.OUTAGE
+        self.is_drawn = zone.is_drawn
         self._street_names = [shapes.extract_street_name(name) for name in zone.streets]
         named = [streets.list_key_words(name) for name in self._street_names]
         # Cached, because thousands of addresses share the same words.

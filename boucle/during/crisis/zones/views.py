@@ -155,7 +155,8 @@ def act_on_zone(request: HttpRequest, number: int, zone_id: int) -> HttpResponse
         if "publish" in request.POST:
             actions.publish_zone(zone=zone, user=ctx.user, role=ctx.role)
         elif "call" in request.POST:
-            script, with_unlocated = str(CampaignForm.base_fields["script"].initial), "unlocated" in request.POST
+            script = str(CampaignForm.base_fields["script"].initial)
+            with_unlocated = "unlocated" in request.POST
             campaign = actions.start_calls(
                 impact=Impact(zone), user=ctx.user, script=script, with_unlocated=with_unlocated
             )

@@ -20,7 +20,8 @@ CHUNK_SIZE = 500
 
 def save_initiative(contribution: Contribution, content: dict[str, Any]) -> None:
     initiative = fields.get_initiative(contribution) or Initiative(contribution=contribution)
-    old_hours, is_new = initiative.hours, initiative._state.adding
+    old_hours = initiative.hours
+    is_new = initiative._state.adding
     _set_fields(initiative, content)
     core_actions.save(initiative)
     if is_new:

@@ -58,7 +58,8 @@ def mark_report_handled(*, report: Report, user: User) -> Report:
     """Mark a report as handled. Raise PermissionDenied if the fiche is outside the user's scope."""
     rules.check_decide(report.contribution, user)
     if report.handled_at is None:
-        report.handled_at, report.handled_by = clock.now(), user
+        report.handled_at = clock.now()
+        report.handled_by = user
         report.save(update_fields=["handled_at", "handled_by"])
         if report.is_closed_today:
             _invalidate_pages(report.contribution)
@@ -149,11 +150,13 @@ def approve_claim(*, claim: Claim, user: User) -> str:
     contact = locked.contact
     if contact is None:
         raise lifecycle_rules.NotAllowedError(_("The claimant's address is no longer kept: ask them to claim again."))
-    contribution, secret = locked.contribution, ids.generate_secret()
+    contribution = locked.contribution
+    secret = ids.generate_secret()
     contribution.contacts.authors().delete()
     contact.purpose = Purpose.AUTHOR
     contact.save(update_fields=["purpose"])
-    contribution.secret_hash, contribution.author = ids.hash_secret(secret), None
+    contribution.secret_hash = ids.hash_secret(secret)
+    contribution.author = None
     contribution.save(update_fields=["secret_hash", "author"])
     _save_decision(locked, user, is_approved=True)
     messages_actions.notify(
@@ -188,5 +191,7 @@ def _lock_undecided_claim(claim: Claim, user: User) -> Claim:
 
 
 def _save_decision(row: Claim, user: User, *, is_approved: bool) -> None:
-    row.is_approved, row.decided_at, row.decided_by = is_approved, clock.now(), user
+    row.is_approved = is_approved
+    row.decided_at = clock.now()
+    row.decided_by = user
     row.save(update_fields=["is_approved", "decided_at", "decided_by"])

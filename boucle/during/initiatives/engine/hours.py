@@ -121,7 +121,8 @@ def list_week_spans(expression: str, monday: date, country: str = "FR") -> list[
     found: list[Span] = []
     for day, day_spans in enumerate(list_open_spans_by_day(expression, monday, country)):
         for opens, closes in day_spans:
-            first, last = day * MINUTES_PER_DAY + opens, day * MINUTES_PER_DAY + closes
+            first = day * MINUTES_PER_DAY + opens
+            last = day * MINUTES_PER_DAY + closes
             found.append((first, min(last, WEEK_MINUTES)))
             if last > WEEK_MINUTES:
                 found.append((0, last - WEEK_MINUTES))

@@ -50,7 +50,8 @@ class Rule(NamedTuple):
 
 def _parse_rules(expression: str) -> list[Rule]:
     found: list[Rule] = []
-    between, begins = "", 0
+    between = ""
+    begins = 0
     for separator in [*RULE_SEPARATOR.finditer(expression), None]:
         if separator is not None and separator[1]:
             continue  # separators inside a comment do not count
@@ -58,7 +59,8 @@ def _parse_rules(expression: str) -> list[Rule]:
         assert parsed is not None, "every part of a rule may be missing, and its days may be anything"
         found.append(Rule(between, *(part or "" for part in parsed.groups())))
         if separator is not None:
-            between, begins = separator[2], separator.end()
+            between = separator[2]
+            begins = separator.end()
     return found
 
 
@@ -128,7 +130,8 @@ def _get_overnight_end(times: str) -> int:
     latest = 0
     for match in TIME_RANGE.finditer(times):
         from_hour, from_minute, to_hour, to_minute = map(int, match.groups())
-        opens, closes = from_hour * 60 + from_minute, to_hour * 60 + to_minute
+        opens = from_hour * 60 + from_minute
+        closes = to_hour * 60 + to_minute
         if closes <= opens or closes > MINUTES_PER_DAY:
             latest = max(latest, closes % MINUTES_PER_DAY)
     return latest

@@ -150,7 +150,8 @@ class InitiativeForm(PlaceForm, HoursForm):
         submitted: dict[str, Any] = super().clean() or self.cleaned_data
         submitted["lat"], submitted["lon"] = self.resolve_place()
         submitted["hours"] = self.build_expression()
-        starts, ends = submitted.get("starts_on"), submitted.get("ends_on")
+        starts = submitted.get("starts_on")
+        ends = submitted.get("ends_on")
         if starts and ends and ends < starts:
             self.add_error("ends_on", _("The last day comes before the first day. Correct one of the two."))
         return submitted

@@ -30,7 +30,8 @@ class NumberedRow:
 
     @property
     def where(self) -> str:
-        address, commune = str(self.row.value("c.address")), self.row.territory
+        address = str(self.row.value("c.address"))
+        commune = self.row.territory
         return address if commune in address else ", ".join(filter(None, [address, commune]))
 
 

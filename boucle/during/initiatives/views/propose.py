@@ -42,7 +42,8 @@ class InitiativePages(ContributionPages):
         "revise": "initiatives/contribution/revise.html",
         "stale": "initiatives/contribution/stale.html",
     }
-    my_label, your_label = gettext_lazy("my listing"), gettext_lazy("your listing")
+    my_label = gettext_lazy("my listing")
+    your_label = gettext_lazy("your listing")
     receipt_title = gettext_lazy("Thank you, we have received your listing")
     what_follows = gettext_lazy("Referents read it.")
 

@@ -39,7 +39,8 @@ def request_list(request: MemberRequest) -> HttpResponseBase:
 @member_view("GET", "POST")
 def fiche_requests(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Show and handle a fiche's pending reports and claims. Access to the senders' contacts is logged."""
-    user, contribution = request.user, fiche.find_by_reference(reference)
+    user = request.user
+    contribution = fiche.find_by_reference(reference)
     if contribution is None:
         raise Http404
     rules.check_decide(contribution, user)

@@ -44,7 +44,8 @@ def list_callbacks_and_log_access(groups: Iterable[list[Notification]], reader: 
 
     The calling page shows phone numbers, so `reader`'s access to these contacts is logged.
     """
-    callbacks, contacts = [], set()
+    callbacks = []
+    contacts = set()
     for group in groups:
         needs = dict.fromkeys(item.need_id for item in group)
         callbacks.append([_build_script([item for item in group if item.need_id == pk]) for pk in needs])

@@ -48,7 +48,8 @@ QUEUE_SIZE = 8  # needs listed beside the open one
 @member_view("GET")
 def dispatch_board(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Show the dispatcher's board: open needs, callbacks, closed needs and shortages."""
-    territory, user = get_board_territory(request, slug), request.user
+    territory = get_board_territory(request, slug)
+    user = request.user
     view = _get_view(request, "open", "closed", "shortages")
     context = {**build_board_context(territory, user, view), "has_no_phone": not find_help_phone(territory)}
     if view == "shortages":
@@ -63,7 +64,8 @@ def dispatch_board(request: MemberRequest, slug: str) -> HttpResponseBase:
 @member_view("GET")
 def callback_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List the calls that staff must make to requesters and volunteers."""
-    territory, user = get_board_territory(request, slug), request.user
+    territory = get_board_territory(request, slug)
+    user = request.user
     people = group_by_person(queries.select_callbacks(territory, user))
     page = Paginator(people, queries.PAGE_SIZE).get_page(request.GET.get("page"))
     context = {
@@ -142,7 +144,8 @@ def _build_need_context(request: HttpRequest, need: Need, user: User) -> dict[st
     Contact details are included if the user asks for them, or if the need is an emergency or has a reported match. Each
     such access is logged.
     """
-    sensitivities, reference = list_sensitivities(need), need.contribution.reference
+    sensitivities = list_sensitivities(need)
+    reference = need.contribution.reference
     ticked = [each.value for each in sensitivities] or ([] if need.are_sensitivities_unknown else [NOT_SENSITIVE])
     matches = list(need.matches.select_related("offer__contribution__territory").prefetch_related("notes"))
     _set_helper_names(matches, user)
@@ -196,7 +199,8 @@ def _get_view(request: HttpRequest, default: str, *others: str) -> str:
 
 
 def _build_candidate_context(need: Need, sensitivities: list[Sensitivity]) -> dict[str, object]:
-    candidates, safe_trust = matching_candidates.list_candidates(need), get_safe_trust(need)
+    candidates = matching_candidates.list_candidates(need)
+    safe_trust = get_safe_trust(need)
     needs_confirmation = any(candidate.offer.trust < safe_trust for candidate in candidates)
     return {
         "candidates": candidates,
@@ -231,7 +235,8 @@ def _set_helper_names(matches: list[Match], reader: User) -> None:
 def run_need_command(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Run a dispatcher's command on a need."""
     need, user = _get_need_and_user(request, reference)
-    row, data = need.contribution, forms.NeedCommandForm.parse(request)
+    row = need.contribution
+    data = forms.NeedCommandForm.parse(request)
     accounts_rules.check_right(user, Right.DECIDE, territory_id=row.territory_id, theme_id=row.theme_id)
     if data["do"] not in commands.COMMANDS:
         raise Http404

@@ -40,7 +40,8 @@ from boucle.foundation.sms.models import IncomingSms
 from boucle.foundation.territories.models import Territory
 
 CLAIM_DURATION = timedelta(minutes=20)
-RETRY_DELAY, LIFE_SUPPORT_RETRY_DELAY = timedelta(hours=1), timedelta(minutes=15)
+RETRY_DELAY = timedelta(hours=1)
+LIFE_SUPPORT_RETRY_DELAY = timedelta(minutes=15)
 MAX_NOTE_LENGTH = 2000
 FORGOTTEN_AFTER = timedelta(days=90)  # without a call
 
@@ -56,7 +57,8 @@ def start_campaign(
     situation: Situation | None = None,
 ) -> Campaign:
     """Start a campaign, or add the people to the running campaign with that name. Nobody is added twice."""
-    name, people = fit(Campaign, "name", text.clean_line(name)), list(people)
+    name = fit(Campaign, "name", text.clean_line(name))
+    people = list(people)
     if not people:
         raise NotAllowedError(_("The register is empty: choose a file, or add people to the register first."))
     running = Campaign.objects.filter(territory=territory, name=name, ended_at=None)
@@ -82,7 +84,8 @@ def start_campaign(
 def add_callees(*, campaign: Campaign, people: Iterable[RegisteredPerson]) -> None:
     if Campaign.objects.select_for_update().get(pk=campaign.pk).ended_at is not None:
         raise NotAllowedError(_("This campaign has ended: start a new one."))
-    now, present = clock.now(), set(campaign.callees.values_list("contact", flat=True))
+    now = clock.now()
+    present = set(campaign.callees.values_list("contact", flat=True))
     new = [person for person in people if person.contact_id not in present]
     callees = [
         Callee(
@@ -118,7 +121,8 @@ def claim_next_callee(*, campaign: Campaign, user: User) -> Callee | None:
     if callee is None:
         callee = waiting.filter(Q(taken_until=None) | Q(taken_until__lte=now), due_at__lte=now).first()
     if callee is not None:
-        callee.taken_by, callee.taken_until = user, now + CLAIM_DURATION
+        callee.taken_by = user
+        callee.taken_until = now + CLAIM_DURATION
         callee.save(update_fields=["taken_by", "taken_until"])
     return callee
 
@@ -144,7 +148,8 @@ def record_call(
     """
     campaign = Campaign.objects.select_for_update().get(pk=callee.campaign_id)
     in_crisis.hand_to_cases(Callee.objects.filter(pk=callee.pk))
-    locked, note = Callee.objects.get(pk=callee.pk), text.clean(heard)[:MAX_NOTE_LENGTH]
+    locked = Callee.objects.get(pk=callee.pk)
+    note = text.clean(heard)[:MAX_NOTE_LENGTH]
     is_unanswered = outcome == Outcome.AGAIN and not has_answered
     if locked.case:
         delay = timedelta(hours=hours) or RETRY_DELAY
@@ -236,10 +241,12 @@ def end_campaign(*, campaign: Campaign, handed_to: str = "") -> Campaign:
         return locked
     if locked.callees.filter(URGENT_CALLEE | TO_VISIT).exists():
         raise NotAllowedError(_("Somebody still needs a visit or help. Record what was done for them first."))
-    counts, locked.handed_to = count_outcomes(locked), fit(Campaign, "handed_to", text.clean_line(handed_to))
+    counts = count_outcomes(locked)
+    locked.handed_to = fit(Campaign, "handed_to", text.clean_line(handed_to))
     if counts[Outcome.WAITING] + counts[Outcome.AGAIN] and not locked.handed_to:
         raise NotAllowedError(_("Some people have not been reached: continue the calls, or say who takes over."))
-    locked.counts, locked.ended_at = counts, clock.now()
+    locked.counts = counts
+    locked.ended_at = clock.now()
     locked.save(update_fields=["counts", "ended_at", "handed_to"])
     in_crisis.take_back(select_callees().filter(campaign=locked))
     if locked.situation is not None:

@@ -237,7 +237,8 @@ def end_campaign(request: MemberRequest, number: int) -> HttpResponseBase:
     """End a call campaign."""
     campaign, user = _get_campaign_and_user(request, number)
     accounts_rules.check_right(user, Right.DECIDE, territory_id=campaign.territory_id, theme_id=None)
-    success_message, handed_to = _("The campaign has ended. The register is kept."), request.POST.get("handed_to", "")
+    success_message = _("The campaign has ended. The register is kept.")
+    handed_to = request.POST.get("handed_to", "")
     form_actions.run_with_message(
         request, success_message, lambda: actions.end_campaign(campaign=campaign, handed_to=handed_to)
     )

@@ -186,7 +186,8 @@ def post_note(request: HttpRequest, code: str) -> HttpResponseBase:
     member = _get_member_or_404(request, code)
     data = NoteForm.parse(request)
     answers = _select_threads(member).filter(pk=data["answers"]).first()
-    text, is_danger = data["text"], data["danger"]
+    text = data["text"]
+    is_danger = data["danger"]
     form_actions.run_with_message(
         request, "", lambda: actions.post_note(member=member, text=text, answers=answers, declares_danger=is_danger)
     )

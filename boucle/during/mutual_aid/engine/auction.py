@@ -30,7 +30,8 @@ def solve_assignment(
         offered[row, chosen] = np.inf
         second = np.minimum(offered.min(axis=1), unassigned_cost[bidding])
         stays = best < unassigned_cost[bidding]
-        bidders, slot = bidding[stays], slots[bidding, chosen][stays]
+        bidders = bidding[stays]
+        slot = slots[bidding, chosen][stays]
         bid = prices[slot] + (second - best)[stays] + step
         order = np.lexsort((bid, slot))  # the highest bid for each slot comes last
         is_last = np.append(slot[order][1:] != slot[order][:-1], True)[: len(order)]

@@ -71,7 +71,8 @@ def _project_to_km(lat: np.ndarray, lon: np.ndarray, mean_lat: float) -> np.ndar
 def compute_distances(needs: Needs, offers: Offers, need: np.ndarray, offer: np.ndarray) -> np.ndarray:
     """Return the distance in kilometres of each pair. `need` and `offer` are parallel arrays of row indexes."""
     mean_lat = float(np.mean(needs.lat)) if len(needs.lat) else 0.0
-    need_xy, offer_xy = _project_to_km(needs.lat, needs.lon, mean_lat), _project_to_km(offers.lat, offers.lon, mean_lat)
+    need_xy = _project_to_km(needs.lat, needs.lon, mean_lat)
+    offer_xy = _project_to_km(offers.lat, offers.lon, mean_lat)
     return np.asarray(np.hypot(*(need_xy[need] - offer_xy[offer]).T))
 
 
@@ -109,7 +110,8 @@ def list_feasible_pairs(needs: Needs, offers: Offers, nearest: int = NEAREST_OFF
     offers.
     """
     mean_lat = float(np.mean(needs.lat)) if len(needs.lat) else 0.0
-    need_xy, offer_xy = _project_to_km(needs.lat, needs.lon, mean_lat), _project_to_km(offers.lat, offers.lon, mean_lat)
+    need_xy = _project_to_km(needs.lat, needs.lon, mean_lat)
+    offer_xy = _project_to_km(offers.lat, offers.lon, mean_lat)
     rng = np.random.default_rng(0)
     need_xy, offer_xy = (each + rng.uniform(-JITTER_KM, JITTER_KM, each.shape) for each in (need_xy, offer_xy))
     found = []
@@ -165,11 +167,13 @@ def expand_to_slots(pairs: Pairs, offers: Offers, count: int) -> tuple[np.ndarra
     rows = np.repeat(pairs.need, times)
     step = np.arange(len(rows)) - np.repeat(np.cumsum(times) - times, times)
     order = np.argsort(rows, kind="stable")
-    rows, columns = rows[order], (np.repeat(first[pairs.offer], times) + step)[order]
+    rows = rows[order]
+    columns = (np.repeat(first[pairs.offer], times) + step)[order]
     values = (np.repeat(pairs.cost, times) * (1 + step))[order]
     each = np.bincount(rows, minlength=count)
     at = np.arange(len(rows)) - np.repeat(np.cumsum(each) - each, each)
     slots = np.zeros((count, int(each.max())), dtype=np.int64)
     costs = np.full(slots.shape, np.inf)
-    slots[rows, at], costs[rows, at] = columns, values
+    slots[rows, at] = columns
+    costs[rows, at] = values
     return slots, costs, np.repeat(np.arange(len(places)), places)

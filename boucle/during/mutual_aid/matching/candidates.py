@@ -111,7 +111,8 @@ def _list_nearest(need: Need, eligible: QuerySet[Offer]) -> list[Candidate]:
 
 
 def _rank_candidates(need: Need, offers: list[Offer]) -> list[Candidate]:
-    need_arrays, offer_arrays = _build_need_arrays(need), _build_offer_arrays(offers)
+    need_arrays = _build_need_arrays(need)
+    offer_arrays = _build_offer_arrays(offers)
     best = pairing.rank_offers(need_arrays, offer_arrays, MAX_CANDIDATES).offer
     distances = pairing.compute_distances(need_arrays, offer_arrays, np.zeros_like(best), best)
     return [

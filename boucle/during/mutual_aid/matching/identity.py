@@ -25,7 +25,8 @@ def list_legacy_identifiers(contribution: Contribution) -> set[str]:
 
     Those releases stored hashes of such spellings for suspended volunteers, who must still be recognised.
     """
-    contact, country = find_author_contact(contribution), contribution.territory.country
+    contact = find_author_contact(contribution)
+    country = contribution.territory.country
     if contact is None:
         return set()
     code = "+32" if country == "BE" else "+33"

@@ -25,7 +25,8 @@ def format_current_text(notification: Notification) -> str:
 
     A message written by the other side is returned unchanged.
     """
-    match, to_helper = notification.match, notification.is_for_helper
+    match = notification.match
+    to_helper = notification.is_for_helper
     if match is None or notification.event == Event.NOTE:
         return notification.text
     with translation.override((match.offer if to_helper else match.need).contribution.language):
@@ -45,7 +46,8 @@ def _format_deadline(need: Need) -> str:
     due_at = need.announced_due_at
     if due_at is None:
         return _("as soon as possible")
-    due, default = _format_datetime(due_at), _("approximate date")
+    due = _format_datetime(due_at)
+    default = _("approximate date")
     due = f"{due} ({default})" if need.has_default_deadline else due
     return f"{due}, {_('every week')}" if need.is_weekly else due
 
@@ -146,7 +148,8 @@ def _format_helper_name(match: Match) -> str:
     """
     if match.agreed_at is None:
         return _("the volunteer")
-    name, since = _get_helper_name(match), _format_datetime(match.agreed_at)
+    name = _get_helper_name(match)
+    since = _format_datetime(match.agreed_at)
     if not name:
         return _("the volunteer who accepted on %(date)s") % {"date": since}
     others = match.need.matches.exclude(offer=match.offer_id).exclude(agreed_at=None)

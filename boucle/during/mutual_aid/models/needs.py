@@ -33,7 +33,8 @@ from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
 URGENT_DEADLINE = timedelta(minutes=15)
-MIN_ANSWER_DELAY, MAX_ANSWER_DELAY = timedelta(minutes=30), timedelta(days=2)
+MIN_ANSWER_DELAY = timedelta(minutes=30)
+MAX_ANSWER_DELAY = timedelta(days=2)
 FOLLOW_UP_TIME = time(9)
 WEEK = timedelta(days=7)
 

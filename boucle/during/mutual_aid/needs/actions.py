@@ -311,7 +311,8 @@ def save_need_content(contribution: Contribution, content: dict[str, Any]) -> No
     if need._state.adding:
         need.attention_at = need.text_changed_at = clock.now()
     if need.next_visit_at and (not need.is_weekly or requested != (need.due_on, need.due_time)):
-        need.due_at, need.next_visit_at = need.next_due_at, None
+        need.due_at = need.next_due_at
+        need.next_visit_at = None
     if need._state.adding or requested != (need.due_on, need.due_time):
         is_for_today = need.due_time is None and text_rules.is_for_today(text.fold(contribution.text))
         need.due_at = compute_deadline(need.due_on or (clock.today() if is_for_today else None), need.due_time)

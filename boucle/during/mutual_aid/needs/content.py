@@ -9,7 +9,8 @@ from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contribution
 
 NEED_FIELDS = ("is_weekly", "moments")
-DEFAULT_DELAY, DEFAULT_TIME = timedelta(days=1), time(18)
+DEFAULT_DELAY = timedelta(days=1)
+DEFAULT_TIME = time(18)
 MIN_DELAY = timedelta(hours=1)
 
 

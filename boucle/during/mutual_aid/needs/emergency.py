@@ -40,7 +40,8 @@ class EmergencyForm(DangerForm):
         rejected = []
         for name in [key for key in self.errors if key != NON_FIELD_ERRORS]:
             del self.errors[name]
-            field, raw = self.fields[name], self._get_raw(name)
+            field = self.fields[name]
+            raw = self._get_raw(name)
             data[name] = (
                 core_text.clean_line(raw)[: TRUNCATED_FIELDS[name]]
                 if name in TRUNCATED_FIELDS

@@ -212,7 +212,8 @@ class RequestHelpForm(EmergencyForm, AddressChoiceForm, NeedForm, HelpPlaceForm,
         data = super().clean()
         is_reachable = self._get_raw("phone") or self._get_raw("email")
         if self.errors and clock.backdated_to.get() and is_reachable and data.get("text"):
-            data["text"], self.needs_review = "\n".join([data["text"], *self._drop_errors(data)]), True
+            data["text"] = "\n".join([data["text"], *self._drop_errors(data)])
+            self.needs_review = True
         if "text" in data:
             data["text"] = self.add_unknown_commune(data["text"])
         return data
@@ -236,7 +237,9 @@ class PhoneRequestForm(EmergencyForm, AddressChoiceForm, NeedForm):
         }
         for name, label in labels.items():
             field = self.fields[name]
-            field.label, field.help_text, field.widget.attrs["autocomplete"] = label, "", "off"
+            field.label = label
+            field.help_text = ""
+            field.widget.attrs["autocomplete"] = "off"
         self.fields["phone"].help_text = _("Without a phone or an email, give the address: staff will have to visit.")
 
     def handle_no_phone_or_email(self) -> None:

@@ -39,7 +39,8 @@ class NeedPages(HelpPages):
         "follow": "mutual_aid/needs/follow.html",
         "revise": "mutual_aid/needs/revise.html",
     }
-    my_label, your_label = gettext_lazy("my request"), gettext_lazy("your request")
+    my_label = gettext_lazy("my request")
+    your_label = gettext_lazy("your request")
     receipt_title = gettext_lazy("Your request has been recorded")
     what_follows = gettext_lazy("We will write to you or call you when a volunteer is found.")
 
@@ -51,7 +52,8 @@ class NeedPages(HelpPages):
         }
 
     def build_form(self, request: HttpRequest, own: Need) -> VersionedForm:
-        row, contact = own.contribution, find_author_contact(own.contribution)
+        row = own.contribution
+        contact = find_author_contact(own.contribution)
         extra = {
             "address": contact.street if contact else "",
             "phone": contact.phone if contact else "",
@@ -62,7 +64,8 @@ class NeedPages(HelpPages):
             "cares": own.sensitivities,
             "theme": row.theme and row.theme.slug,
         }
-        time_slots, seen = list_time_slots(own.moments), queries.get_version(row)
+        time_slots = list_time_slots(own.moments)
+        seen = queries.get_version(row)
         initial = {**extra, "text": row.text, "moments": time_slots, "seen": seen}
         return ReviseNeedForm(form_actions.get_post_data(request), country=row.territory.country, initial=initial)
 

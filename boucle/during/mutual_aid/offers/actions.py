@@ -70,7 +70,8 @@ def stop_new_matches(*, offer: Offer) -> str:
 
 
 def resume_offer(*, offer: Offer) -> str:
-    offer.is_enough, offer.rests_until = False, None
+    offer.is_enough = False
+    offer.rests_until = None
     offer.save(update_fields=["is_enough", "rests_until"])
     return _("Welcome back: we may ask you to help again.")
 

@@ -39,7 +39,8 @@ class OfferPages(HelpPages):
         "receipt": "mutual_aid/offers/receipt.html",
         "follow": "mutual_aid/offers/follow.html",
     }
-    my_label, your_label = gettext_lazy("my offer"), gettext_lazy("your offer")
+    my_label = gettext_lazy("my offer")
+    your_label = gettext_lazy("your offer")
     receipt_title = gettext_lazy("Thank you, your offer has been recorded")
     what_follows = gettext_lazy("We will ask you when a neighbour needs you. You can always decline.")
 
@@ -59,7 +60,8 @@ class OfferPages(HelpPages):
             **{name: getattr(own, name) for name in ("means", "people", "languages")},
             "themes": list(own.themes.values_list("slug", flat=True)),
         }
-        moments, seen = list_time_slots(own.moments), queries.get_version(row)
+        moments = list_time_slots(own.moments)
+        seen = queries.get_version(row)
         initial = {**values, "text": row.text, "moments": moments, "seen": seen}
         return EditOfferForm(form_actions.get_post_data(request), initial=initial)
 
@@ -71,7 +73,8 @@ PAGES = OfferPages()
 @require_http_methods(["GET", "HEAD", "POST"])
 def create_offer(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Offer help, without an account."""
-    territory, visitor = layout.enter_territory(request, slug), guard_rules.get_visitor(request)
+    territory = layout.enter_territory(request, slug)
+    visitor = guard_rules.get_visitor(request)
     form = OfferForm(form_actions.get_post_data(request), territory=territory, visitor=visitor)
 
     def save() -> ProposalResult:
@@ -96,7 +99,8 @@ def create_offer(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_POST
 def update_availability(request: HttpRequest, secret: str) -> HttpResponseBase:
     """Pause an offer for a week, stop new matches, or resume it."""
-    contribution, command = queries.find_by_secret(secret), AVAILABILITY_COMMANDS.get(CommandForm.parse(request)["do"])
+    contribution = queries.find_by_secret(secret)
+    command = AVAILABILITY_COMMANDS.get(CommandForm.parse(request)["do"])
     if contribution is None or contribution.kind != "offer" or command is None:
         raise Http404
     messages.success(request, command(offer=contribution.offer))

@@ -38,7 +38,8 @@ def list_sensitivities(need: Need) -> list[Sensitivity]:
     Before a dispatcher's review, use the theme, the requester's answer and the text. After the review, use only the
     theme and the dispatcher's answer.
     """
-    theme, sensitivities = need.contribution.theme, set(need.reviewed_sensitivities)
+    theme = need.contribution.theme
+    sensitivities = set(need.reviewed_sensitivities)
     if not need.are_sensitivities_reviewed:
         sensitivities.update(need.sensitivities, _infer_sensitivities(need))
     while theme is not None:
@@ -121,7 +122,8 @@ def is_auto_matchable(need: Need) -> bool:
 
     A possible emergency or possible spam always needs a dispatcher. So does a requester who is involved in a report.
     """
-    rules, theme = find_rules(need.contribution.territory), need.contribution.theme_id
+    rules = find_rules(need.contribution.territory)
+    theme = need.contribution.theme_id
     if rules is None or theme is None or not rules.themes.filter(pk=theme).exists():
         return False
     return not (need.is_urgent or need.needs_review or identity.is_involved_in_report(need))

@@ -18,7 +18,8 @@ from boucle.during.mutual_aid.models import (
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.lifecycle.enums import State
 
-EARLY_WARNING, DEADLINE_WARNING = timedelta(days=1), timedelta(hours=2)
+EARLY_WARNING = timedelta(days=1)
+DEADLINE_WARNING = timedelta(hours=2)
 # How long a claim silences an item's reminders. The time is limited because the owner may be called away.
 URGENT_SNOOZE, SNOOZE = timedelta(hours=1), timedelta(hours=4)
 UNRESOLVED_NEED = Q(stage__in=OPEN_STAGES) & (~Q(contribution__state=State.WITHDRAWN) | Q(urgent_since__isnull=False))

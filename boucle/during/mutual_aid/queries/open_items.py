@@ -158,7 +158,8 @@ def _build_report_source() -> ItemSource:
 
 
 def _build_report_item(match: Match) -> OpenItem:
-    since, acknowledged = match.reported_at or match.proposed_at, match.need.acknowledged_at
+    since = match.reported_at or match.proposed_at
+    acknowledged = match.need.acknowledged_at
     return _build_need_item(
         match.need,
         key=f"match_report:{match.pk}",

@@ -63,7 +63,8 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
     sources: dict[int, str] = {}
     rows = []
     for listed in people:
-        profile, namesakes = matching.build_profile(listed, country), by_name[names.build_key(listed.name)]
+        profile = matching.build_profile(listed, country)
+        namesakes = by_name[names.build_key(listed.name)]
         if (match := matching.find_match(profile, namesakes, in_file)) is None:
             person = RegisteredPerson(territory=territory)
             housemates = [o.name for each in profile.numbers for o in by_number[each] if o.home.is_same(profile.home)]
@@ -250,9 +251,13 @@ def _save_person_and_callees(person: RegisteredPerson, listed: ListedPerson) -> 
     contact = (
         Contact(purpose=Purpose.DIRECTORY, consent_at=clock.now(), keep_until=date.max) if is_new else person.contact
     )
-    contact.name, contact.street, contact.phone = listed.name, listed.address, "".join(listed.phones[:1])[:30]
+    contact.name = listed.name
+    contact.street = listed.address
+    contact.phone = "".join(listed.phones[:1])[:30]
     contact.save()
-    person.contact, person.phones, person.remarks = contact, list(listed.phones), listed.remarks
+    person.contact = contact
+    person.phones = list(listed.phones)
+    person.remarks = listed.remarks
     person.confirmed_on = clock.today()
     person.save()
     if not is_new:

@@ -89,7 +89,8 @@ def classify_columns(columns: Sequence[str]) -> dict[str, str]:
     roles: dict[str, str] = {}
     taken: set[str] = set()  # roles that now describe a third party
     for column in columns:
-        role, seen = classify_header(column), set(roles.values())
+        role = classify_header(column)
+        seen = set(roles.values())
         is_second_name = role in NAME_ROLES and bool(seen & {role, "full_name"})
         if is_second_name and seen & {"phone", "street"}:
             taken |= NAME_ROLES | DETAIL_ROLES

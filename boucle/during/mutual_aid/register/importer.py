@@ -37,7 +37,8 @@ class PeopleImporter(FileImporter):
 
     territory: Territory
     user: User
-    file_field, reads_every_sheet = "list", True
+    file_field = "list"
+    reads_every_sheet = True
     slot = "mutual_aid/register/columns.html"
 
     def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
@@ -77,7 +78,8 @@ class RegisterImporter(PeopleImporter):
 
     def run(self, sheet: sheets.Sheet, *, is_dry_run: bool) -> Report[None]:
         listed = self.parse_as_chosen()
-        parsed, report = refusals.drop_refusals(listed), Report[None]()
+        parsed = refusals.drop_refusals(listed)
+        report = Report[None]()
         accepted = set(parsed.people)
         for person in (each for each in listed.people if each not in accepted):
             report.add(person.line, Display(person.name), Outcome.LEFT_OUT, source=person.source)
@@ -119,7 +121,8 @@ class RegisterImporter(PeopleImporter):
 
 
 def _add_row(report: Report[None], row: actions.ImportedRow, url: str) -> None:
-    listed, phones = row.listed, row.person.phones or [_("no phone: to be visited")]
+    listed = row.listed
+    phones = row.person.phones or [_("no phone: to be visited")]
     lists = {_("Changes to the entry"): row.changes, _("Not in this row, and kept in the entry"): row.kept}
     doubts = [
         _("%(who)s: %(words)s") % {"who": who, "words": " ; ".join(each) + "."} for who, each in lists.items() if each

@@ -20,7 +20,8 @@ def remove_not_theirs(cell: str, value_pattern: re.Pattern[str]) -> str:
     For example, “04 65 71 00 01 (fille : 06 39 98 00 01)” keeps only its first number.
     """
     found = list(value_pattern.finditer(cell))
-    label_start, kept = 0, cell
+    label_start = 0
+    kept = cell
     for index, value in enumerate(found, start=1):
         after = cell[value.end() : found[index].start() if index < len(found) else None]
         trailing = match[0] if index < len(found) and (match := TRAILING_LABEL.match(after)) else after

@@ -80,7 +80,8 @@ def parse_home(address: str) -> Home:
 
 
 def build_profile(person: ListedPerson, country: str) -> Profile:
-    values, titles = {}, names.find_titles(person.name)
+    values = {}
+    titles = names.find_titles(person.name)
     for label, value in remarks.list_current_values(person.remarks):
         if columns.TITLE_COLUMN.fullmatch(label) and (title := names.parse_title(value)):
             titles |= names.find_titles(title)
@@ -99,7 +100,8 @@ def find_match(row: Profile, namesakes: Mapping[int, Profile], in_file: Mapping[
     """
     ranks = {}
     for key, entry in namesakes.items():
-        has_same_phone, has_same_home = bool(row.numbers & entry.numbers), row.home.is_same(entry.home)
+        has_same_phone = bool(row.numbers & entry.numbers)
+        has_same_home = row.home.is_same(entry.home)
         may_add_phone = bool(row.home.words) and key not in in_file
         if not (has_same_phone or (has_same_home and (may_add_phone or not (row.numbers or entry.numbers)))):
             continue

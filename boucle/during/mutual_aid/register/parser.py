@@ -101,7 +101,8 @@ def parse_register(
         raise NotAllowedError(_("This workbook has more than %(limit)d sheets: split it.") % {"limit": MAX_WORKSHEETS})
     if len(first.worksheets) < 2:
         _parse_table(first, "", country, parsed)
-    bytes_left, parsed.worksheets = MAX_TABLE_BYTES, first.worksheets
+    bytes_left = MAX_TABLE_BYTES
+    parsed.worksheets = first.worksheets
     wanted = [each for each in first.worksheets if worksheet in ("", each)]
     for sheet in wanted if len(first.worksheets) > 1 else ():
         try:
@@ -216,7 +217,8 @@ def _parse_table(table: files.Table, sheet: str, country: str, parsed: ParsedReg
         if heading := _find_heading(row):
             warning = _("“%(heading)s” (%(source)s) was read as a heading, not as a person.")
             parsed.warnings.append(warning % {"heading": heading, "source": source})
-            title, street = heading, heading if STREET_HEADING.match(text.fold(heading)) else ""
+            title = heading
+            street = heading if STREET_HEADING.match(text.fold(heading)) else ""
         elif row.cells:
             own_roles = columns.classify_columns(list(row.cells)) if row.problem == "table" else roles
             person = _parse_row_in_street(row.cells, own_roles, source, country, street)

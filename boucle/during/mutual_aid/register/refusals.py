@@ -59,7 +59,8 @@ def list_erased(people: Sequence[ListedPerson], territory: Territory) -> list[Li
 
 def _find_refusing_column(person: ListedPerson) -> str:
     for column, cell in person.cells.items():
-        header, words = set(text.tokenize(column)) - FILLER_WORDS, " ".join(text.tokenize(cell))
+        header = set(text.tokenize(column)) - FILLER_WORDS
+        words = " ".join(text.tokenize(cell))
         if not words:
             continue
         answer = scalars.parse_boolean(cell)

@@ -103,7 +103,8 @@ def render_import_report(
 @member_view("GET", "POST")
 def edit_person(request: MemberRequest, slug: str, number: int = 0) -> HttpResponseBase:
     """Add, edit or remove an entry of the register."""
-    territory, user = get_board_territory(request, slug), request.user
+    territory = get_board_territory(request, slug)
+    user = request.user
     entries = RegisteredPerson.objects.filter(territory=territory).select_related("contact")
     person = get_object_or_404(entries, pk=number) if number else RegisteredPerson(territory=territory)
     if number and "remove" in request.POST:

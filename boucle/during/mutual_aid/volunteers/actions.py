@@ -22,7 +22,9 @@ def set_trust(*, offer: Offer, user: User, trust: TrustLevel) -> Offer:
     Lowering the level also ends pending proposals, because their requesters were shown the old level.
     """
     is_lowered = trust < offer.trust
-    offer.trust, offer.trusted_at, offer.trusted_by = trust, clock.now(), user
+    offer.trust = trust
+    offer.trusted_at = clock.now()
+    offer.trusted_by = user
     offer.save(update_fields=["trust", "trusted_at", "trusted_by"])
     for match in offer.matches.active():
         locked = workflow.lock_match(match)

@@ -33,7 +33,8 @@ class VolunteerCommandForm(CommandForm):
 @member_view("GET")
 def volunteer_list(request: MemberRequest, slug: str) -> HttpResponseBase:
     """List a territory's volunteers."""
-    territory, user = get_board_territory(request, slug), request.user
+    territory = get_board_territory(request, slug)
+    user = request.user
     offers = (
         Offer.objects.filter(contribution__territory__in=select_granting_ids([territory.pk], GroupAccess.NAMES))
         .annotate(
@@ -59,7 +60,8 @@ def volunteer_detail(request: MemberRequest, reference: str) -> HttpResponseBase
     offer = get_object_or_404(
         Offer.objects.select_related("contribution__territory"), contribution__reference=reference
     )
-    row, user = offer.contribution, request.user
+    row = offer.contribution
+    user = request.user
     right = Right.DECIDE if request.method == "POST" else Right.SEE
     accounts_rules.check_right(user, right, territory_id=row.territory_id, theme_id=row.theme_id)
     layout.set_page_territory(request, row.territory)

@@ -56,7 +56,8 @@ def edit_scope(request: MemberRequest, number: int) -> HttpResponse:
 
 
 def _submit_rights(request: HttpRequest, scope: Scope, form: forms.RightsForm) -> bool:
-    rights, is_deputy = frozenset(form.cleaned_data["rights"]), form.cleaned_data["is_deputy"]
+    rights = frozenset(form.cleaned_data["rights"])
+    is_deputy = form.cleaned_data["is_deputy"]
     try:
         actions.update_scope(by=current_user.get_member(request), scope=scope, rights=rights, is_deputy=is_deputy)
     except (PermissionDenied, ValidationError) as error:

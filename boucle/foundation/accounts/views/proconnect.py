@@ -41,8 +41,10 @@ def build_sign_out_url(request: HttpRequest) -> str:
 
 class ProConnectAdapter(OpenIDConnectOAuth2Adapter):  # type: ignore[misc]  # allauth has no types
     def complete_login(self, request: HttpRequest, app: Any, token: Any, **kwargs: Any) -> Any:
-        id_token, nonce = kwargs["response"].get("id_token", ""), request.session.pop(NONCE_KEY, None)
-        claims, userinfo = self.verify(app, id_token), self.fetch_userinfo(app, token.token)
+        id_token = kwargs["response"].get("id_token", "")
+        nonce = request.session.pop(NONCE_KEY, None)
+        claims = self.verify(app, id_token)
+        userinfo = self.fetch_userinfo(app, token.token)
         if nonce is None or claims.get("nonce") != nonce or userinfo.get("sub") != claims["sub"]:
             raise OAuth2Error("The tokens belong to another sign-in.")
         request.session[SIGN_OUT_KEY] = [self.openid_config["end_session_endpoint"], id_token]

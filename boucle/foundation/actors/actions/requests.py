@@ -32,7 +32,8 @@ def lock_open_request(request: Request) -> Request:
 
 
 def set_request_status(request: Request, answer: RequestStatus) -> Request:
-    request.answer, request.answered_at = answer, clock.now()
+    request.answer = answer
+    request.answered_at = clock.now()
     request.save()
     return request
 

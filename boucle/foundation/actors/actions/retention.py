@@ -14,7 +14,8 @@ MAPPED_PERSON_RETENTION = timedelta(days=3 * 365)  # after the last update
 
 @transaction.atomic
 def expire_and_purge_requests() -> int:
-    today, now = clock.today(), clock.now()
+    today = clock.today()
+    now = clock.now()
     expired = {"answer": RequestStatus.ASKED, "expires_on__lt": today}
     changed = Meeting.objects.filter(**expired).update(answer=RequestStatus.EXPIRED, answered_at=now, words="")
     changed += Tie.objects.filter(**expired).update(answer=RequestStatus.EXPIRED, answered_at=now)

@@ -86,7 +86,8 @@ def _list_theme_reasons(profile: Profile, other: Profile) -> list[Reason]:
     you_offer = profile.offers & other.seeks
     you_know = (profile.knows & other.seeks) - you_offer
     shared = (profile.themes & other.themes) - they_offer - they_know - you_offer - you_know
-    mine, theirs = profile.sought_keywords, other.sought_keywords
+    mine = profile.sought_keywords
+    theirs = other.sought_keywords
     found = (
         (ReasonType.THEY_OFFER, they_offer, mine & other.offered_keywords),
         (ReasonType.YOU_OFFER, you_offer, theirs & profile.offered_keywords),

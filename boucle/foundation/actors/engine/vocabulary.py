@@ -78,7 +78,8 @@ def list_synonyms(value: str) -> list[str]:
 def _iter_phrases(value: str) -> Iterator[tuple[str, str]]:
     """Yield (group, text as written) for each longest term, and ("", word) for the words between them."""
     words = _list_words(value)
-    forms, at = tuple(_normalize(word[0]) for word in words), 0
+    forms = tuple(_normalize(word[0]) for word in words)
+    at = 0
     while at < len(words):
         terms = _index_terms().get(forms[at], ())
         size, group = max(

@@ -34,7 +34,8 @@ def build_cache_key(environ: dict[str, Any]) -> CacheKey | None:
         if not PERSONAL_COOKIES.isdisjoint(parsed):
             return None
         cookie_language = parsed.get(settings.LANGUAGE_COOKIE_NAME, "")
-    path, query = environ.get("PATH_INFO", ""), environ.get("QUERY_STRING", "")
+    path = environ.get("PATH_INFO", "")
+    query = environ.get("QUERY_STRING", "")
     if len(path) + len(query) > MAX_URL_LENGTH:
         return None
     return CacheKey(

@@ -47,7 +47,8 @@ def load_samples(path: Path) -> list[Sample]:
 
 
 def measure_quality(scores: np.ndarray, is_grave: np.ndarray) -> Quality:
-    grave, calm = scores[is_grave], np.sort(scores[~is_grave])
+    grave = scores[is_grave]
+    calm = np.sort(scores[~is_grave])
     # For each grave message, count the calm messages that score lower. A tie counts as half.
     outranked = (np.searchsorted(calm, grave, "left") + np.searchsorted(calm, grave, "right")) / 2
     return Quality(

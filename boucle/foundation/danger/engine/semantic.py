@@ -61,7 +61,9 @@ def _score_stdin(folder: Path) -> None:
 
     encoder = Encoder(folder)
     with np.load(WEIGHTS) as stored:
-        support, weights, bias = stored["support"].astype(np.float32), stored["weights"], stored["bias"]
+        support = stored["support"].astype(np.float32)
+        weights = stored["weights"]
+        bias = stored["bias"]
     support /= np.linalg.norm(support, axis=1, keepdims=True)
 
     def score_passage(passage: str) -> float:

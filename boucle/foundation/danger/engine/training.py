@@ -137,7 +137,8 @@ def _fit_messages(corpus: Corpus, features: np.ndarray, fit: _Fit, rows: np.ndar
     to use.
     """
     is_ambiguous = (corpus.is_grave & corpus.is_long)[corpus.owners[rows]]
-    certain, ambiguous = rows[~is_ambiguous], rows[is_ambiguous]
+    certain = rows[~is_ambiguous]
+    ambiguous = rows[is_ambiguous]
     scores = features @ fit(certain)[0]
     gravest = {corpus.owners[row]: row for row in ambiguous[np.argsort(scores[ambiguous], kind="stable")]}
     return fit(np.array([*certain, *gravest.values()]))

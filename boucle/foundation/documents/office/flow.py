@@ -282,7 +282,8 @@ def _convert_nodes(
     For the blocks of a list item, `marker` is the bullet or number to put before the first paragraph.
     """
     for node in nodes:
-        kind, children = node["kind"], node.get("children", [])
+        kind = node["kind"]
+        children = node.get("children", [])
         if kind in ("bullets", "numbers"):
             for number, item in enumerate(children, start=node.get("start", 1)):
                 for each in _convert_nodes(item["children"], photos, "• " if kind == "bullets" else f"{number}. "):

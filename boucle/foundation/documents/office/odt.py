@@ -27,7 +27,8 @@ def render_odt(paper: Document) -> bytes:
     fonts = _format_fonts(list(files))
     width, height = flow.get_page_size_cm(paper)
     language = escape(flow.get_content_language(paper))
-    body, styles = [], list(_list_automatic_styles())
+    body = []
+    styles = list(_list_automatic_styles())
     for number, item in enumerate(flow.list_items(paper)):
         if isinstance(item, Grid):
             styles += _list_table_styles(item, f"Table{number}", width - 2 * flow.MARGIN_CM)

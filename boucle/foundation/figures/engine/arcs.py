@@ -78,7 +78,8 @@ def _row_centre(row: int) -> int:
 
 def _draw_arc(svg: Element, first: int, last: int) -> None:
     top, bottom = _row_centre(first), _row_centre(last)
-    wide, tall = min(MAX_ARC_WIDTH, BULGE_PER_ROW * (last - first) + 10), (bottom - top) / 2
+    wide = min(MAX_ARC_WIDTH, BULGE_PER_ROW * (last - first) + 10)
+    tall = (bottom - top) / 2
     shapes.add_element(
         svg, "path", "l-ink", d=f"M{MARKER_X} {top}A{wide} {shapes.format_number(tall)} 0 0 1 {MARKER_X} {bottom}"
     )

@@ -114,7 +114,8 @@ def place_labels(clouds: Sequence[Cloud]) -> list[tuple[int, int]]:
     for cloud in clouds:
         corners = [_to_pixels(corner) for corner in cloud.outline]
         left, right = min(x for x, _y in corners), max(x for x, _y in corners)
-        top, foot = min(y for _x, y in corners), max(y for _x, y in corners)
+        top = min(y for _x, y in corners)
+        foot = max(y for _x, y in corners)
         is_right, is_low = left + right > WIDTH, top + foot > LABEL_BELOW_THRESHOLD * HEIGHT
         wanted = foot + FIRST_ROW if is_low else top - ROW - 8
         rows = [row for side, row in taken if side == is_right]

@@ -59,7 +59,8 @@ class TimelineChart:
         for index, line in enumerate(self.lines):
             for start, end in line.tints:
                 self.draw_span(svg, "f-warm", start, end, TOP + ROW_STEP * index + 11, height)
-        bottom, dashes = TOP + ROW_STEP * len(self.lines), {"stroke-dasharray": f"{height} {ROW_STEP - height}"}
+        bottom = TOP + ROW_STEP * len(self.lines)
+        dashes = {"stroke-dasharray": f"{height} {ROW_STEP - height}"}
         for minute, _label in self.ticks:
             side = shapes.format_percent(self.scale_x(minute))
             shapes.add_element(svg, "line", "grid", x1=side, x2=side, y1=TOP + 11, y2=bottom, **dashes)

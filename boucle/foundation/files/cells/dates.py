@@ -82,7 +82,9 @@ def _parse_full_date(normalized: str, order: str) -> ParsedCell[date] | None:
         year, month, day = (int(part) for part in match.groups() if part)
         return ParsedCell(date(year, month, day))
     if match := NUMERIC.fullmatch(normalized):
-        first, second, year = int(match[1]), int(match[2]), _expand_year(match[3])
+        first = int(match[1])
+        second = int(match[2])
+        year = _expand_year(match[3])
         is_month_first = second > 12 or (order == MONTH_FIRST and first <= 12)
         return ParsedCell(date(year, first, second) if is_month_first else date(year, second, first))
     if (match := DAY_MONTH.fullmatch(normalized)) and match[2] in MONTH_NUMBERS and match[3]:
@@ -105,7 +107,8 @@ def _parse_partial_date(cell: str, normalized: str, near: date | None, is_end: b
         return _build_result(date(*month, last if is_end else 1), NO_DAY_NOTE, cell)
     day, month_name = (match[1], match[2]) if (match := DAY_MONTH.fullmatch(normalized)) else ("", "")
     if not month_name and (match := MONTH_DAY.fullmatch(normalized)):
-        day, month_name = match[2], match[1]
+        day = match[2]
+        month_name = match[1]
     if near is not None and month_name in MONTH_NUMBERS:
         years = (near.year - 1, near.year, near.year + 1)
         days = [

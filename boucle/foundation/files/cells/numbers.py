@@ -180,5 +180,6 @@ def split_duration_range(cell: str, default_unit: str) -> tuple[str, str] | None
         return None
     unit = found[3].strip() or default_unit
     low, high = (f"{each} {unit}" if NUMBER.fullmatch(each) else each for each in found.group(1, 2))
-    shortest, longest = parse_hours(low).value, parse_hours(high).value
+    shortest = parse_hours(low).value
+    longest = parse_hours(high).value
     return (low, high) if shortest is not None and longest is not None and shortest < longest else None

@@ -47,7 +47,8 @@ TOKENS = re.compile(
 ANY_DAY = rf"\b(?:{'|'.join(DAY_NAMES)})\b\.?"
 BLANK_DAY = re.compile(rf"({ANY_DAY}) ?:[ |;,/–—-]*(?={ANY_DAY}|$)")
 OSM_DAYS = re.compile(r"24/7|\b(Mo|Tu|We|Th|Fr|Sa|Su)\b")
-ONE_AM, SEVEN_AM = 60, 7 * 60
+ONE_AM = 60
+SEVEN_AM = 7 * 60
 EXPLICIT_MORNING = re.compile(r"(?<![\d:h.])0[1-7]\s?[h:]|\d\s?a\.?m\b")
 AMBIGUOUS_NOTE = _("“%(cell)s” may mean night or afternoon hours: it is kept as a remark. Write 14h, or 02h.")
 NO_DAYS_NOTE = _("“%(cell)s” names no day of the week: it is kept as a remark. Add the days, or “every day”.")
@@ -95,7 +96,8 @@ def parse_weekly_hours(cell: str) -> ParsedCell[str]:
 
     OpenStreetMap syntax would read `9h-12h` as every day, including Sunday, which is rarely meant.
     """
-    parsed, value = parse_opening_hours(cell), text.clean_line(cell)
+    parsed = parse_opening_hours(cell)
+    value = text.clean_line(cell)
     try:
         kinds = {kind for kind, _value in _tokenize(text.fold(value).replace("’", "'"))}
     except weekly_hours.HoursError:
@@ -234,7 +236,8 @@ def _consume_days(tokens: list[tuple[str, str]], index: int) -> tuple[set[int], 
         if kind == "day":
             first = last = DAY_NUMBERS[value]
             if not is_list and [each for each, _value in tokens[index + 1 : index + 3]] == ["to", "day"]:
-                last, index = DAY_NUMBERS[tokens[index + 2][1]], index + 2
+                last = DAY_NUMBERS[tokens[index + 2][1]]
+                index = index + 2
             days |= {(first + step) % 7 for step in range((last - first) % 7 + 1)}
         elif kind == "holidays":
             days.add(HOLIDAYS)
@@ -249,7 +252,8 @@ def _consume_days(tokens: list[tuple[str, str]], index: int) -> tuple[set[int], 
 def _parse_span(tokens: list[tuple[str, str]], index: int) -> weekly_hours.Span:
     if [kind for kind, _value in tokens[index + 1 : index + 3]] != ["to", "time"]:
         raise weekly_hours.HoursError("unreadable")
-    opens, closes = int(tokens[index][1]) % weekly_hours.MINUTES_PER_DAY, int(tokens[index + 2][1])
+    opens = int(tokens[index][1]) % weekly_hours.MINUTES_PER_DAY
+    closes = int(tokens[index + 2][1])
     return weekly_hours.build_span(opens, closes or weekly_hours.MINUTES_PER_DAY)
 
 
@@ -261,7 +265,8 @@ def _format_rules(rules: list[Rule]) -> str:
         return ""
     week: list[list[weekly_hours.Span]] = [[] for _day in range(HOLIDAYS + 1)]
     remarks = [""] * 7
-    otherwise, has_holidays = "", False
+    otherwise = ""
+    has_holidays = False
     timed_days = {day for rule in rules if rule.spans for day in rule.days}
     for rule in rules:
         # The rule names a day that has no hours, as in “samedi sur rendez-vous”.

@@ -45,5 +45,6 @@ def find_unit(header: str, *, is_duration: bool = False) -> str:
 
     Units of time are recognised only with `is_duration`, so that “Effectif (jour)” is not read as a number of days.
     """
-    folded, patterns = AMOUNT.sub(" ", text.fold(header)), DURATIONS if is_duration else MEASURES
+    folded = AMOUNT.sub(" ", text.fold(header))
+    patterns = DURATIONS if is_duration else MEASURES
     return next((unit for unit, pattern in patterns.items() if re.search(pattern, folded)), "")

@@ -24,7 +24,10 @@ class HoursError(ValueError):
 
     def __init__(self, code: str, text: str = "", opens: int = 0, closes: int = 0) -> None:
         super().__init__(text or code)
-        self.code, self.text, self.opens, self.closes = code, text, opens, closes
+        self.code = code
+        self.text = text
+        self.opens = opens
+        self.closes = closes
 
 
 def parse_day(value: str) -> list[Span]:

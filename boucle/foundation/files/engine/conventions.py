@@ -16,7 +16,8 @@ DITTO_MARKS = frozenset(
 )
 DATE = re.compile(r"(\d{1,2})([/-])(\d{1,2})(\2(?:\d{4}|\d{2})(?:,? .{0,14})?)")
 DATE_SAMPLE_ROWS = 2000
-EAST_WORDS, NORTH_WORDS = frozenset({"x", "lon", "long", "lng", "longitude"}), frozenset({"y", "lat", "latitude"})
+EAST_WORDS = frozenset({"x", "lon", "long", "lng", "longitude"})
+NORTH_WORDS = frozenset({"y", "lat", "latitude"})
 DITTO_NOTE = _("Line %(line)s and any like it: “%(mark)s” is read as the cell above.")
 WEEKDAY_DITTO_NOTE = _("Line %(line)s and any like it: “%(mark)s” is read as the previous day’s cell.")
 WEEKDAY = re.compile(r"\b(lun|mar|mer|jeu|ven|sam|dim|lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche)\b")

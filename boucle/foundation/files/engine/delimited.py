@@ -50,7 +50,8 @@ def read_lines(file: BinaryIO, encoding: str, delimiter: str, notes: list[Note])
     source = _LineSource(encodings.decode_lines(file, encoding))
     widths: Counter[int] = Counter()
     while lines := source.take_record(delimiter):
-        number, text = source.number, "".join(lines)
+        number = source.number
+        text = "".join(lines)
         if '"' in text:
             width = max(widths, key=lambda count: (count > 1, widths[count], count), default=0)
             if _has_bare_ditto_marks(lines, delimiter, width):
@@ -164,7 +165,8 @@ def _iter_quoted_spans(text: str, delimiter: str) -> Iterator[tuple[int, int]]:
     index = 0
     while True:
         if text.startswith('"', index):
-            start, index = index, _find_closing_quote(text, index + 1)
+            start = index
+            index = _find_closing_quote(text, index + 1)
             yield start, index
         if index < 0 or not (index := text.find(delimiter, index) + 1):
             return

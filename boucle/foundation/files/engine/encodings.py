@@ -62,7 +62,10 @@ def _detect_utf16(sample: bytes) -> str:
 
 def _detect_utf8_or_legacy(file: BinaryIO, name: str) -> Encoding:
     """Scan the whole file; choose UTF-8 if most non-ASCII characters are valid in it."""
-    strays, non_ascii, lines, first = 0, 0, 1, (0, "")
+    strays = 0
+    non_ascii = 0
+    lines = 1
+    first = (0, "")
     legacy_sample = bytearray()
     decoder = codecs.getincrementaldecoder("utf-8")("surrogateescape")
     file.seek(0)

@@ -127,7 +127,8 @@ def _join_headers(upper: Sequence[str], lower: Sequence[str], known: Container[s
     A name gets its group as a prefix, as in “Président Téléphone”, in three cases: the group is about a person or is
     private, the name is repeated, or the group is in `known` and the name is not.
     """
-    group, names = "", []
+    group = ""
+    names = []
     for above, cell in zip_longest(upper, lower, fillvalue=""):
         group = above or group
         if cell in ("", above):

@@ -68,7 +68,8 @@ def to_wgs84(projection: Projection, x: float, y: float) -> tuple[float, float]:
     factor = axis * scale(first) / (cone * isometric(first) ** cone)
     east = x - projection.false_origin[0]
     south = factor * isometric(radians(projection.origin[0])) ** cone - (y - projection.false_origin[1])
-    t, lat = (hypot(east, south) / factor) ** (1 / cone), 0.8
+    t = (hypot(east, south) / factor) ** (1 / cone)
+    lat = 0.8
     for _iteration in range(6):
         lat = pi / 2 - 2 * atan(t * correction(lat))
     return _shift_datum(projection, lat, atan2(east, south) / cone + radians(projection.origin[1]))
@@ -76,7 +77,8 @@ def to_wgs84(projection: Projection, x: float, y: float) -> tuple[float, float]:
 
 def _shift_datum(projection: Projection, lat: float, lon: float) -> tuple[float, float]:
     axis, flattening = projection.ellipsoid
-    squared, wgs_squared = flattening * (2 - flattening), GRS80[1] * (2 - GRS80[1])
+    squared = flattening * (2 - flattening)
+    wgs_squared = GRS80[1] * (2 - GRS80[1])
     radius = axis / sqrt(1 - squared * sin(lat) ** 2)
     point = (radius * cos(lat) * cos(lon), radius * cos(lat) * sin(lon), radius * (1 - squared) * sin(lat))
     x, y, z = (each + shift for each, shift in zip(point, projection.shift, strict=True))

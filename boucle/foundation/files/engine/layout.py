@@ -48,7 +48,10 @@ def extract_table(
     header_index = _find_header(sample, known)
     header = sample[header_index].cells
     if headers.is_data_row(header, known):
-        names, header, top, first_row = headers.name_columns([""] * len(header)), [], header_index, header_index
+        names = headers.name_columns([""] * len(header))
+        header = []
+        top = header_index
+        first_row = header_index
     else:
         names, top, first_row = headers.read_header(sample, header_index, known)
     if top:
@@ -89,8 +92,10 @@ def _build_rows(
     """Yield a row for each line that is not a header. After a second header, rows use that header's column names."""
     repeats = [sorted(map(str.lower, line.cells)) for line in header]
     name_of = dict(zip(map(str.lower, header[0].cells), columns, strict=False)) if len(header) == 1 else {}
-    names, problem = columns, ""
-    previous, is_after_gap = Row(header[-1].number if header else 0, {}), False
+    names = columns
+    problem = ""
+    previous = Row(header[-1].number if header else 0, {})
+    is_after_gap = False
     for line in lines:
         is_title = is_after_gap and len(previous.cells) == 1
         is_after_gap = line.number > previous.line + 1
@@ -101,9 +106,11 @@ def _build_rows(
                 problem = "" if is_same_list else "table"
             else:  # a pasted second list may have its columns in another order
                 is_unique = len(name_of) == len(line.cells)
-                names, problem = [name_of[cell.lower()] for cell in line.cells] if is_unique else columns, ""
+                names = [name_of[cell.lower()] for cell in line.cells] if is_unique else columns
+                problem = ""
             title = next(iter(previous.cells.values())) if is_title else ""
-            previous, row = replace(previous, heading=title), Row(line.number, {})
+            previous = replace(previous, heading=title)
+            row = Row(line.number, {})
         else:
             row = _build_row(line, names, problem)
         if previous.cells or previous.problem:
@@ -126,7 +133,8 @@ def _skip_remarks(rows: Iterable[Row], width: int, notes: list[Note]) -> Iterato
             pending.append(row)
             continue
         yield from pending
-        pending, last = [], row.line
+        pending = []
+        last = row.line
         yield row
     is_apart = width > 2 and bool(pending) and last > 0 and pending[0].line > last + 1
     for row in pending:

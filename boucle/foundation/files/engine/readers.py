@@ -87,7 +87,8 @@ def _split_table(file: BinaryIO, options: Any, max_rows: int | None, max_bytes: 
     if len(table.columns) > MAX_COLUMNS or sum(map(len, table.columns)) > MAX_HEADER_CHARACTERS:
         raise UnreadableFileError("memory")
     yield replace(table, rows=iter(()))
-    rows, total = islice(table.rows, max_rows), 0
+    rows = islice(table.rows, max_rows)
+    total = 0
     while batch := list(islice(rows, BATCH_ROWS)):
         size = sum(row.size for row in batch)
         total += size
@@ -115,7 +116,8 @@ def parse_table(
 ) -> Table:
     """Do the work of `read_table`, for a caller that already runs under `isolation`."""
     table = _read_any_format(file, name, sheet, known)
-    rows, is_wide = table.rows, len(table.columns) > 2
+    rows = table.rows
+    is_wide = len(table.columns) > 2
     if lists_people:
         rows = headings.mark_people_headings(rows, next(iter(table.columns), ""))
     if has_headings and (is_wide or lists_people):
@@ -234,7 +236,8 @@ def _build_json_lines_table(text: str) -> Table:
 
 def _parse_json_lines(text: str) -> tuple[list[Row], int]:
     """Return the published rows and the number of unpublished ones. A truncated line affects only its own row."""
-    rows, unpublished = [], 0
+    rows = []
+    unpublished = 0
     for number, line in enumerate(text.split("\n"), start=1):
         if not line.strip():
             continue

@@ -57,9 +57,11 @@ def read_workbook(content: bytes, wanted: str, avoided: Sequence[str]) -> Iterat
         sheet = None if "error" in header else workbook.get_sheet_by_name(header["name"])
         merged = _find_merged_cells(content, sheet) if sheet else {}
     except calamine.PasswordError:
-        header, sheet = {"error": "password"}, None
+        header = {"error": "password"}
+        sheet = None
     except (calamine.CalamineError, OSError, ValueError, zipfile.BadZipFile, ElementTree.ParseError):
-        header, sheet = {"error": "damaged"}, None
+        header = {"error": "damaged"}
+        sheet = None
     if sheet and sheet.height:  # each cell's column in the original worksheet, counted from 1
         span = range((sheet.start or (0, 0))[1], (sheet.end or (0, 0))[1] + 1)
         header["columns"] = [column_numbers[each] if each < len(column_numbers) else each + 1 for each in span]
@@ -113,7 +115,8 @@ def _find_unit_styles(archive: zipfile.ZipFile) -> dict[int, tuple[str, int, int
     except (KeyError, ElementTree.ParseError):
         return {}
     custom = {each.get("numFmtId", ""): each.get("formatCode", "") for each in styles.iterfind("{*}numFmts/*")}
-    formats, units = PERCENT_FORMATS | custom, {}
+    formats = PERCENT_FORMATS | custom
+    units = {}
     for index, style in enumerate(styles.iterfind("{*}cellXfs/*")):
         code = re.sub(r"\[\$([^\]-]*)[^\]]*\]", r"\1", formats.get(style.get("numFmtId", ""), ""))  # [$€-40C]
         found = UNIT_FORMAT.fullmatch(FORMAT_LAYOUT.sub("", code))
@@ -164,7 +167,9 @@ def _compact_xlsx(content: bytes) -> tuple[bytes, list[int], list[int]]:
     if not zipfile.is_zipfile(io.BytesIO(content)):
         return content, [], []
     archive = zipfile.ZipFile(io.BytesIO(content))
-    rows, columns, count = set(), set(), 0
+    rows = set()
+    columns = set()
+    count = 0
     for name in filter(WORKSHEET.fullmatch, archive.namelist()):
         for cell in FILLED_CELL.finditer(archive.read(name)):
             columns.add(_to_column_index(cell[1]))
@@ -255,7 +260,8 @@ def _find_ods_merged_cells(archive: zipfile.ZipFile, name: str) -> dict[tuple[in
         if element.tag == ODS_TABLE + "table-row":
             column = 0
             for cell in element:
-                first, column = column, column + int(cell.get(ODS_TABLE + "number-columns-repeated", 1))
+                first = column
+                column = column + int(cell.get(ODS_TABLE + "number-columns-repeated", 1))
                 if (span := int(cell.get(ODS_TABLE + "number-rows-spanned", 1))) > 1:
                     merged |= {(row, each): row + span - 1 for each in range(first, min(column, MAX_COLUMNS))}
             row += int(element.get(ODS_TABLE + "number-rows-repeated", 1))
@@ -263,7 +269,8 @@ def _find_ods_merged_cells(archive: zipfile.ZipFile, name: str) -> dict[tuple[in
         elif element.tag == ODS_TABLE + "table":
             if element.get(ODS_TABLE + "name") == name:
                 break
-            merged, row = {}, 0
+            merged = {}
+            row = 0
     return merged
 
 
@@ -277,7 +284,8 @@ def _iter_lines(
     above: dict[int, tuple[int, str]] = {}  # column → (last row of the merged cell, its value)
     for index, row in enumerate(sheet.iter_rows()):
         cells = [_format_cell(cell) for cell in row]
-        is_empty, repeated = not any(cells), []
+        is_empty = not any(cells)
+        repeated = []
         for column, cell in enumerate(cells if merged else ()):
             if (index, left + column) in merged:
                 above[column] = merged[index, left + column], cell

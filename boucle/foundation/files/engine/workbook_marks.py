@@ -131,7 +131,8 @@ def _scan_xlsx(archive: ZipFile, sheet: str) -> Iterator[Mark]:
     sheets = _iter_elements(archive, "xl/workbook.xml", "sheet")
     ids = {each.get("name"): _get_attribute(each, "id") for each in sheets}
     path = {key: target for key, _type, target in _list_relations(archive, "xl/workbook.xml")}[ids[sheet]]
-    styles, colours = _find_struck_styles(archive), _find_coloured_styles(archive)
+    styles = _find_struck_styles(archive)
+    colours = _find_coloured_styles(archive)
     strings = _iter_elements(archive, "xl/sharedStrings.xml", "si")
     texts = {str(index): runs for index, each in enumerate(strings) if (runs := _read_xlsx_runs(each))}
     line = 0
@@ -166,19 +167,23 @@ def _scan_ods(archive: ZipFile, sheet: str) -> Iterator[Mark]:
         if element.tag.endswith("}style"):
             styles[_get_attribute(element, "name")] = _read_ods_style(element)
         elif element.tag.endswith("}table-column"):
-            first, count = len(column_styles) + 1, _count_repeats(element, "columns")
+            first = len(column_styles) + 1
+            count = _count_repeats(element, "columns")
             column_styles += [_get_attribute(element, "default-cell-style-name")] * min(count, MAX_COLUMNS)
             if _get_attribute(element, "visibility") == "collapse":
                 marks += _mark_columns(first, len(column_styles))
         elif element.tag.endswith("}table-row"):
-            first, line = line, line + _count_repeats(element, "rows")
+            first = line
+            line = line + _count_repeats(element, "rows")
             if found := dict.fromkeys(_scan_ods_row(element, styles, column_styles)):
                 marks += [(each, *mark) for each in range(first, min(line, first + MAX_MARKS)) for mark in found]
         elif _get_attribute(element, "name") == sheet:
             yield from marks
             return
         else:
-            marks, line, column_styles = [], 1, []
+            marks = []
+            line = 1
+            column_styles = []
 
 
 def _count_repeats(element: Element, axis: str) -> int:
@@ -207,7 +212,8 @@ def _scan_ods_row(row: Element, styles: OdsStyles, column_styles: list[str]) -> 
     cell_styles: set[str] = set()
     column = 0
     for cell in row:
-        first, column = column, column + _count_repeats(cell, "columns")
+        first = column
+        column = column + _count_repeats(cell, "columns")
         if cell.find("{*}p") is not None:  # a cell without a style has that of its row, or else of its column
             own = _get_attribute(cell, "style-name") or _get_attribute(row, "default-cell-style-name")
             names = [own] if own else column_styles[first:column] or [""]

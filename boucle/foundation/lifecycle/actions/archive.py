@@ -111,7 +111,8 @@ def merge(
     """
     first, second = sorted([contribution.pk, into.pk])  # a fixed lock order prevents deadlocks
     locked = {pk: record.lock(Contribution(pk=pk)) for pk in (first, second)}
-    row, other = record.lock(contribution, seen=seen), locked[into.pk]
+    row = record.lock(contribution, seen=seen)
+    other = locked[into.pk]
     _check_merge(row, other, by)
     move, role = rules.check_move(row, Verb.MERGE, by)
     decide.clear_pending_revision(row)

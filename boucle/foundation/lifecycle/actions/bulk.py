@@ -57,12 +57,14 @@ def propose_many(*, proposals: Sequence[Proposal], publisher: rules.Principal) -
 
 def _set_contribution_fields(proposal: Proposal, themes: dict[str, Any]) -> None:
     """Set the contribution's fields from the proposal. `themes` caches the themes by slug."""
-    contribution, content = proposal.contribution, proposal.content
+    contribution = proposal.contribution
+    content = proposal.content
     situation = contribution.situation
     if situation is not None and situation.is_closed:
         raise rules.NotAllowedError(rules.get_closed_message())
     contribution.nature = situation.nature if situation else Nature.REAL
-    contribution.secret_hash, contribution.created_at = ids.hash_secret(ids.generate_secret()), clock.now()
+    contribution.secret_hash = ids.hash_secret(ids.generate_secret())
+    contribution.created_at = clock.now()
     slug = content.get("theme", "")
     lifecycle_content.set_shared_fields(
         contribution, {k: v for k, v in content.items() if k != "theme" or slug not in themes}
@@ -78,7 +80,8 @@ def _build_history(proposal: Proposal, publisher: rules.Principal) -> list[Trans
     if not proposal.is_published:
         return [first]
     move, role = rules.check_move(contribution, Verb.PUBLISH, publisher)
-    contribution.state, contribution.published_at = move.target, clock.now()
+    contribution.state = move.target
+    contribution.published_at = clock.now()
     decide.mark_verified(contribution)
     fields = {"verb": Verb.PUBLISH, "source": State.PROPOSED, "target": move.target, "role": role}
     return [first, record.build_transition(contribution, first, publisher, **fields)]

@@ -18,7 +18,8 @@ def claim(*, contribution: Contribution, user: User) -> Contribution:
     """Claim a contribution, or extend the claim. Fail if it is out of the user's scope or claimed by somebody else."""
     locked = record.lock(contribution)
     _check_claim(locked, user)
-    locked.held_by, locked.held_until = user, clock.now() + CLAIM_DURATION
+    locked.held_by = user
+    locked.held_until = clock.now() + CLAIM_DURATION
     locked.save(update_fields=["held_by", "held_until"])
     return locked
 

@@ -88,7 +88,9 @@ def save_details(contact: Contact, details: ContactDetails) -> Contact:
 
 
 def set_details(contact: Contact, details: ContactDetails) -> Contact:
-    contact.name, contact.email, contact.phone = details.name, text.clean_email(details.email), details.phone
+    contact.name = details.name
+    contact.email = text.clean_email(details.email)
+    contact.phone = details.phone
     contact.street = details.street
     contact.keep_until = compute_retention_date(contact.contribution)
     return contact

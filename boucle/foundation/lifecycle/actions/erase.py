@@ -28,7 +28,10 @@ def erase(*, contribution: Contribution, by: rules.Principal) -> None:
     columns.blank(locked.transitions.all())
     locked.revisions.all().delete()
     locked.contacts.all().delete()
-    locked.title, locked.text, locked.address, locked.secret_hash = "", "", "", ""
+    locked.title = ""
+    locked.text = ""
+    locked.address = ""
+    locked.secret_hash = ""
     locked.lat = locked.lon = locked.tile = locked.author = None
     locked.erased_at = clock.now()
     locked.save()

@@ -106,7 +106,8 @@ def _insert_with_retry(
                 return replay
             if not Contribution.objects.filter(reference=contribution.reference).exists():
                 raise
-            contribution.pk, contribution.reference = None, ids.generate_reference()
+            contribution.pk = None
+            contribution.reference = ids.generate_reference()
         else:
             return result
     raise rules.NotAllowedError(_("No reference was available. Submit it again."))

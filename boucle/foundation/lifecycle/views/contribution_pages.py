@@ -119,7 +119,8 @@ class ContributionPages(ABC):
 
         The template cannot read the contribution. `context` is the cache key, so it must hold plain values only.
         """
-        row, secret = result.contribution, BLANK_SECRET if result.secret else ""
+        row = result.contribution
+        secret = BLANK_SECRET if result.secret else ""
         context = {**context, "row": {"reference": BLANK_REFERENCE}, "exercise": row.nature not in PUBLIC_NATURES}
         blank = blank_forms.get_blank_receipt(
             request, {**context, "secret": secret}, lambda: self._render_receipt_page(request, secret, context).text

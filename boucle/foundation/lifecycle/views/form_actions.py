@@ -14,8 +14,10 @@ from boucle.foundation.core.form_pages import Result, Saved
 
 # Defined in `core`, because `accounts` cannot import this package.
 STATUS_INVALID, STATUS_CONFLICT = form_pages.STATUS_INVALID, form_pages.STATUS_CONFLICT
-form_page, run_form_action = form_pages.form_page, form_pages.run_form_action
-get_post_data, get_form_status = form_pages.get_post_data, form_pages.get_form_status
+form_page = form_pages.form_page
+run_form_action = form_pages.run_form_action
+get_post_data = form_pages.get_post_data
+get_form_status = form_pages.get_form_status
 
 
 def clean_or_refuse(form: BaseForm) -> dict[str, Any]:

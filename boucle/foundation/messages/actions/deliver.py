@@ -52,7 +52,8 @@ def claim_next_email() -> OutgoingEmail | None:
             if pk := getattr(email, f"{name}_id"):
                 setattr(email, name, fast_select.get_by_unique_field(model, "id", pk))
         email.attempts += 1
-        email.next_at, email.taken_by = clock.now() + CLAIM_DURATION, f"{_get_hostname()} {os.getpid()}"
+        email.next_at = clock.now() + CLAIM_DURATION
+        email.taken_by = f"{_get_hostname()} {os.getpid()}"
         core_actions.bulk_update([email], ["attempts", "next_at", "taken_by"])
     return email
 

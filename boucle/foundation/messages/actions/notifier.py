@@ -123,7 +123,8 @@ def _compose_sms(text: str, url: str) -> str:
 def _queue_sms(
     numbers: list[str], key: str, text: str, territory: Territory, is_urgent: bool, options: Mapping[str, Any]
 ) -> list[OutgoingSms]:
-    batch, priority = _shorten(key), Priority.CALL_OUT if is_urgent else Priority.SINGLE
+    batch = _shorten(key)
+    priority = Priority.CALL_OUT if is_urgent else Priority.SINGLE
     sms_enqueue.enqueue_many(
         batch=batch, numbers=set(numbers), text=text, territory=territory, priority=priority, **options
     )

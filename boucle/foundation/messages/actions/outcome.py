@@ -64,7 +64,10 @@ def _retry_on_database_error(write: Callable[Params, None]) -> Callable[Params, 
 
 @_retry_on_database_error
 def mark_sent(email: OutgoingEmail) -> None:
-    email.sent_at, email.next_at, email.once, email.error = clock.now(), None, {}, ""
+    email.sent_at = clock.now()
+    email.next_at = None
+    email.once = {}
+    email.error = ""
     _save_outcome(email, "")
 
 
@@ -90,7 +93,8 @@ def handle_failure(email: OutgoingEmail, failure: DeliveryFailure) -> None:
 
 @_retry_on_database_error
 def _record_failure(email: OutgoingEmail, failure: DeliveryFailure, wait: timedelta | None) -> None:
-    email.next_at, email.error = clock.now() + wait if wait else None, failure.error
+    email.next_at = clock.now() + wait if wait else None
+    email.error = failure.error
     _save_outcome(email, failure.error_type)
 
 
@@ -101,7 +105,9 @@ def _postpone_queue(email: OutgoingEmail, error: str) -> None:
     `email`, which has just failed, goes to the back of the queue. The failure does not count as one of its attempts.
     """
     retry_at = clock.now() + SERVER_RETRY_DELAY
-    email.attempts, email.next_at, email.error = email.attempts - 1, retry_at + timedelta(seconds=1), error
+    email.attempts = email.attempts - 1
+    email.next_at = retry_at + timedelta(seconds=1)
+    email.error = error
     _save_outcome(email, ErrorType.CONNECTION)
     due = queries.list_due_emails()
     OutgoingEmail.objects.filter(pk__in=due.values("pk")).update(
@@ -114,7 +120,8 @@ def _postpone_queue(email: OutgoingEmail, error: str) -> None:
 @_retry_on_database_error
 def release_claim(email: OutgoingEmail) -> None:
     """Put a claimed email back in the queue, due now, without counting an attempt."""
-    email.attempts, email.next_at = email.attempts - 1, clock.now()
+    email.attempts = email.attempts - 1
+    email.next_at = clock.now()
     _save_outcome(email, email.error_type)
 
 
@@ -137,10 +144,13 @@ def discard_emails(emails: QuerySet[OutgoingEmail]) -> int:
 @_retry_on_database_error
 def abandon_email(email: OutgoingEmail, error: str) -> None:
     """Stop trying to send an email that has expired or has no recipient, and erase its private content."""
-    email.next_at, email.once, email.error = None, {}, error
+    email.next_at = None
+    email.once = {}
+    email.error = error
     _save_outcome(email, "")
 
 
 def _save_outcome(email: OutgoingEmail, error_type: str) -> None:
-    email.error_type, email.taken_by = error_type, ""
+    email.error_type = error_type
+    email.taken_by = ""
     core_actions.bulk_update([email], ["attempts", "sent_at", "next_at", "once", "error", "error_type", "taken_by"])

@@ -43,7 +43,8 @@ def notify_task_ended(*, task: Task, user: User | None, **kwargs: Any) -> None:
     cancel_notifications(prefix=f"given:{task.uid}:")
     if task.status != TaskStatus.DROPPED or task.ended_at is None:
         return
-    key, once = f"dropped:{task.uid}:{task.ended_at.timestamp():.0f}", {"is_dropped": True, "reason_given": task.reason}
+    key = f"dropped:{task.uid}:{task.ended_at.timestamp():.0f}"
+    once = {"is_dropped": True, "reason_given": task.reason}
     with translation.override(settings.LANGUAGE_CODE):
         text = _("Task cancelled: %(title)s. %(note)s") % {"title": task.title, "note": task.reason}
     for contact in Contact.objects.filter(entrusted__task=task):

@@ -21,7 +21,8 @@ def outbox(context: Context, is_anonymous: bool = False) -> str:
     if "outbox" in page_state:
         return ""
     page_state["outbox"] = "rendered"
-    user, values = context.get("user"), {}
+    user = context.get("user")
+    values = {}
     if not is_anonymous and user is not None and user.is_authenticated:
         values = {
             "user_id": user.pk,

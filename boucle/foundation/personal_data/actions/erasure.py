@@ -162,7 +162,8 @@ def _erase(keys: Sequence[str], terms: engine.Terms) -> None:
 def _suppress(role: Role, rows: registry.Rows) -> None:
     if role.imported_list is None:
         return
-    suppressed, digests = SuppressionList(role.imported_list), []
+    suppressed = SuppressionList(role.imported_list)
+    digests = []
     for each in queries.list_details(queries.load_records(role, rows, "")):
         digests += suppressed.list_digests(each.who.name, each.who.phone, each.who.email, each.address)
     suppression.suppress(digests)

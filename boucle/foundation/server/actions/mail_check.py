@@ -18,7 +18,10 @@ def send_test_email(*, to: str, timeout: float = 20) -> str:
         return _("The email stays on this machine: no mail server is set.")
     email = EmailMessage()
     sender = settings.DEFAULT_FROM_EMAIL
-    email["Subject"], email["From"], email["To"], email["Date"] = subject, sender, to, formatdate()
+    email["Subject"] = subject
+    email["From"] = sender
+    email["To"] = to
+    email["Date"] = formatdate()
     email["Message-ID"] = make_msgid(domain=parseaddr(sender)[1].rpartition("@")[2] or None)
     email.set_content(body)
     with mail_server.smtp_session(timeout=timeout) as server:

@@ -16,7 +16,8 @@ from boucle.foundation.server.backups.archive import DATABASE_FILE, BackupError
 
 def dump_database(folder: Path, names: list[str]) -> dict[str, Any]:
     """Dump one snapshot of every table; return row counts and columns for the manifest."""
-    rows, columns = {}, {}
+    rows = {}
+    columns = {}
     with transaction.atomic(), connection.cursor() as cursor:
         cursor.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY")
         for table in names:

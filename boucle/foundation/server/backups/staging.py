@@ -83,7 +83,8 @@ def _load_table(database: sqlite3.Connection, table: str, source: Path, manifest
     legacy_columns = copy_format.LEGACY_COLUMNS.get(table)
     columns = manifest_columns or (legacy_columns.split() if legacy_columns else list(declared))
     parsers = [copy_format.get_parser(declared[column], column in json) for column in columns]
-    names, placeholders = ", ".join(f'"{column}"' for column in columns), ", ".join("?" * len(columns))
+    names = ", ".join(f'"{column}"' for column in columns)
+    placeholders = ", ".join("?" * len(columns))
     database.execute(f'DELETE FROM "{table}"')  # remove the rows that the migrations inserted
     rows = copy_format.read_rows(source, parsers)
     database.executemany(f'INSERT INTO "{table}" ({names}) VALUES ({placeholders})', rows)

@@ -27,7 +27,8 @@ logger = logging.getLogger("boucle.requests")
 
 
 def build_environ(scope: Message) -> dict[str, Any]:
-    server, client = scope.get("server") or ("localhost", 80), scope.get("client") or ("", 0)
+    server = scope.get("server") or ("localhost", 80)
+    client = scope.get("client") or ("", 0)
     environ: dict[str, Any] = {
         "REQUEST_METHOD": scope["method"],
         "SCRIPT_NAME": "",
@@ -48,7 +49,8 @@ def build_environ(scope: Message) -> dict[str, Any]:
     for raw_name, raw_value in scope["headers"]:
         if b"_" in raw_name:  # it could pass for a header that the reverse proxy sets
             continue
-        name, value = raw_name.decode("latin-1").upper().replace("-", "_"), raw_value.decode("latin-1")
+        name = raw_name.decode("latin-1").upper().replace("-", "_")
+        value = raw_value.decode("latin-1")
         key = name if name in ("CONTENT_TYPE", "CONTENT_LENGTH") else f"HTTP_{name}"
         environ[key] = f"{environ[key]}{'; ' if name == 'COOKIE' else ','}{value}" if key in environ else value
     return environ
@@ -58,7 +60,10 @@ class Body(io.RawIOBase):
     """A request's body. What `prefetch` did not read is received when the application asks for it."""
 
     def __init__(self, receive: Receive) -> None:
-        self.receive, self.loop, self.has_more, self.is_cut = receive, asyncio.get_running_loop(), True, False
+        self.receive = receive
+        self.loop = asyncio.get_running_loop()
+        self.has_more = True
+        self.is_cut = False
         self.file: Any = SpooledTemporaryFile(MAX_BYTES_IN_MEMORY)  # noqa: SIM115  # closed with this object
 
     async def prefetch(self) -> None:
@@ -67,7 +72,8 @@ class Body(io.RawIOBase):
         while self.has_more and self.file.tell() < MAX_PREFETCHED_BYTES:
             message = await self.receive()
             self.file.write(message.get("body", b""))
-            self.has_more, self.is_cut = message.get("more_body", False), message["type"] == "http.disconnect"
+            self.has_more = message.get("more_body", False)
+            self.is_cut = message["type"] == "http.disconnect"
         self.file.seek(0)
 
     def peek(self, size: int) -> bytes:
@@ -105,11 +111,13 @@ class Response:
     is_abandoned: bool = False
 
     def start(self, status: str, headers: list[tuple[str, str]], exc_info: Any = None) -> Callable[[bytes], object]:
-        self.status, self.headers = int(status[:3]), headers
+        self.status = int(status[:3])
+        self.headers = headers
         return self.body.extend
 
     async def flush(self, *, has_more: bool = False) -> None:
-        body, self.body = bytes(self.body), bytearray()
+        body = bytes(self.body)
+        self.body = bytearray()
         if self.send is None:
             return
         if not self.is_started:

@@ -51,7 +51,10 @@ class Scheduler:
 
 class Pool:
     def __init__(self, name: str, application: Application, scheduler: Scheduler, threads: int, share: int = 1) -> None:
-        self.application, self.scheduler, self.threads, self.share = application, scheduler, threads, share
+        self.application = application
+        self.scheduler = scheduler
+        self.threads = threads
+        self.share = share
         self.executor = ThreadPoolExecutor(threads, thread_name_prefix=name)
         self.queue: deque[Turn] = deque()
         self.running: dict[Turn, float] = {}  # with the time of the start
@@ -70,7 +73,8 @@ class Pool:
 
     async def serve(self, environ: dict[str, Any], response: bridge.Response) -> None:
         loop = asyncio.get_running_loop()
-        turn, arrived_at = loop.create_future(), loop.time()
+        turn = loop.create_future()
+        arrived_at = loop.time()
         self.queue.append(turn)
         self.scheduler.start_next()
         try:
@@ -80,7 +84,8 @@ class Pool:
             # Times are capped, so that a long download or a cold start does not look like an overload.
             now = loop.time()
             self.weighted_seconds += min(now - self.running.pop(turn, now), SLOW_SECONDS) / self.share
-            interval, self.answered_at = min(now - max(arrived_at, self.answered_at), SLOW_SECONDS), now
+            interval = min(now - max(arrived_at, self.answered_at), SLOW_SECONDS)
+            self.answered_at = now
             self.mean_seconds += (interval - self.mean_seconds) / TIMED_REQUESTS
             self.scheduler.start_next()
         if not response.is_abandoned:

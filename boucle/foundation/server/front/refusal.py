@@ -30,7 +30,8 @@ def render(environ: dict[str, Any], start: StartResponse, *, can_read_form: bool
             fields = [(name, each) for name, values in request.POST.lists() for each in values]
     if any("password" in name for name, _value in fields):
         fields = []
-    language, is_form = translation.get_language_from_request(request), request.method == "POST"
+    language = translation.get_language_from_request(request)
+    is_form = request.method == "POST"
     if fields:
         texts = [value for _name, value in fields if len(value.split()) >= MIN_SHOWN_WORDS]
         body = _render_page(language, is_form=True, fields=fields, texts=texts, has_files=bool(request.FILES))

@@ -54,7 +54,8 @@ class Router:
     async def __call__(self, scope: Message, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
             return None
-        environ, response = build_environ(scope), Response(send)
+        environ = build_environ(scope)
+        response = Response(send)
         if live.is_poll(environ):
             if (body := live.answer_from_memory(environ, response.start)) is None:
                 return await self.polls.serve(environ, response)
@@ -82,7 +83,8 @@ class Router:
 
     async def _serve_cached(self, key: CacheKey, environ: dict[str, Any], response: Response) -> None:
         """On a quiet site, a reader waits for the page to be checked. On a busy one, they get the last version."""
-        page, now = self.cache.pages.get(key), time.monotonic()
+        page = self.cache.pages.get(key)
+        now = time.monotonic()
         age = now - page.checked_at if page else 0
         self.reads.append(now)
         max_age = MAX_CHECKING_SECONDS if key in self.checking else MAX_UNCHECKED_SECONDS

@@ -23,7 +23,8 @@ SUBMISSION_PORTS = "465, 587"
 class MailServerError(Exception):
     def __init__(self, what: str, remedy: str) -> None:
         super().__init__(what)
-        self.what, self.remedy = what, remedy
+        self.what = what
+        self.remedy = remedy
 
 
 @contextmanager

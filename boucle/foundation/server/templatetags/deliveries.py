@@ -89,7 +89,8 @@ def invitation_deliveries(
             "contact"
         )
     )
-    rows, lacks_server = [], mail_server.is_unconfigured()
+    rows = []
+    lacks_server = mail_server.is_unconfigured()
     for invitation in invitations:
         email = _find_invitation_email(invitation, queued)
         has_failed = lacks_server or email is None or email.delivery_state == DeliveryState.FAILED

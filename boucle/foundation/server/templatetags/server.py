@@ -13,7 +13,8 @@ register = template.Library()
 
 @register.simple_tag(takes_context=True)
 def lacks_addresses(context: dict[str, Any]) -> bool:
-    user, territory = getattr(context.get("request"), "user", None), context.get("territory")
+    user = getattr(context.get("request"), "user", None)
+    territory = context.get("territory")
     if territory is None or not isinstance(user, User) or geocoder.has_addresses(territory):
         return False
     return user.is_superuser or rules.can_coordinate(user, territory.pk)

@@ -64,7 +64,8 @@ def load_templates() -> LoadResult:
 
 
 def _upsert_by_slug(model: Any, existing: dict[str, Any], rows: Iterator[dict[str, Any]]) -> LoadResult:
-    new, changed = [], []
+    new = []
+    changed = []
     for row in rows:
         instance = existing.get(row["slug"])
         if instance is None:

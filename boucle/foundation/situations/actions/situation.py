@@ -157,7 +157,10 @@ def close(*, situation: Situation, by: AbstractBaseUser, report: dict[str, Any])
     locked = lock_situation(situation)
     if locked.is_closed:
         return locked
-    locked.closed_at, locked.closed_by_id, locked.report, locked.phase = clock.now(), by.pk, report, Phase.AFTER
+    locked.closed_at = clock.now()
+    locked.closed_by_id = by.pk
+    locked.report = report
+    locked.phase = Phase.AFTER
     locked.save(update_fields=["closed_at", "closed_by", "report", "phase"])
     invalidate_pages(locked)
     return locked
@@ -169,7 +172,8 @@ def reopen(*, situation: Situation, phase: Phase, report: dict[str, Any]) -> Sit
     _check_still_hosted(situation.territory)
     locked = lock_situation(situation)
     locked.closed_at = locked.closed_by = locked.settled_at = None
-    locked.phase, locked.report = phase, report
+    locked.phase = phase
+    locked.report = report
     locked.end_review_on = max(locked.end_review_on, clock.today() + REVIEW_AFTER_REOPENING)
     locked.save(update_fields=["closed_at", "closed_by", "settled_at", "phase", "report", "end_review_on"])
     locked.archive_rows.all().delete()

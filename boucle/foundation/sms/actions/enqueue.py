@@ -46,7 +46,8 @@ def enqueue_many(
     number has replied STOP, its SMS is saved as failed instead of being sent. Set `ignores_opt_out` to send a code that
     the number's owner asked for.
     """
-    text, now = prepare_text(text, territory), clock.now()
+    text = prepare_text(text, territory)
+    now = clock.now()
     opted_out = set() if ignores_opt_out or not numbers else _find_opted_out(numbers)
     shared = {
         "batch": batch,

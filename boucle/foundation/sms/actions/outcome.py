@@ -38,7 +38,9 @@ def lock_gateway_state() -> GatewayState:
     found = fast_select.select(GatewayState, f"WHERE id = 1 {lock}")
     state = found[0] if found else GatewayState.objects.select_for_update().get_or_create(pk=1)[0]
     if state.day != clock.today():
-        state.day, state.segments_used, state.is_limit_lifted = clock.today(), 0, False
+        state.day = clock.today()
+        state.segments_used = 0
+        state.is_limit_lifted = False
     return state
 
 
@@ -74,7 +76,8 @@ def claim_messages(
 
     Their next attempt is postponed, so that no other worker takes them meanwhile.
     """
-    state, claimed = lock_gateway_state(), []
+    state = lock_gateway_state()
+    claimed = []
     limit = 1 if state.error else limit  # if the gateway is failing, try only one message
     usage = queries.get_usage(state)
     for message in queries.select_due().filter(pk=only.pk) if only else _list_sendable(limit, usage, skipped):
@@ -90,14 +93,17 @@ def claim_messages(
 
 @transaction.atomic(savepoint=False)
 def record_outcomes(outcomes: Iterable[Outcome]) -> None:
-    state, accepted = lock_gateway_state(), []
+    state = lock_gateway_state()
+    accepted = []
     before = vars(state).copy()
     for message, result in outcomes:
         if isinstance(result, GatewayError):
             _record_failure(message, result, state)
             continue
         if not (state.error in LATE_ERRORS and state.paused_until and state.paused_until > clock.now()):
-            state.error, state.detail, state.error_since = "", "", None
+            state.error = ""
+            state.detail = ""
+            state.error_since = None
         message.gateway_id = fit(OutgoingSms, "gateway_id", result)
         accepted.append(message)
     _mark_sent(accepted)
@@ -122,7 +128,8 @@ def _update_messages(messages: list[OutgoingSms], assignments: str, *parameters:
     """Update messages in one statement, since forms wait meanwhile. `given.column2` is each one's `gateway_id`."""
     if not messages:
         return
-    table, rows = OutgoingSms._meta.db_table, ", ".join(["(%s, %s)"] * len(messages))
+    table = OutgoingSms._meta.db_table
+    rows = ", ".join(["(%s, %s)"] * len(messages))
     with connection.cursor() as cursor:
         cursor.execute(
             f"UPDATE {table} SET {assignments} FROM (VALUES {rows}) AS given WHERE id = given.column1",
@@ -149,7 +156,8 @@ def retry_accepted(message: OutgoingSms, error_type: ErrorType) -> bool:
 
     Return False if it is too late for that message.
     """
-    state, now = lock_gateway_state(), clock.now()
+    state = lock_gateway_state()
+    now = clock.now()
     pause_gateway(state, GatewayError(error_type))
     state.segments_used = max(0, state.segments_used - message.segments)
     state.save()
@@ -169,7 +177,8 @@ def retry_accepted(message: OutgoingSms, error_type: ErrorType) -> bool:
 def pause_gateway(state: GatewayState, error: GatewayError) -> None:
     """Record the error on `state` and pause sending. The caller must lock that row first and save it afterwards."""
     seconds = min(MAX_PAUSE_SECONDS, error.retry_after or PAUSE_SECONDS[error.error_type])
-    state.error, state.detail = error.error_type, fit(GatewayState, "detail", error.detail)
+    state.error = error.error_type
+    state.detail = fit(GatewayState, "detail", error.detail)
     state.error_since = state.error_since or clock.now()
     state.paused_until = clock.now() + timedelta(seconds=seconds)
 
@@ -206,7 +215,8 @@ def report_problems() -> int:
 
     Return the number of problems.
     """
-    state, error = queries.get_gateway_state(), queries.get_blocking_error()
+    state = queries.get_gateway_state()
+    error = queries.get_blocking_error()
     problems: list[str] = [events.NEAR_LIMIT] if queries.get_usage(state).is_near_limit else []
     is_brief = state.error_since is not None and clock.now() - state.error_since < REPORT_OUTAGE_AFTER
     if (

@@ -31,7 +31,8 @@ def start_rehearsal(*, number: str, territory: Territory) -> OutgoingSms:
     if queries.get_gateway_state().error:  # a test often follows a repair
         outcome.resume_sending()
     enqueue.fail_queued(rehearsals.select_tests().filter(number=number, territory=territory), ErrorType.EXPIRED)
-    code, requests = get_random_string(CODE_LENGTH, ids.ALPHABET), {}
+    code = get_random_string(CODE_LENGTH, ids.ALPHABET)
+    requests = {}
     if queries.can_receive_replies():
         requests[Mark.ASKS_REPLY] = _("Reply %(word)s.") % {"word": REPLY_WORD}
     if queries.can_send_links():

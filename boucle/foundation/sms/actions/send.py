@@ -66,7 +66,8 @@ class RoundRobin:
         return claimed
 
 
-limiter, call_out_limiter = RateLimiter(), RateLimiter()
+limiter = RateLimiter()
+call_out_limiter = RateLimiter()
 round_robin = RoundRobin()  # outlives a run, in which a slow gateway may take a single message
 
 
@@ -101,7 +102,8 @@ def _run_pipeline(backend: Backend, pool: ThreadPoolExecutor, rate: float) -> in
 
     Only the messages that are about to leave are claimed, so that a new urgent message never waits for a backlog.
     """
-    deadline, count = time.monotonic() + RUN_SECONDS, 0
+    deadline = time.monotonic() + RUN_SECONDS
+    count = 0
     in_flight: set[Future[outcome.Outcome]] = set()
     while (is_sending := time.monotonic() < deadline and outcome.can_send_now()) or in_flight:
         tick_end = time.monotonic() + TICK_SECONDS

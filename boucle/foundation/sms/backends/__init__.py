@@ -36,7 +36,8 @@ def get_backend_name() -> str:
 
 def get_backend() -> Backend:
     """Return the configured backend. Raise GatewayError, naming the setting, if it is unknown or incomplete."""
-    backend_class, config = _import_backend_class(), _build_config()
+    backend_class = _import_backend_class()
+    config = _build_config()
     for field in backend_class.required:
         if not getattr(config, field):
             raise GatewayError(ErrorType.CONFIGURATION, f"BOUCLE_{SETTING_NAMES[field]}")

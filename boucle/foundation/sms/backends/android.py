@@ -57,7 +57,8 @@ class AndroidBackend(Backend):
     def parse_webhook(self, request: HttpRequest) -> list[Receipt | Incoming]:
         self._check_signature(request)
         event = parse_object(request.body)
-        name, payload = event["event"], dict(event.get("payload") or {})
+        name = event["event"]
+        payload = dict(event.get("payload") or {})
         if name == "sms:received":  # before 2026, the field was named `phoneNumber`
             return [Incoming(str(payload.get("sender") or payload["phoneNumber"]), payload["message"], event["id"])]
         if name not in EVENTS:

@@ -92,7 +92,9 @@ class GatewayError(Exception):
 
     def __init__(self, error_type: ErrorType, detail: str = "", retry_after: int = 0) -> None:
         super().__init__(f"{error_type.label} ({detail})" if detail else str(error_type.label))
-        self.error_type, self.detail, self.retry_after = error_type, detail, retry_after
+        self.error_type = error_type
+        self.detail = detail
+        self.retry_after = retry_after
 
 
 class PlainHttpError(GatewayError):

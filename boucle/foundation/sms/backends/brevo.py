@@ -53,7 +53,8 @@ class BrevoBackend(Backend):
 
     def parse_webhook(self, request: HttpRequest) -> list[Receipt | Incoming]:
         event = parse_object(request.body)
-        status, gateway_id = event["msg_status"], str(event.get("messageId", ""))
+        status = event["msg_status"]
+        gateway_id = str(event.get("messageId", ""))
         if status in ("replied", "unsubscribed", "unsubscribe"):
             text = str(event["reply"]) if status == "replied" else "STOP"
             # Several replies may have the same `messageId`, so build a key that is unique to this reply.

@@ -37,7 +37,8 @@ class OvhBackend(Backend):
 
     def get_capabilities(self) -> Capabilities:
         """Without a sender, SMS leave from a short number, which takes replies but blocks links."""
-        found, account = super().get_capabilities(), f"/sms/{self.config.account}"
+        found = super().get_capabilities()
+        account = f"/sms/{self.config.account}"
         line = account + self._virtual_number_path
         rights = [f"POST {line}/jobs", f"PUT {account}"]
         if found.replies:
@@ -128,7 +129,8 @@ class OvhBackend(Backend):
         return int(content) - int(time.time())
 
     def _call(self, method: str, path: str, values: dict[str, Any] | None = None) -> bytes:
-        config, body = self.config, orjson.dumps(values) if values else b""
+        config = self.config
+        body = orjson.dumps(values) if values else b""
         url = f"{self.url.rstrip('/')}/sms/{quote(config.account)}{path}"
         timestamp = str(int(time.time()) + self._clock_offset)
         signed = "+".join([config.key, config.consumer_key, method, url, body.decode(), timestamp])

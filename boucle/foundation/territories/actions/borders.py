@@ -92,7 +92,8 @@ def _get_properties(feature: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _list_candidate_codes(props: Mapping[str, Any]) -> list[str]:
-    belgian, french = _get_first_value(props, BELGIAN_CODE_KEYS), _get_first_value(props, FRENCH_CODE_KEYS)
+    belgian = _get_first_value(props, BELGIAN_CODE_KEYS)
+    french = _get_first_value(props, FRENCH_CODE_KEYS)
     if belgian:
         tried = [f"BE-{belgian}"]
     elif french:

@@ -162,7 +162,8 @@ def _replace_streets(content: ParsedAddresses, territories: dict[CommuneKey, int
 
 def _delete_streets(territories: Sequence[int], kinds: Iterable[bool]) -> None:
     # Raw SQL, because Django would load each row before deleting it.
-    streets, uses = _quote_table(Street), _quote_table(StreetWordUse)
+    streets = _quote_table(Street)
+    uses = _quote_table(StreetWordUse)
     with connection.cursor() as cursor:
         for start in range(0, len(territories), MAX_IN_VALUES):
             chunk = territories[start : start + MAX_IN_VALUES]

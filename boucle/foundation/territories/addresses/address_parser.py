@@ -84,7 +84,8 @@ def parse_address(line: str) -> ParsedAddress:
     found: list[str] = []
     suffixes: dict[str, str] = {}
     for position, part in enumerate(parts):
-        house, follows = HOUSE.fullmatch(part), parts[position + 1 : position + 3]
+        house = HOUSE.fullmatch(part)
+        follows = parts[position + 1 : position + 3]
         if house and house[2]:
             suffixes[house[1]] = house[2]
             found.append(house[1])

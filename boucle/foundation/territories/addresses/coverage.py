@@ -117,7 +117,8 @@ class Area:
     """Says who is in a shape: True, False, or None if the address is too vague to tell."""
 
     def __init__(self, shape: Any, gazetteer: Gazetteer) -> None:
-        self.shape, self.gazetteer = shape, gazetteer
+        self.shape = shape
+        self.gazetteer = gazetteer
         shapely.prepare(shape)
 
     @cached_property

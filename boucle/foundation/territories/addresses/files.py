@@ -31,7 +31,8 @@ class AddressFileError(ValueError):
 
     def __init__(self, path: Path, reason: str) -> None:
         super().__init__(path, reason)
-        self.path, self.reason = path, reason
+        self.path = path
+        self.reason = reason
 
 
 @dataclass(frozen=True)
@@ -151,9 +152,13 @@ def _iter_current_rows(file_format: Format, names: list[str], rows: Iterator[lis
     def position(name: str) -> int:
         return positions.get(name, width)  # index of the empty cell appended to each row
 
-    commune, postal_code = position(file_format.commune), position(file_format.postal_code)
-    number, suffix = position(file_format.number), position(file_format.suffix)
-    lat, lon, status = position(file_format.lat), position(file_format.lon), position(file_format.status)
+    commune = position(file_format.commune)
+    postal_code = position(file_format.postal_code)
+    number = position(file_format.number)
+    suffix = position(file_format.suffix)
+    lat = position(file_format.lat)
+    lon = position(file_format.lon)
+    status = position(file_format.status)
     streets = [position(name) for name in file_format.streets]
     commune_names = [position(name) for name in file_format.commune_names]
     localities = [position(name) for name in file_format.localities]

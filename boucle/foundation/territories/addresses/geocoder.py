@@ -156,7 +156,8 @@ def _match_address(query: address_parser.ParsedAddress, inside: Territory | None
 def _find_communes(query: address_parser.ParsedAddress, inside: Territory | None) -> CommuneHints:
     possible = query.list_commune_candidates()
     named: dict[int, tuple[str, ...]] = {}
-    coded, codes = set(), set()
+    coded = set()
+    codes = set()
     for territory_id, folded, postal_code in lookups.list_communes(possible, query.postal_codes, inside):
         if folded in possible and len(possible[folded]) > len(named.get(territory_id, ())):
             named[territory_id] = possible[folded]

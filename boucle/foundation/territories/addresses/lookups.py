@@ -82,7 +82,8 @@ def list_streets(
     """
     condition, values = _build_within_condition("u.territory_id", inside)
     if communes:
-        condition, values = f" AND u.territory_id IN ({_build_placeholders(communes)})", list(communes)
+        condition = f" AND u.territory_id IN ({_build_placeholders(communes)})"
+        values = list(communes)
     rows = _fetch_all(
         "SELECT best.street_id, best.shared, t.name, t.population FROM"
         " (SELECT u.street_id, u.territory_id, count(*) AS shared FROM territories_streetworduse u WHERE u.word_id IN"

@@ -35,7 +35,8 @@ def _list_splits(word: str) -> list[tuple[str, str]]:
 def _list_edits(words: list[str], known: Collection[str]) -> Iterator[tuple[float, list[str]]]:
     """Yield `(rank, words)` for each possible single correction. A higher rank means a likelier correction."""
     for index, word in enumerate(words):
-        before, after = words[:index], words[index + 1 :]
+        before = words[:index]
+        after = words[index + 1 :]
         if after and word.isalpha() and word + after[0] in known:
             yield 3, [*before, word + after[0], *after[1:]]
         if not any(each.isalpha() and len(each) > 1 and each not in address_parser.LATIN_SUFFIXES for each in before):

@@ -129,11 +129,13 @@ class Layer:
 
         A shape that extends only slightly past the tile is left whole, and the browser clips it.
         """
-        chosen, corner = self.traces_of[place], np.array(place) * TILE_SIZE
+        chosen = self.traces_of[place]
+        corner = np.array(place) * TILE_SIZE
         boxes = self.boxes[chosen]
         if self.is_surface and coarseness > 1:
             is_large = (boxes[:, 2:] - boxes[:, :2]).prod(axis=1) >= (MIN_SURFACE_SIZE * coarseness) ** 2
-            chosen, boxes = chosen[is_large], boxes[is_large]
+            chosen = chosen[is_large]
+            boxes = boxes[is_large]
         shapes = self.shapes[chosen]
         if coarseness > 1:
             shapes = shapely.simplify(shapes, 2 * MIN_TOLERANCE * coarseness, preserve_topology=False)

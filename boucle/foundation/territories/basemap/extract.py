@@ -31,7 +31,8 @@ def open_extract(path: Path) -> osmium.FileProcessor:
 def read_extract(path: Path, area: tiles.Box | None, on_progress: ProgressCallback) -> Traces:
     """Return the map's lines and rings within an area. `on_progress` receives the number of objects read."""
     collector = TraceCollector(area)
-    lines, surfaces = ShapeBuffer(collector.add_lines), ShapeBuffer(collector.add_surfaces)
+    lines = ShapeBuffer(collector.add_lines)
+    surfaces = ShapeBuffer(collector.add_surfaces)
     wkb_factory = osmium.geom.WKBFactory()
     wanted = osmium.filter.KeyFilter(*kinds.LINE_KEYS, *kinds.LAND_KEYS, "building", "place")
     area_filter = osmium.filter.KeyFilter(*kinds.LAND_KEYS, "building")
@@ -80,7 +81,9 @@ class ShapeBuffer:
     def flush(self) -> None:
         if self.shapes:
             self.on_flush(shapely.from_wkb(self.shapes), self.kinds, self.names)
-            self.shapes, self.kinds, self.names = [], [], []
+            self.shapes = []
+            self.kinds = []
+            self.names = []
 
 
 def _add_place(collector: TraceCollector, node: Any) -> None:

@@ -109,8 +109,10 @@ class CollisionGrid:
 
     def list_cells(self, label: Label) -> set[tuple[int, int]]:
         radians = math.radians(label.angle)
-        across, down = math.cos(radians), math.sin(radians)
-        half, side = label.length / 2, self.pixel * GRID_CELL_SIZE
+        across = math.cos(radians)
+        down = math.sin(radians)
+        half = label.length / 2
+        side = self.pixel * GRID_CELL_SIZE
         high = GRID_CELL_SIZE * FONT_SCALES.get(label.style, 1) / 2
         steps = max(2, math.ceil(label.length / GRID_CELL_SIZE) + 1)
         cells = set()
@@ -134,7 +136,8 @@ class CollisionGrid:
 
     def label_line(self, line: NamedLine) -> Iterator[Label]:
         length = len(line.text) * CHARACTER_WIDTH + LABEL_MARGIN
-        width, total_length = length * self.pixel, float(line.along[-1])
+        width = length * self.pixel
+        total_length = float(line.along[-1])
         if width > total_length:
             return
         times = max(1, int(total_length / (2 * MIN_REPEAT_DISTANCE * self.pixel)))
@@ -155,7 +158,8 @@ class CollisionGrid:
 
         `width` is the label's size in world units, and `length` is the same size in pixels.
         """
-        begin, end = middle - width / 2, middle + width / 2
+        begin = middle - width / 2
+        end = middle + width / 2
         if begin < 0 or end > line.along[-1]:
             return None
         xs = np.interp((begin, middle, end), line.along, line.points[:, 0]).tolist()

@@ -47,7 +47,8 @@ def _iter_commune_places(traces: Traces) -> Iterator[Place]:
     known = list(communes.values_list("name", "population", "lat", "lon"))
     if not known or not len(traces.points):
         return
-    (left, top), (right, bottom) = traces.points.min(axis=0), traces.points.max(axis=0)
+    (left, top) = traces.points.min(axis=0)
+    (right, bottom) = traces.points.max(axis=0)
     places = to_world(np.array([(lon, lat) for _, _, lat, lon in known]))
     for (name, population, _, _), (x, y) in zip(known, places.tolist(), strict=True):
         if left <= x <= right and top <= y <= bottom:

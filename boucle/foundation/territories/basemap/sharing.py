@@ -25,7 +25,8 @@ def publish() -> None:
         if shared := _find_shared():
             cursor.execute("SELECT lo_unlink(%s)", [shared[0]])
         cursor.execute("SELECT lo_create(0)")
-        (oid,), version = cursor.fetchone(), _read_local_version()
+        (oid,) = cursor.fetchone()
+        version = _read_local_version()
         if version != REMOVED:
             with tilefile.get_path().open("rb") as file:
                 while chunk := file.read(CHUNK_BYTES):
@@ -40,7 +41,8 @@ def synchronize() -> bool:
     """
     if connection.vendor != "postgresql":
         return False
-    shared, local = _find_shared(), _read_local_version()
+    shared = _find_shared()
+    local = _read_local_version()
     if (shared[1] if shared else REMOVED) == local:
         return False
     if shared is None:

@@ -86,10 +86,8 @@ class TileMiddleware:
     def __call__(self, environ: Environ, start: StartResponse) -> Iterable[bytes]:
         path = environ.get("PATH_INFO", "")
         if path.startswith(PREFIX) and environ["REQUEST_METHOD"] == "GET":
-            accept_encoding, if_none_match = (
-                environ.get("HTTP_ACCEPT_ENCODING", ""),
-                environ.get("HTTP_IF_NONE_MATCH", ""),
-            )
+            accept_encoding = environ.get("HTTP_ACCEPT_ENCODING", "")
+            if_none_match = environ.get("HTTP_IF_NONE_MATCH", "")
             response = _build_tile_response(path, accept_encoding, if_none_match)
             if response is not None:
                 start("200 OK" if response.status == 200 else "304 Not Modified", response.headers)

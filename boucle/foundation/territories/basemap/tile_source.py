@@ -16,7 +16,8 @@ def get_external_tile_host() -> str:
 
 
 def get_tile_config() -> dict[str, object]:
-    external_url, attribution = settings.BOUCLE["TILES_URL"], settings.BOUCLE["TILES_ATTRIBUTION"]
+    external_url = settings.BOUCLE["TILES_URL"]
+    attribution = settings.BOUCLE["TILES_ATTRIBUTION"]
     basemap = None if external_url else tilefile.get_basemap()
     if basemap is None:
         return {"tiles": external_url, "attribution": attribution if external_url else "", "zooms": "", "version": ""}

@@ -73,7 +73,8 @@ def build_path_data(geometry: TileGeometry, is_closed: bool) -> str:
     is_repeat = np.zeros(len(points), bool)
     is_repeat[1:] = (points[1:] == points[:-1]).all(axis=1)
     mask = is_first | ~is_repeat
-    points, is_first = points[mask], is_first[mask]
+    points = points[mask]
+    is_first = is_first[mask]
     steps = np.diff(points, axis=0, prepend=0)
     moves = [f"{x} {y}" for x, y in steps.tolist()]
     begins = np.flatnonzero(is_first).tolist()

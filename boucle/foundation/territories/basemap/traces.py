@@ -88,7 +88,10 @@ class TraceCollector:
             west, south, east, north = shapely.bounds(shapes).T
             area = self.area
             is_near = (west <= area.east) & (east >= area.west) & (south <= area.north) & (north >= area.south)
-            shapes, kinds, is_hole, names = shapes[is_near], kinds[is_near], is_hole[is_near], names[is_near]
+            shapes = shapes[is_near]
+            kinds = kinds[is_near]
+            is_hole = is_hole[is_near]
+            names = names[is_near]
         self.points.append(to_world(shapely.get_coordinates(shapes)))
         self.lengths.append(shapely.get_num_coordinates(shapes).astype(np.int64))
         self.kinds.append(kinds)

@@ -43,7 +43,8 @@ def strip_article(folded: str) -> str:
 def parse_place_queries(value: str) -> list[PlaceQuery]:
     """Return the possible interpretations of a place search, most likely first."""
     line = TRAILING_ARTICLE.sub(r"\1\3 \2", text.clean_line(value[:MAX_INPUT_LENGTH]))
-    plain, hinted = [PlaceQuery(name=fold(line))], _parse_department_queries(line)
+    plain = [PlaceQuery(name=fold(line))]
+    hinted = _parse_department_queries(line)
     candidates = [*_parse_postal_queries(line), *(hinted + plain if line.endswith(")") else plain + hinted)]
     if "," in line:
         candidates += [PlaceQuery(name=fold(part)) for part in reversed(line.split(","))][:2]
@@ -71,7 +72,8 @@ def _parse_postal_queries(line: str) -> list[PlaceQuery]:
 
 def _parse_department_queries(line: str) -> list[PlaceQuery]:
     """Parse a name with its department: `Saint-Denis (93)`, `Saint-Denis 93`, `Tulle, Corrèze`."""
-    numbered, match = DEPARTMENT.search(line), HINT.match(line)
+    numbered = DEPARTMENT.search(line)
+    match = HINT.match(line)
     candidates = [PlaceQuery(name=fold(line[: numbered.start()]), department=numbered[1].upper())] if numbered else []
     return [*candidates, PlaceQuery(name=fold(match[1]), department=fold(match[2]))] if match else candidates
 

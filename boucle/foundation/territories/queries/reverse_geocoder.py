@@ -93,7 +93,8 @@ def _load_nearby_communes(inside: Territory | None, row: int, column: int) -> Ne
         lon__range=(min(each.west for each in corners), max(each.east for each in corners)),
     )
     if inside is not None:
-        borders, communes = borders.filter(territory__outward__outside=inside), communes.filter(outward__outside=inside)
+        borders = borders.filter(territory__outward__outside=inside)
+        communes = communes.filter(outward__outside=inside)
     centres = communes.order_by("code").values_list("pk", "lat", "lon", "radius")
     return NearbyCommunes(
         list(borders.order_by("territory__code").values_list("territory", "south", "west", "north", "east")),

@@ -66,7 +66,8 @@ class Catalogue:
         self.add(self.node, HYDRA.Collection, (HYDRA.view, view), (HYDRA.totalItems, Literal(total)))
 
     def add_dataset(self, territory: Territory, dataset: Dataset) -> Any:
-        summary, page = dataset.summarize(territory), f"{build_url('catalogue:page', territory.slug)}#{dataset.key}"
+        summary = dataset.summarize(territory)
+        page = f"{build_url('catalogue:page', territory.slug)}#{dataset.key}"
         frequency = EU["frequency/CONT" if dataset.is_live else "frequency/IRREG"]
         period = summary.first_at and self.add(
             BNode(),
@@ -100,10 +101,8 @@ class Catalogue:
         return self.add(BNode(), DCTERMS.Location, (DCAT.bbox, wkt))
 
     def add_distribution(self, territory: Territory, dataset: Dataset, summary: Summary, extension: str) -> Any:
-        format_, url = (
-            files.FORMATS[extension],
-            URIRef(build_url("catalogue:file", territory.slug, dataset.key, extension)),
-        )
+        format_ = files.FORMATS[extension]
+        url = URIRef(build_url("catalogue:file", territory.slug, dataset.key, extension))
         media_type = URIRef(f"http://www.iana.org/assignments/media-types/{format_.media_type}")
         schema = URIRef(build_url("catalogue:schema", dataset.key))
         if summary.is_open_licence:

@@ -31,7 +31,8 @@ def stream_csv(dataset: Dataset, rows: Iterable[Row]) -> Iterator[bytes]:
 def stream_array(items: Iterable[Any], before: bytes = b"[", after: bytes = b"]\n") -> Iterator[bytes]:
     """Yield `items` as a JSON array, in chunks. `before` and `after` are the bytes that open and close the array."""
     yield before
-    remaining, separator = iter(items), b""
+    remaining = iter(items)
+    separator = b""
     while batch := list(islice(remaining, ITEMS_PER_CHUNK)):
         yield separator + orjson.dumps(batch, option=ORJSON_OPTIONS)[1:-1]
         separator = b","

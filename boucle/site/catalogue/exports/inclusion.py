@@ -76,11 +76,9 @@ def list_services(territory: Territory) -> Iterator[Values]:
     rows = Theme.objects.values_list("slug", "inclusion", "parent__inclusion")
     themes = {slug: own or inherited for slug, own, inherited in rows}
     for values in _iter_exportable_initiatives(territory):
-        service, text, theme = (
-            _build_common_fields(territory, values, values["title"]),
-            values["text"],
-            themes.get(values["theme"]),
-        )
+        service = _build_common_fields(territory, values, values["title"])
+        text = values["text"]
+        theme = themes.get(values["theme"])
         audiences = [AUDIENCES[name] for name in values["audiences"] if name in AUDIENCES]
         yield {
             **service,

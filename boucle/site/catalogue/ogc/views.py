@@ -137,7 +137,8 @@ def _describe_collection(request: HttpRequest, collection: queries.Collection) -
 @_endpoint(*forms.ItemsForm.base_fields)
 def feature_list(request: HttpRequest, name: str) -> HttpResponse:
     """Return a page of a layer's features, filtered by `bbox` and `datetime`."""
-    collection, form = or_404(queries.find_collection(name)), forms.ItemsForm(request.GET)
+    collection = or_404(queries.find_collection(name))
+    form = forms.ItemsForm(request.GET)
     if not form.is_valid():
         raise BadRequest(" ".join(f"{field}: {errors[0]}" for field, errors in form.errors.items()))
     asked = form.cleaned_data

@@ -76,7 +76,8 @@ def _build_order_row(zone: Any) -> Row:
 
 
 def _build_row(notice: Notice) -> Row:
-    public, zone = notice.contribution, getattr(notice, "zone", None)
+    public = notice.contribution
+    zone = getattr(notice, "zone", None)
     shape = shapes.load_shape(zone.geometry) if zone and zone.geometry else None
     since = notice.since or public.published_at
     values = {

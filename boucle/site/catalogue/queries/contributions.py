@@ -82,7 +82,8 @@ def _find_ids(kind: str, territory: Territory, identifier: str) -> list[int]:
 def _load_rows(search_filter: Filter, positions: dict[int, Position]) -> Iterator[Row]:
     for record in records.load_records(search_filter, list(positions)):
         values = columns.serialize_record(record)
-        first, last = values.get("starts_on"), values.get("ends_on")
+        first = values.get("starts_on")
+        last = values.get("ends_on")
         period = (first and clock.start_of_day(first), last and clock.start_of_day(last) + LAST_INSTANT_OF_DAY)
         yield Row(positions[record.pk], values, period)
 

@@ -83,7 +83,8 @@ def _build_dataset(key: str, route: str, source: Any, **options: Any) -> Dataset
 
 
 def _build_contribution_dataset(key: str, route: str, kind: str, **options: Any) -> Dataset:
-    read, summarize = partial(contributions.iter_rows, kind), partial(contributions.summarize, kind)
+    read = partial(contributions.iter_rows, kind)
+    summarize = partial(contributions.summarize, kind)
     return Dataset(key, *TEXTS[key], route, contributions.list_fields(kind), read, summarize, **options)
 
 

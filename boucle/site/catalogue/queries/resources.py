@@ -45,9 +45,13 @@ def iter_rows(territory: Territory, selection: Selection) -> Iterator[Row]:
 def _build_row(section: Section, entry: Refuge | Means) -> Row:
     plan = section.plan
     if isinstance(entry, Refuge):
-        prefix, category, address = "refuge", "shelter", entry.address
+        prefix = "refuge"
+        category = "shelter"
+        address = entry.address
     else:
-        prefix, category, address = "means", entry.variety, entry.place
+        prefix = "means"
+        category = entry.variety
+        address = entry.place
     values = {
         "id": f"{prefix}-{entry.pk}",
         "category": category,

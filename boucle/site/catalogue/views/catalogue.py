@@ -29,9 +29,11 @@ def catalogue(request: HttpRequest, extension: str) -> HttpResponse:
     from boucle.site.catalogue.exports import dcat
 
     syntax, media_type = or_404(SYNTAXES.get(extension))
-    territories, scope = territories_queries.list_open_territories().order_by("pk"), {}
+    territories = territories_queries.list_open_territories().order_by("pk")
+    scope = {}
     if slug := request.GET.get("territory"):
-        territories, scope = territories.filter(pk=layout.get_group_or_404(slug).pk), {"territory": slug}
+        territories = territories.filter(pk=layout.get_group_or_404(slug).pk)
+        scope = {"territory": slug}
     try:
         page = Paginator(territories, TERRITORIES_PER_PAGE).page(request.GET.get("page", "1"))
     except InvalidPage:

@@ -51,7 +51,8 @@ def dataset_list(request: HttpRequest, slug: str) -> HttpResponse:
 def download_dataset(request: HttpRequest, slug: str, key: str, extension: str) -> HttpResponseBase:
     """Download a dataset as CSV, xlsx, GeoJSON or JSON."""
     # A commune inside an open territory is accepted too, so that a neighbouring site can import only its data.
-    territory, dataset = layout.get_served_territory_or_404(slug), or_404(datasets.get_datasets().get(key))
+    territory = layout.get_served_territory_or_404(slug)
+    dataset = or_404(datasets.get_datasets().get(key))
     format_ = or_404(files.FORMATS.get(extension))
     if extension == "geojson" and not dataset.layers:
         raise Http404

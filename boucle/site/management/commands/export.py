@@ -43,7 +43,8 @@ class Command(BaseCommand):
         self.stdout.write(summary % changes._asdict())
 
     def export_site(self, options: dict[str, Any]) -> folder.Changes:
-        code, slug = options["territory"], options["situation"]
+        code = options["territory"]
+        slug = options["situation"]
         territory = territories_queries.find_by_code(code) or territories_queries.find_by_slug(code)
         if territory is None:
             raise CommandError(_("No territory has the code “%(code)s”.") % {"code": code})

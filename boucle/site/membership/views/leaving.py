@@ -45,7 +45,8 @@ def download_archive(request: MemberRequest, slug: str) -> HttpResponseBase:
 @member_view("GET", "POST")
 def leave_group(request: MemberRequest, slug: str) -> HttpResponse:
     """Leave the group's site, and say where residents should go."""
-    commune, back = _get_own_commune(request, slug), reverse("site:membership", args=[slug])
+    commune = _get_own_commune(request, slug)
+    back = reverse("site:membership", args=[slug])
     if not commune.is_current_guest:
         return redirect(back)
 

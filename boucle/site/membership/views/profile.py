@@ -23,7 +23,8 @@ def edit_profile(request: MemberRequest, slug: str) -> HttpResponse:
     profile = profiles.find_profile(territory.pk)
 
     def save(data: dict[str, Any]) -> None:
-        logo, removes_logo = data.pop("logo"), data.pop("removes_logo", False)
+        logo = data.pop("logo")
+        removes_logo = data.pop("removes_logo", False)
         if logo or removes_logo:
             territories_actions.set_logo(territory=territory, logo=logo or None)
         if "name" in request.POST:  # the released form posts only a logo

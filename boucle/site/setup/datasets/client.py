@@ -36,7 +36,8 @@ class Client:
 
     def save(self, url: str, query: dict[str, object] | None = None, *, suffix: str = "", seconds: int = 0) -> Path:
         """Download one answer. Raise NotAllowedError, with a message for the user, unless it arrives whole."""
-        address, host = f"{url}?{urlencode(query)}" if query else url, str(urlsplit(url).hostname)
+        address = f"{url}?{urlencode(query)}" if query else url
+        host = str(urlsplit(url).hostname)
         if host in self.exhausted:
             raise _build_error(host, http_errors.format_error("429"))
         time.sleep(PAUSE_SECONDS if self.count else 0)

@@ -185,7 +185,8 @@ def _save_services(client: Client, communes: Communes) -> Iterator[Path]:
 
 def _save_shapes(client: Client, url: str, query: dict[str, object], offset_name: str) -> Iterator[Path]:
     """Ask until a page is empty, because map servers shorten a page without saying so."""
-    offset, previous = 0, None
+    offset = 0
+    previous = None
     for _page in range(MAX_SHAPE_PAGES):
         path = client.save(url, query | {offset_name: offset}, seconds=OVERPASS_SECONDS)
         size = sum(1 for _feature in geojson.read_features(path))
@@ -195,7 +196,8 @@ def _save_shapes(client: Client, url: str, query: dict[str, object], offset_name
         if is_repeated:
             break
         yield path
-        offset, previous = offset + size, path
+        offset = offset + size
+        previous = path
     raise NotAllowedError(_("The service’s answer stops before its end. Try again later, or upload a file."))
 
 

@@ -38,7 +38,8 @@ class Publisher(NamedTuple):
         return str(urlsplit(URLS[self.service]).hostname)
 
 
-FRANCE, BELGIUM = ("FR",), ("bru", "vlg", "wal")
+FRANCE = ("FR",)
+BELGIUM = ("bru", "vlg", "wal")
 PUBLISHERS = (
     Publisher(Dataset.BORDERS, FRANCE, "API Découpage administratif", "french borders"),
     Publisher(Dataset.BORDERS, BELGIUM, "Statbel", "belgian borders"),

@@ -65,7 +65,8 @@ def select_communes() -> QuerySet[Territory]:
 
 def list_states() -> list[DatasetState]:
     """Return the state of each dataset that somebody publishes for the site's communes."""
-    communes, loads = select_communes(), DatasetLoad.objects.in_bulk()
+    communes = select_communes()
+    loads = DatasetLoad.objects.in_bulk()
     tables: dict[Dataset, QuerySet[Any]] = {
         Dataset.BORDERS: Outline.objects.filter(territory__in=communes),
         Dataset.RISKS: KnownRisk.objects.filter(territory__in=communes),

@@ -44,7 +44,8 @@ def key_list(request: HttpRequest) -> HttpResponse:
         with suppress(ImportRefusedError):  # already revoked
             keys.revoke_key(name=name)
         return redirect("site:api_keys")
-    form, secret = KeyForm(form_actions.get_post_data(request)), ""
+    form = KeyForm(form_actions.get_post_data(request))
+    secret = ""
     if form.is_valid():
         try:
             form, secret = KeyForm(), keys.create_key(by=current_user.get_member(request), **form.cleaned_data)

@@ -36,7 +36,9 @@ def settle_conflict(*, conflict: Conflict, user: User, use_laptop: bool, seen: s
     locked.changes = [[*changes.format_change(each), comparison.dump_site_row(each)] for each in group]
     if use_laptop:
         _apply_laptop_version(locked, group)
-    locked.settled_at, locked.settled_by, locked.is_laptop_chosen = clock.now(), user, use_laptop
+    locked.settled_at = clock.now()
+    locked.settled_by = user
+    locked.is_laptop_chosen = use_laptop
     locked.save()
     with translation.override(settings.LANGUAGE_CODE):
         _record_choice(locked, group[0], user)
@@ -46,7 +48,8 @@ def _apply_laptop_version(conflict: Conflict, group: list[Change]) -> None:
     receipt = Receipt.objects.filter(takeover=conflict.receipt.takeover).latest("number")
     held = {f"{label}:{pk}" for label, pk in (change.key for change in group if change.old is None)}
     mapping = {key: value for key, value in receipt.mapping.items() if key not in held}
-    merge, current = rows.Merge(mapping, chosen=group[0].key), comparison.load_site_row(group[0])
+    merge = rows.Merge(mapping, chosen=group[0].key)
+    current = comparison.load_site_row(group[0])
     if (current and current.get("erased_at")) or merge.apply_all(group):
         raise StandbyError(
             _("The laptop’s version cannot be applied. Enter by hand what you need from it, and keep the site’s.")

@@ -33,7 +33,8 @@ def receive_file(*, file: bytes | IO[bytes]) -> tuple[int, int]:
 
     Return (changes received, conflicts left to settle).
     """
-    lines, count = envelope.unseal(io.BytesIO(file) if isinstance(file, bytes) else file), 0
+    lines = envelope.unseal(io.BytesIO(file) if isinstance(file, bytes) else file)
+    count = 0
     with _atomic_with_disk_errors():
         laptops = list(Laptop.objects.select_for_update())  # so that two hand-backs run one after the other
         # A journal identifies its site by the secret key and by the laptop's key. One match is enough, because the
@@ -167,7 +168,8 @@ def _extend_earlier_conflict(receipt: Receipt, group: list[Change]) -> bool:
 def log_merge(merge: rows.Merge, *, is_exchange: bool, is_refill: bool = False) -> None:
     """Note in each crisis log which lines came from the laptop, and how lines and reports were renumbered."""
     for room_id, numbers in merge.renumbered.items():
-        (old_first, first), (old_last, last) = min(numbers), max(numbers)
+        (old_first, first) = min(numbers)
+        (old_last, last) = max(numbers)
         if is_refill:
             text = _("Lines %(first)d to %(last)d were recovered from the standby laptop after a restore.")
         elif is_exchange and (old_first, old_last) == (first, last):

@@ -135,7 +135,8 @@ def _repair_signal(signal: Signal, known_messages: int) -> None:
     signal.refresh_from_db()  # repairing a signal that was merged into it may have changed it
     has_news = signal.messages.count() != known_messages or signal.messages.filter(is_unread=True).exists()
     latest = signal.messages.order_by("is_unread", "id").last()
-    merged, signal = signal, _resolve_merged_signal(signal)
+    merged = signal
+    signal = _resolve_merged_signal(signal)
     if signal != merged:
         signal.tasks.add(*merged.tasks.all())
         if latest is None and merged.urgency > signal.urgency:  # raised on one side, merged on the other

@@ -62,10 +62,8 @@ class Merge:
         for accepts_duplicates in (False, True):
             count = len(pending) + 1
             while len(pending) < count:
-                count, pending = (
-                    len(pending),
-                    [each for each in pending if not self._try_apply(each, accepts_duplicates)],
-                )
+                count = len(pending)
+                pending = [each for each in pending if not self._try_apply(each, accepts_duplicates)]
         for change in pending:
             if change.old is None and change.model._meta.auto_field:
                 self.mapping[_format_key(change.key)] = None
@@ -207,8 +205,11 @@ class Merge:
             self.renumbered[change.row["room_id"]].append((change.row["number"], number))
 
     def _update(self, change: Change, current: Row) -> None:
-        policy, old, new = change.policy, change.old or {}, change.row
-        laptop_columns, site_columns = _list_changed(old, new, new), _list_changed(old, current, new)
+        policy = change.policy
+        old = change.old or {}
+        new = change.row
+        laptop_columns = _list_changed(old, new, new)
+        site_columns = _list_changed(old, current, new)
         site_columns -= {name for name, value in self._get_forced(change).items() if current[name] == value}
         site_columns -= {"room_id", "situation_id"} - laptop_columns  # the row follows a merge of crises
         if site_columns:

@@ -10,7 +10,9 @@ from boucle.foundation.server.backups import archive, dump, staging
 from boucle.standby.copies import actions as copies_actions
 from boucle.standby.laptop import state
 
-FOLDER, MAX_COUNT, RETENTION = "kept", 5, timedelta(days=30)
+FOLDER = "kept"
+MAX_COUNT = 5
+RETENTION = timedelta(days=30)
 
 
 def back_up_database() -> None:

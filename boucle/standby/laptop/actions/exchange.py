@@ -56,7 +56,8 @@ def write_journal(current: State, *, is_exchange: bool) -> None:
 
 def finish_steps() -> State:
     """Move the base past a journal that was written, or past the site's rows that were taken in."""
-    current, incoming = state.load(), state.get_path(INCOMING_FILE)
+    current = state.load()
+    incoming = state.get_path(INCOMING_FILE)
     base = state.get_path(current.base_file)
     if incoming.exists():
         step = orjson.loads(incoming.read_bytes())
@@ -88,7 +89,8 @@ def take_in_copy(current: State, site: dict[str, Any]) -> bool:
 
     If that meets a conflict, change nothing and return False: the next journal takes it to the site.
     """
-    mapping, incoming = check_receipts(current, current.number - 1), list(_iter_incoming(current))
+    mapping = check_receipts(current, current.number - 1)
+    incoming = list(_iter_incoming(current))
     following = {"series": str(ids.uuid7()), "number": 1, "acknowledged": 0, "point": "", "base": current.base | site}
     following |= {"exchanged_at": clock.now().timestamp(), "error": "", "is_site_behind": False}
     if not incoming:
@@ -125,7 +127,8 @@ def _skip_ids(differences: list[list[Any]]) -> None:
 
 
 def _iter_incoming(current: State) -> Iterator[list[Any]]:
-    copy, base = state.get_path(state.COPY_FILE), state.get_path(current.base_file)
+    copy = state.get_path(state.COPY_FILE)
+    base = state.get_path(current.base_file)
     for label, old, new in changes.iter_differences(copy, base, policies.list_shared_models()):
         forced = policies.get_policy(apps.get_model(label)).forced
         if old and new and any(old[name] != value for name, value in forced.items()):
@@ -139,7 +142,8 @@ def _iter_incoming(current: State) -> Iterator[list[Any]]:
 
 
 def _rebase(incoming: list[list[Any]], unsent: list[list[Any]], mapping: dict[str, Any]) -> None:
-    received, merge = rows.Merge({}), rows.Merge(mapping, is_on_laptop=True)
+    received = rows.Merge({})
+    merge = rows.Merge(mapping, is_on_laptop=True)
     received.applied = list(map(changes.parse_change, incoming))
     kept = [
         (row, values)

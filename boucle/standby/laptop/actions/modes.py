@@ -64,7 +64,8 @@ def take_over() -> None:
             return
         if not current.copy:
             raise StandbyError(_("This laptop has no copy of the site yet."))
-        staged, own_settings = folder / state.BASE_FILE, list(StoredSetting.objects.all())
+        staged = folder / state.BASE_FILE
+        own_settings = list(StoredSetting.objects.all())
         copies_actions.build_database(path=state.get_path(state.COPY_FILE), target=staged)
         if current.copy_version != tables.get_version():
             staging.migrate(staged)

@@ -155,7 +155,8 @@ def _exchange(site: dict[str, Any]) -> bool:
 
 
 def _refresh_copy(current: State, site: dict[str, Any]) -> dict[str, Any]:
-    path, version = state.get_path(state.COPY_FILE), tables.get_version()
+    path = state.get_path(state.COPY_FILE)
+    version = tables.get_version()
     with archive.temporary_folder(Path(settings.DATA)) as folder:
         target = path if path.exists() and current.copy_version == version else folder / state.COPY_FILE
         if target != path:

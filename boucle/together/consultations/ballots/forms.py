@@ -55,7 +55,8 @@ class AnswerForm(forms.Form):
         form_data: dict[str, Any] = super().clean() or self.cleaned_data
         if self.errors:
             return form_data
-        raw_value, no_opinion = self.get_raw_value(form_data), bool(form_data.get("no_opinion"))
+        raw_value = self.get_raw_value(form_data)
+        no_opinion = bool(form_data.get("no_opinion"))
         form_data["value"] = None
         is_empty = raw_value in ("", None, [])
         if raw_value == NO_OPINION or (no_opinion and is_empty):

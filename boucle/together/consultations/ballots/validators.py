@@ -68,7 +68,8 @@ def _clean_estimate(item: Item, value: Any) -> dict[str, float]:
 
 
 def _clean_choice(item: Item, value: Any) -> list[int]:
-    options, limit = len(item.settings.get("options", [])), int(item.settings.get("most", 1))
+    options = len(item.settings.get("options", []))
+    limit = int(item.settings.get("most", 1))
     chosen = sorted({int(_parse_number(entry)) for entry in (value if isinstance(value, list) else [value])})
     if not all(0 <= entry < options for entry in chosen):
         raise NotAllowedError(_("Select from the answers listed."))
@@ -112,7 +113,9 @@ def check_option_totals(consultation: Consultation, answers: Sequence[Answer]) -
     """Raise NotAllowedError if the ballot's dots, points, ranks or total cost break the limits of the rule."""
     rule = consultation.rule
     amounts = [int(answer.value or 0) for answer in answers if answer.item.type == ItemType.OPTION]
-    ballot, points, per_item = rule.get("ballot"), rule.get("points"), rule.get("per_item")
+    ballot = rule.get("ballot")
+    points = rule.get("points")
+    per_item = rule.get("per_item")
     if ballot == BallotType.KNAPSACK:
         _check_basket(answers, rule.get("budget", 0))
     elif ballot == BallotType.RANKING:

@@ -73,7 +73,8 @@ def import_projects(
     locked = setup_consultation.lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     rules.check_not_closed(locked)
-    existing, rows = {text.fold(item.text): item for item in locked.items.all()}, []
+    existing = {text.fold(item.text): item for item in locked.items.all()}
+    rows = []
     counts = Counter(text.fold(project.title) for project in projects if not project.rejection)
     for project in projects:
         key = text.fold(project.title)
@@ -218,9 +219,12 @@ def _record_if_has_code(round_: Round, user: User, ballot: PaperBallot) -> str:
 
 
 def _create_walk_in_ballots(round_: Round, user: User, ballots: Sequence[PaperBallot]) -> list[str]:
-    participants, rows, answers = [], [], []
+    participants = []
+    rows = []
+    answers = []
     for ballot in ballots:
-        code_hash, salt = codes.hash_for_participant(codes.generate_code()), secrets.token_hex(16)
+        code_hash = codes.hash_for_participant(codes.generate_code())
+        salt = secrets.token_hex(16)
         participant = Participant(consultation=round_.consultation, code_hash=code_hash, is_paper=True, entered_by=user)
         receipt = compute_receipt(salt, {item.number: votes for item, votes in ballot.votes.items()})
         row = Ballot(participant=participant, round=round_, is_sent=True, salt=salt, receipt=receipt)

@@ -124,7 +124,9 @@ def parse_ballots(
     used = _check_mapping(mapping, notes)
     columns = {item: used[str(item.number)] for item in items if str(item.number) in used}
     notes += _list_absent_notes([item for item in items if item not in columns])
-    ballots, errors, counted = [], [], []
+    ballots = []
+    errors = []
+    counted = []
     first_lines: dict[str, int] = {}
     for row in rows:
         if reason := _find_exclusion(row, mapping):
@@ -152,10 +154,13 @@ def parse_totals(
     used = _check_mapping(mapping, notes)
     if used.keys() != {"title", "votes"}:
         raise ValidationError(_("Totals need two columns, named “Project” and “Votes”."))
-    totals, errors, counted = {}, [], []
+    totals = {}
+    errors = []
+    counted = []
     for row in rows:
         label = row.cells.get(used["title"], "")
-        item, cell = find_item(items, label), units.add_unit(row.cells.get(used["votes"], ""), used["votes"])
+        item = find_item(items, label)
+        cell = units.add_unit(row.cells.get(used["votes"], ""), used["votes"])
         if item is None and NOT_COUNTED.match(text.fold(label)):
             notes.append(_format_not_counted(row.line, f"{label} : {cell}"))
         elif item is None or item in totals:
@@ -241,7 +246,8 @@ def _list_absent_notes(items: Sequence[Item]) -> Iterator[str]:
 def _find_exclusion(row: files.Row, mapping: Mapping[str, str]) -> str:
     """Return the cell that marks a row as a spoilt ballot, a blank ballot or a total. Return "" for a valid ballot."""
     for column, cell in row.cells.items():
-        header, answer = files.normalize_header(column), scalars.parse_boolean(cell)
+        header = files.normalize_header(column)
+        answer = scalars.parse_boolean(cell)
         is_ticked = answer and NOT_COUNTED.match(header) and "tota" not in header
         is_invalid = answer is False and VALIDITY_COLUMN.fullmatch(header)
         is_void = NOT_COUNTED.match(text.fold(cell)) or VOID_REMARK.search(text.fold(cell))

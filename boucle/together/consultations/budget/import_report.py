@@ -34,7 +34,8 @@ def list_warnings(consultation: Consultation, rows: Sequence[ImportedProject], m
 
 
 def add_row(report: Report[None], row: ImportedProject, country: str, *, has_image: bool) -> None:
-    item, doubts = row.item, _list_row_warnings(row, country)
+    item = row.item
+    doubts = _list_row_warnings(row, country)
     if item is None or row.project.rejection:
         report.add(row.project.line, Display(row.project.title), Outcome.LEFT_OUT, *doubts)
         return
@@ -66,7 +67,9 @@ def describe_changes(row: ImportedProject) -> str:
     """Return a note on an updated project: the fields that changed, and those kept because their cell is empty."""
     if row.before is None or row.item is None:
         return ""
-    project, old, new = row.project, _label_values(Item(**row.before)), _label_values(row.item)
+    project = row.project
+    old = _label_values(Item(**row.before))
+    new = _label_values(row.item)
     given = _label_values(Item(cost=project.cost, detail=project.detail, settings={"address": project.address}))
     changed = [f"{name} ({old[name][:80] or '—'} → {new[name][:80]})" for name in new if old[name] != new[name]]
     kept = [name for name in new if new[name] and not given[name]]

@@ -15,7 +15,10 @@ from boucle.foundation import files
 from boucle.foundation.core import text
 from boucle.foundation.files.cells import numbers, scalars, units
 
-MAX_PROJECTS, MAX_ERRORS, MAX_BYTES, MAX_AMOUNT = 500, 20, 5_000_000, 10**12
+MAX_PROJECTS = 500
+MAX_ERRORS = 20
+MAX_BYTES = 5_000_000
+MAX_AMOUNT = 10**12
 TITLE_WORDS = ("titre", "intitule", "nom", "libelle", "projet", "title", "name", "project")
 NUMBER_WORDS = ("n", "no", "num", "numero", "number", "id", "ref", "reference")
 # A column is matched to the first field whose list contains a word of the column header.
@@ -111,14 +114,17 @@ def parse_projects(rows: Sequence[files.Row], mapping: Mapping[str, str], *, nee
     if len(used) < len(list(filter(None, mapping.values()))):
         raise ValidationError(_("Choose one column for each field."))
     used |= match_columns([column for column, name in mapping.items() if not name], {"number": NUMBER_WORDS})
-    projects, errors = [], []
+    projects = []
+    errors = []
     for row in rows:
         cells = {name: row.cells.get(used.get(name, ""), "") for name in PROJECT_WORDS}
-        (cost, note), rejection = _parse_cost(cells["cost"], used.get("cost", "")), _find_rejection(row, mapping)
+        (cost, note) = _parse_cost(cells["cost"], used.get("cost", ""))
+        rejection = _find_rejection(row, mapping)
         if cost and used["cost"] in row.merged:
             note = _("This cost is merged with the row above, and each project gets all of it. Check both costs.")
         position = f"{cells['lat'].replace(',', '.')}, {cells['lon'].replace(',', '.')}".strip(", ")
-        title, address = text.clean_line(cells["title"]), text.clean_line(cells["address"])
+        title = text.clean_line(cells["title"])
+        address = text.clean_line(cells["address"])
         number = int(cells["number"]) if re.fullmatch(r"\d{1,4}", cells["number"]) else None
         detail = text.clean(cells["detail"])
         project = Project(title, detail, cost, address, position, cells["image"], row.line, rejection, note, number)
@@ -151,12 +157,14 @@ def _parse_cost(cell: str, column: str) -> tuple[int | None, str]:
 
     Cents are rounded up, to stay within budget.
     """
-    amount, tax = units.add_unit(TAX.sub("", cell), column), TAX.search(cell)
+    amount = units.add_unit(TAX.sub("", cell), column)
+    tax = TAX.search(cell)
     value = numbers.parse_number(amount, is_whole=True, units=numbers.EUROS).value
     value = numbers.parse_number(amount, units=numbers.EUROS).value if value is None else value
     if value is None or not 0 <= value <= MAX_AMOUNT:
         return None, ""
-    cost, note = math.ceil(value), ""
+    cost = math.ceil(value)
+    note = ""
     if tax and tax[1]:
         note = _("“%(cell)s” excludes tax, and is read as %(cost)d €. Check that the budget excludes tax too.")
     elif cost != value or numbers.APPROXIMATION.search(text.fold(amount)):

@@ -52,10 +52,12 @@ def build_qdpx(consultation: Consultation) -> bytes:
     _add_users_and_codes(project, consultation)
     variable = _make_guid("variable", consultation.pk)
     _add_element(_add_element(project, "Variables"), "Variable", guid=variable, name=_("Group"), typeOfVariable="Text")
-    sources, buffer = _add_element(project, "Sources"), io.BytesIO()
+    sources = _add_element(project, "Sources")
+    buffer = io.BytesIO()
     with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as archive:
         for number, answer, group, codings in _list_answers(consultation):
-            guid, name = _make_guid("answer", answer.pk), f"Q{answer.item.number}-{number}"
+            guid = _make_guid("answer", answer.pk)
+            name = f"Q{answer.item.number}-{number}"
             archive.writestr(f"sources/{guid}.txt", answer.text)
             source = _add_element(sources, "TextSource", guid=guid, name=name, plainTextPath=f"internal://{guid}.txt")
             _add_element(source, "Description").text = NOT_XML.sub("", answer.item.text)

@@ -73,7 +73,8 @@ def build_theme_table(consultation: Consultation) -> ThemeTable:
         answers[coding.code].add(coding.answer_id)
     if not people:
         return ThemeTable(0, (), ())
-    members, quotes = _group_respondents(consultation), load_quotes(consultation)
+    members = _group_respondents(consultation)
+    quotes = load_quotes(consultation)
     sizes = {name: len(each) for name, each in members.items()}
     names = _select_visible(members, consultation.minimum_cell)
     themes = [

@@ -183,7 +183,8 @@ def _resolve_objection(
     current.resolution = _clean_and_validate_text(
         resolution, MAX_REMARK_LENGTH, _("Say in one sentence how the objection was resolved.")
     )
-    current.outcome, current.resolved_in = outcome, version
+    current.outcome = outcome
+    current.resolved_in = version
     current.save(update_fields=["outcome", "resolution", "resolved_in"])
     return current
 

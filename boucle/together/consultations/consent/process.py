@@ -84,7 +84,8 @@ class ConsentResult:
 def list_steps(consultation: Consultation) -> list[ProcessStep]:
     order = list(ConsentStep)
     now = order.index(ConsentStep(consultation.step or ConsentStep.CLARIFY))
-    is_over, is_open = consultation.is_over, consultation.opened_at is not None
+    is_over = consultation.is_over
+    is_open = consultation.opened_at is not None
     return [
         ProcessStep(step, is_over or (is_open and at < now), is_open and not is_over and at == now)
         for at, step in enumerate(order)
@@ -157,7 +158,8 @@ STYLES = ("f-loop", "f-line", "f-clay")
 
 def build_result_chart(result: ConsentResult) -> Figure:
     verdict = result.compared.majority
-    counts, names = (verdict.yes, verdict.abstain, verdict.no), _get_vote_labels()
+    counts = (verdict.yes, verdict.abstain, verdict.no)
+    names = _get_vote_labels()
     total = max(1, sum(counts))
     summary = format_vote_counts(result)
     label = ngettext("%(count)s answer", "%(count)s answers", total) % {"count": total}

@@ -47,7 +47,8 @@ class DecisionForm(forms.Form):
 
     def __init__(self, *args: Any, items: Iterable[Item], budget: int | None = None, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.items, self.budget = list(items), budget
+        self.items = list(items)
+        self.budget = budget
         self.fields["text"].error_messages["required"] = _("Enter the decision.")
         for item in self.items:
             outcome_field = forms.ChoiceField(label=item.text, choices=OUTCOME_CHOICES, widget=forms.RadioSelect)
@@ -171,7 +172,8 @@ def _build_initial(consultation: Consultation) -> dict[str, Any]:
 
 def _build_budget_initial(consultation: Consultation) -> dict[str, str]:
     """Start from the count, except for ties, and unless so few voted that it is hidden."""
-    count, initial = results.compute_budget(consultation), {}
+    count = results.compute_budget(consultation)
+    initial = {}
     for line in count.lines:
         if count.voters >= consultation.minimum_cell and not line.is_tied:
             initial[f"kept_{line.item.number}"] = "yes" if line.is_winner else "no"

@@ -123,7 +123,8 @@ def _explain_consensus(judged: JudgedItem, rule: Rule) -> VerdictPart:
 
 
 def _describe_consensus_conditions(summary: Summary, rule: Rule) -> Iterator[str]:
-    consensus, bands = rule.consensus, rule.seventy_fifteen
+    consensus = rule.consensus
+    bands = rule.seventy_fifteen
     if bands:
         values = {"share": format_share(summary.high_share), "asked": format_share(bands.in_at_least)}
         values |= {"from": format_number(bands.high[0]), "to": format_number(bands.high[1])}
@@ -165,7 +166,8 @@ def _describe_interval(judged: JudgedItem) -> Iterator[str]:
 
 
 def _explain_stability(judged: JudgedItem, rule: Rule) -> VerdictPart:
-    stability, name = judged.last.stability, _("Stability")
+    stability = judged.last.stability
+    name = _("Stability")
     if stability is None:
         return VerdictPart(
             name,
@@ -191,7 +193,9 @@ def _explain_stability(judged: JudgedItem, rule: Rule) -> VerdictPart:
 
 
 def _explain_dropouts(judged: JudgedItem) -> VerdictPart:
-    name, impact, dropout = _("Dropouts"), judged.dropout_impact, judged.last.dropout
+    name = _("Dropouts")
+    impact = judged.dropout_impact
+    dropout = judged.last.dropout
     if impact is None or dropout is None:
         text = (
             _("Nobody who had an opinion dropped out.")

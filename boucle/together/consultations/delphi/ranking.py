@@ -38,7 +38,9 @@ def group_by_verdict(judged_items: Sequence[JudgedItem]) -> list[VerdictGroup]:
 def _rank(judged: JudgedItem) -> tuple[float, ...]:
     """Return the sort key within a group. A verdict that dropouts could overturn comes after those that hold."""
     summary = judged.last.item.summary
-    median, spread, share = summary.median or 0, summary.iqr or 0, judged.share or 0
+    median = summary.median or 0
+    spread = summary.iqr or 0
+    share = judged.share or 0
     if judged.verdict == Verdict.TOO_FEW:
         return ()
     if judged.verdict == Verdict.NO_CONSENSUS:
@@ -62,7 +64,8 @@ def _is_comparable(result: ItemResult, rule: Rule) -> bool:
 
 
 def _iter_changes(judged: JudgedItem, number: int) -> Iterator[str]:
-    before, after = judged.rounds[number].item, judged.last.item
+    before = judged.rounds[number].item
+    after = judged.last.item
     if before.verdict != after.verdict:
         verdict = labels.get_verdict_badge(before.verdict).label
         yield _("%(verdict)s in round %(round)s") % {"verdict": verdict, "round": number}

@@ -50,7 +50,8 @@ def _build_sections(answers: DelphiAnswers, judged: list[JudgedItem], turnout: P
 
 
 def _list_theme_sections(consultation: Consultation) -> Iterator[Section]:
-    table, synthesis = themes.build_public_theme_table(consultation), themes.get_synthesis(consultation)
+    table = themes.build_public_theme_table(consultation)
+    synthesis = themes.get_synthesis(consultation)
     head = (_("Theme"), *(f"{name} ({size})" for name, size in ((_("Everybody"), table.respondents), *table.groups)))
     rows = tuple(
         (each.title, str(each.people), *(str(count) for _name, count in each.by_group)) for each in table.themes

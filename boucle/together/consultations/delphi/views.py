@@ -155,7 +155,8 @@ def _load_item_results_or_404(
 
 
 def _list_dispersion_measures(judged: JudgedItem) -> Iterator[tuple[str, str]]:
-    summary, interval = judged.last.item.summary, judged.last.item.interval
+    summary = judged.last.item.summary
+    interval = judged.last.item.interval
     yield _("Opinions, and “no opinion”"), f"{summary.n} ; {summary.no_opinion}"
     yield _("Lowest and highest score"), f"{format_number(summary.min)} ; {format_number(summary.max)}"
     yield _("Quartiles"), f"{format_number(summary.q1)} ; {format_number(summary.median)} ; {format_number(summary.q3)}"

@@ -16,7 +16,8 @@ from boucle.together.consultations.engine.delphi_zones import Row, ZoneBounds, Z
 
 
 def build_zones_figure(answers: DelphiAnswers, judged: JudgedItem) -> Figure | None:
-    bounds, rule = delphi_zones.get_zone_bounds(answers.rule), answers.rule
+    bounds = delphi_zones.get_zone_bounds(answers.rule)
+    rule = answers.rule
     if bounds.high is None:
         return None
     rows = list(_build_zone_rows(answers, judged, bounds))

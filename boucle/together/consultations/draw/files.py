@@ -71,7 +71,8 @@ def parse_draw_files(pool_file: BinaryIO, quotas_file: BinaryIO, *, size: int | 
 
     Whether all quotas can be met together is only known when the draw runs.
     """
-    pool_bytes, quota_bytes = pool_file.read(), quotas_file.read()
+    pool_bytes = pool_file.read()
+    quota_bytes = quotas_file.read()
     try:
         quota_list = quotas.parse_quotas(
             quota_files.read_rows(io.BytesIO(quota_bytes), quota_files.QUOTA_COLUMNS, "quotas.csv")

@@ -27,7 +27,8 @@ def kendall(ranks: NDArray[np.float64]) -> float | None:
     if people < 2 or options < 2 or bool((ranks == ranks[:, :1]).all()):
         return None
     if options == 2:  # scipy needs three options; with two, Friedman's χ² is (a − b)² / (a + b)
-        first, second = int((ranks[:, 0] < ranks[:, 1]).sum()), int((ranks[:, 0] > ranks[:, 1]).sum())
+        first = int((ranks[:, 0] < ranks[:, 1]).sum())
+        second = int((ranks[:, 0] > ranks[:, 1]).sum())
         return float(first - second) ** 2 / ((first + second) * people)
     result = scipy.stats.friedmanchisquare(*ranks.T)
     return float(min(1.0, max(0.0, result.statistic / (people * (options - 1)))))

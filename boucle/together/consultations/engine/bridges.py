@@ -70,8 +70,10 @@ def shared(
     counts: Counts, way: str = representative.AGREE, shown: int = representative.MAX_SHOWN
 ) -> list[MajorityStatement]:
     """Return the statements on which a significant majority votes `way`, best first. Significance is a 90% z-test."""
-    matching, seen = (counts.agree if way == representative.AGREE else counts.disagree), counts.seen
-    p, z = representative.smooth_share(matching, seen), representative.one_proportion_z(matching, seen)
+    matching = counts.agree if way == representative.AGREE else counts.disagree
+    seen = counts.seen
+    p = representative.smooth_share(matching, seen)
+    z = representative.one_proportion_z(matching, seen)
     shared_statements = [
         MajorityStatement(int(column), way, float(p[column]), float(z[column]), float(p[column] * z[column]))
         for column in np.flatnonzero((p > MAJORITY) & (z > representative.Z_CRITICAL))

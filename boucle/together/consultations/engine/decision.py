@@ -58,12 +58,15 @@ def judge(answers: Iterable[Answer], electorate: Electorate, *, version: int = 1
     """Decide on one version of a text. `is_blocked` reports an objection that was upheld outside these answers."""
     standing = list_standing(answers)
     poll = tally.poll([one.choice for one in standing if one.version == version], CHOICES, electorate.size)
-    size, quorum = max(electorate.size, len(standing)), electorate.check_quorum(poll.cast)
+    size = max(electorate.size, len(standing))
+    quorum = electorate.check_quorum(poll.cast)
     compared = tally.compare(poll, quorate=quorum)
-    consent, consensus = compared.consent, replace(compared.consensus, needed=size)
+    consent = compared.consent
+    consensus = replace(compared.consensus, needed=size)
     is_objected = is_blocked or any(one.choice == tally.NO for one in standing)
     if is_objected:
-        consent, consensus = _refuse(consent, "objected"), _refuse(consensus, "objected")
+        consent = _refuse(consent, "objected")
+        consensus = _refuse(consensus, "objected")
     elif poll.cast < size:
         consensus = _refuse(consensus, "not_all")
     return Decision(poll.cast, size, quorum, tally.Comparison(consent, consensus, compared.majority), is_objected)

@@ -180,11 +180,14 @@ def _draw_marker(svg: Element, share: float, style: str, kind: str, label: str, 
     place = shapes.add_origin(svg, share, MARKERS_Y)
     shapes.add_element(place, "path", style, d="M0 0l8 12h-16z")
     if share < EDGE_SHARE:
-        side, x = ("", -8)
+        side = ""
+        x = -8
     elif share > 1 - EDGE_SHARE:
-        side, x = ("e ", 8)
+        side = "e "
+        x = 8
     else:
-        side, x = ("m ", 0)
+        side = "m "
+        x = 0
     shapes.add_text(place, f"{side}{kind}", label, x=x, y=y)
 
 

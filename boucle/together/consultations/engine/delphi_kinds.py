@@ -46,7 +46,8 @@ def choice(answers: Iterable[str | None], options: Sequence[str], rule: Rule) ->
     unknown = sorted(set(tallies) - set(options))
     if unknown:
         raise TranslatableError(gettext_noop("“%(answer)s” is not an option for this question."), answer=unknown[0])
-    n, counts = tallies.total(), {option: tallies[option] for option in options}
+    n = tallies.total()
+    counts = {option: tallies[option] for option in options}
     most = max(counts.values(), default=0)
     commonest = tuple(option for option in counts if counts[option] == most) if n else ()
     share = most / n if n else None

@@ -66,7 +66,8 @@ def _judge_item(item_answers: ItemAnswers, before: ItemAnswers | None, rule: Rul
     item = delphi.scale(values, rule, [item_answers[name].group for name in names], seed)
     if before is None:
         return ItemResult(item, None, None)
-    first, second = _get_values(before), _get_values(item_answers)
+    first = _get_values(before)
+    second = _get_values(item_answers)
     return ItemResult(
         item=item,
         stability=stability.stability(first, second, rule),

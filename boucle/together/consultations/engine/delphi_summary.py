@@ -50,7 +50,8 @@ def summarize(values: Answers, rule: Rule) -> Summary:
     if not opinions.size:
         return Summary(0, missing, counts)
     q1, median, q3, p30, p70 = (float(each) for each in _compute_quantiles(opinions, (0.25, 0.5, 0.75, 0.3, 0.7), rule))
-    mean, sd = compute_mean(opinions), compute_sd(opinions)
+    mean = compute_mean(opinions)
+    sd = compute_sd(opinions)
     bands = rule.seventy_fifteen
     ipras = compute_ipras(p30, p70) if rule.scale == RAND_SCALE else None
     max_count = max(counts)

@@ -59,7 +59,8 @@ class ZoneChart:
         for index, row in enumerate(self.rows):
             self.draw_row(svg, row, 14 + ROW_HEIGHT * index, is_last=index == len(self.rows) - 1)
         if self.limit is not None and self.rows:
-            is_middle, is_right = abs(self.limit - 0.5) < CENTRE_TOLERANCE, self.limit < 0.5
+            is_middle = abs(self.limit - 0.5) < CENTRE_TOLERANCE
+            is_right = self.limit < 0.5
             if is_middle:
                 side = "m b"
                 x = shapes.format_percent(1 - self.limit)
@@ -80,7 +81,8 @@ class ZoneChart:
         else:
             css_class = "e"
         shapes.add_text(svg, css_class, row.label, x="100%", y=y)
-        total, left = sum(row.counts) or 1, 0.0
+        total = sum(row.counts) or 1
+        left = 0.0
         for count, style in zip(row.counts, STYLES, strict=True):
             place = {"x": shapes.format_percent(left), "width": shapes.format_percent(count / total)}
             shapes.add_element(svg, "rect", style, **place, y=y + 8, height=BAR_HEIGHT)

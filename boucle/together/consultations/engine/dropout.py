@@ -43,7 +43,8 @@ class PanelChange:
 
 
 def compare_panels(before: Iterable[str], after: Iterable[str]) -> PanelChange:
-    first, second = set(before), set(after)
+    first = set(before)
+    second = set(after)
     return PanelChange(stayed=len(first & second), left=len(first - second), joined=len(second - first))
 
 

@@ -109,7 +109,8 @@ def _explain_funded(asked: allocation.Problem, payment: payments.Payment, left: 
 
 
 def _explain_unfunded(count: payments.SharesProblem, state: payments.CountState) -> dict[int, allocation.Reason]:
-    problem, funded = count.asked, {payment.at for payment in state.payments}
+    problem = count.asked
+    funded = {payment.at for payment in state.payments}
     reasons = {}
     for index in problem.order:
         if index in funded:

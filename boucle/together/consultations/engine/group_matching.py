@@ -31,7 +31,8 @@ class Name:
 def compute_profiles(counts: Counts, statements: Sequence[int]) -> list[dict[str, float]]:
     """Return each group's profile, given the vote counts by group and statement. Unseen statements are omitted."""
     net_votes = counts.agree - counts.disagree
-    everybody, seen_by_all = net_votes.sum(axis=0), counts.seen.sum(axis=0)
+    everybody = net_votes.sum(axis=0)
+    seen_by_all = counts.seen.sum(axis=0)
     return [
         {
             str(number): round(
@@ -51,7 +52,8 @@ def compute_profiles(counts: Counts, statements: Sequence[int]) -> list[dict[str
 def compute_similarity(named: Profile, group: Profile) -> float:
     """Return the cosine similarity (-1 to 1) of two voting profiles, or 0 if they share too few statements."""
     both = [(value, group[key]) for key, value in named.items() if key in group]
-    shared_norm, total_norm = sum(a * a for a, _ in both), sum(a * a for a in named.values())
+    shared_norm = sum(a * a for a, _ in both)
+    total_norm = sum(a * a for a in named.values())
     group_norm = sum(b * b for _, b in both)
     if not shared_norm or not group_norm or shared_norm < MIN_COVERAGE * total_norm:
         return 0.0

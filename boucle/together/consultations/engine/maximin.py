@@ -70,13 +70,16 @@ def solve_maximin(problem: PanelProblem) -> list[tuple[Composition, float]]:
     """
     panels = _find_covering_panels(problem)
     drawable = np.array(panels).sum(axis=0) > 0
-    bound, best_prices, smoothing = np.inf, np.zeros(len(drawable)), 0.0
+    bound = np.inf
+    best_prices = np.zeros(len(drawable))
+    smoothing = 0.0
     while True:
         mix, prices, least = _solve_master_problem(np.array(panels), problem.members, drawable)
         asked = smoothing * best_prices + (1 - smoothing) * prices
         panel = problem.find_best_panel(asked) or panels[0]
         if (value := float(np.dot(asked, panel))) < bound:
-            bound, best_prices = value, asked
+            bound = value
+            best_prices = asked
         is_better = panel not in panels and float(np.dot(prices, panel)) > least + OPTIMALITY_GAP / 10
         if bound <= least + OPTIMALITY_GAP or (not smoothing and not is_better):
             return [
@@ -111,7 +114,8 @@ def _solve_master_problem(
     The prices sum to 1 over all people.
     """
     probabilities = (found / members).T[drawable]
-    panels, types = len(found), len(probabilities)
+    panels = len(found)
+    types = len(probabilities)
     solved = scipy.optimize.linprog(
         np.append(np.zeros(panels), -1.0),
         A_ub=np.hstack([-probabilities, np.ones((types, 1))]),
@@ -132,10 +136,12 @@ def _find_relaxation(problem: PanelProblem) -> Iterator[quotas.Relaxation]:
     An integer program finds them. Its variables are the number of people of each type, then each minimum's decrease,
     then each maximum's increase.
     """
-    types, number = len(problem.members), len(problem.asked)
+    types = len(problem.members)
+    number = len(problem.asked)
     least = np.array([quota.least for quota in problem.asked], dtype=float)
     most = np.array([quota.most for quota in problem.asked], dtype=float)
-    eye, none = scipy.sparse.eye_array(number), scipy.sparse.csr_array((number, number))
+    eye = scipy.sparse.eye_array(number)
+    none = scipy.sparse.csr_array((number, number))
     found = scipy.optimize.milp(
         np.concatenate([np.zeros(types), np.ones(2 * number)]),
         integrality=np.ones(types + 2 * number),

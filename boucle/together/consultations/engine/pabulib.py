@@ -171,10 +171,12 @@ def _check_counts(found: Election, lines: Mapping[str, int]) -> None:
 
 def split_sections(text: str) -> dict[str, list[Row]]:
     sections: dict[str, list[Row]] = {}
-    section, columns = "", None
+    section = ""
+    columns = None
     for line, cells in _iter_rows(text):
         if cells[0].strip().upper() in SECTIONS and not any(cell.strip() for cell in cells[1:]):
-            section, columns = cells[0].strip().upper(), None
+            section = cells[0].strip().upper()
+            columns = None
             if section in sections:
                 raise errors.TranslatableError(DUPLICATE_SECTION, section=section, line=line)
             sections[section] = []

@@ -21,7 +21,8 @@ def find_span(text: str, passage: str, position: int | None = None) -> list[int]
 
 def follow_span(old: str, new: str, span: Span) -> list[int] | None:
     """Find a passage again in a corrected text: the occurrence whose surroundings changed least."""
-    before, after = old[: span[0]][::-1], old[span[1] :]
+    before = old[: span[0]][::-1]
+    after = old[span[1] :]
 
     def measure_context(found: Span) -> int:
         return _measure_prefix(before, new[: found[0]][::-1]) + _measure_prefix(after, new[found[1] :])

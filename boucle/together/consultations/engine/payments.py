@@ -65,7 +65,8 @@ class SharesProblem:
 
     @cached_property
     def supporters(self) -> dict[int, Supporters]:
-        given, costs = self.asked.given, self.asked.costs
+        given = self.asked.given
+        costs = self.asked.costs
         found = {}
         for index in self.asked.order:
             if allocation.find_exclusion(self.asked, index) is None:
@@ -159,7 +160,8 @@ def _find_min_rho(group: Supporters, left: Floats, floor: float, rival: float) -
         return floor, True
     if left.sum() < group.cost * (1 - TOLERANCE):
         return float(np.inf), True
-    rho, short = floor, -1
+    rho = floor
+    short = -1
     capacity = left / group.worth
     while True:
         falls_short = capacity < rho

@@ -37,13 +37,15 @@ def fit(matrix: NDArray[np.int8]) -> Components:
     mean = _compute_means(matrix)
     cov = _compute_covariance(matrix, mean)
     total = float(np.trace(cov))
-    axes, shares = np.zeros((2, len(mean))), [0.0, 0.0]
+    axes = np.zeros((2, len(mean)))
+    shares = [0.0, 0.0]
     if total > MIN_VARIANCE:
         values, vectors = _compute_top_eigenpairs(cov)
         for number in range(min(2, len(values))):
             share = float(values[number]) / total
             if share > MIN_VARIANCE:
-                axes[number], shares[number] = _orient_axis(vectors[:, number]), share
+                axes[number] = _orient_axis(vectors[:, number])
+                shares[number] = share
     return Components(axes, mean, (shares[0], shares[1]))
 
 

@@ -140,7 +140,8 @@ def compute_size_range(quotas: Sequence[Quota]) -> tuple[int, int]:
         most[quota.category] += quota.most
     low, high = max(least.values()), min(most.values())
     if low > high:
-        crowded, narrow = max(sorted(least), key=least.__getitem__), min(sorted(most), key=most.__getitem__)
+        crowded = max(sorted(least), key=least.__getitem__)
+        narrow = min(sorted(most), key=most.__getitem__)
         raise errors.TranslatableError(SIZES_DISAGREE, category=crowded, least=low, other=narrow, most=high)
     return low, high
 

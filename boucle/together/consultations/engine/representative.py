@@ -65,8 +65,10 @@ def tally(matrix: NDArray[np.int8], labels: NDArray[np.int64], groups: int) -> C
 
 
 def compute_measures(counts: Counts, way: str = AGREE) -> Measures:
-    agreeing, seen = (counts.agree if way == AGREE else counts.disagree), counts.seen
-    others, others_seen = agreeing.sum(axis=0) - agreeing, seen.sum(axis=0) - seen
+    agreeing = counts.agree if way == AGREE else counts.disagree
+    seen = counts.seen
+    others = agreeing.sum(axis=0) - agreeing
+    others_seen = seen.sum(axis=0) - seen
     p = smooth_share(agreeing, seen)
     return Measures(
         p,

@@ -25,7 +25,8 @@ def priorities(
     smoothed as (n + 1) / (seen + 2). `extremity` comes from `pca.compute_extremity`, and is None until there is a map.
     """
     seen = counts.seen
-    passed, agree = (counts.passed + 1) / (seen + 2), (counts.agree + 1) / (seen + 2)
+    passed = (counts.passed + 1) / (seen + 2)
+    agree = (counts.agree + 1) / (seen + 2)
     distances = np.zeros(len(seen)) if extremity is None else extremity
     weights = (1 - passed) * (distances + 1) * agree * (1 + NOVELTY_BONUS * np.exp2(-seen / NOVELTY_HALF_LIFE))
     if meta is not None:

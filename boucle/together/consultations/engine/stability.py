@@ -63,7 +63,8 @@ def _pair_opinions(before: AnswersByParticipant, after: AnswersByParticipant) ->
     first = quantiles.to_array(before[name] for name in both)
     second = quantiles.to_array(after[name] for name in both)
     is_paired = ~(np.isnan(first) | np.isnan(second))
-    first, second = first[is_paired], second[is_paired]
+    first = first[is_paired]
+    second = second[is_paired]
     order = np.lexsort((second, first))
     return first[order], second[order]
 
@@ -115,7 +116,8 @@ def _compute_mcnemar_p(first: Column, second: Column, threshold: float | None) -
     if threshold is None:
         return None
     was, now = (column >= threshold - delphi_summary.TOLERANCE for column in (first, second))
-    left, joined = int((was & ~now).sum()), int((~was & now).sum())
+    left = int((was & ~now).sum())
+    joined = int((~was & now).sum())
     if left + joined == 0:
         return None
     return min(1.0, 2 * float(scipy.stats.binom.cdf(min(left, joined), left + joined, 0.5)))

@@ -111,7 +111,9 @@ def compare(found: Poll, *, quorate: Quorum | None = None) -> Comparison:
     Nothing is adopted without votes, or if the quorum `quorate` is not met. If everybody abstains, consent passes.
     """
     majority = decide(found, quorate=quorate)
-    yes, no, abstain = majority.yes, majority.no, majority.abstain
+    yes = majority.yes
+    no = majority.no
+    abstain = majority.abstain
     closed = majority.reason if majority.reason in ("nobody_voted", "no_quorum") else ""
     consent = closed or ("objected" if no else "adopted")
     if yes == found.cast:

@@ -62,7 +62,8 @@ def collect(participants: Ids, statements: Ids, values: Numbers, order: Numbers,
     keep the greater value. `asked` adds statements that may have no votes. Raise TranslatableError for unequal lengths,
     an invalid value or a non-finite timestamp.
     """
-    cast, timestamps = np.asarray(values), np.asarray(order)
+    cast = np.asarray(values)
+    timestamps = np.asarray(order)
     if len({len(participants), len(statements), len(cast), len(timestamps)}) > 1:
         raise errors.TranslatableError(LENGTH_MISMATCH)
     _validate_columns(cast, timestamps)

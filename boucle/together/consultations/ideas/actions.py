@@ -85,8 +85,10 @@ def assess_idea(*, idea: Idea, user: User, is_feasible: bool, assessment: str, c
         idea.project = _save_project(consultation, idea, cost)
     else:
         drop_project(idea.contribution)
-        idea.project, cost = None, None
-    idea.is_infeasible, idea.assessment = not is_feasible, assessment
+        idea.project = None
+        cost = None
+    idea.is_infeasible = not is_feasible
+    idea.assessment = assessment
     idea.merged_into = None
     idea.save()
     if before != (idea.is_infeasible, assessment, cost):

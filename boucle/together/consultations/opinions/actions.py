@@ -111,7 +111,8 @@ def name_group(
     locked = lock_consultation(consultation)
     rules.check_facilitate(locked, user)
     rules.check_can_name_groups(locked)
-    name, sentence = core_text.clean_line(name), core_text.clean_line(sentence)
+    name = core_text.clean_line(name)
+    sentence = core_text.clean_line(sentence)
     _check_group_name(name, sentence)
     similar = [
         group_name.pk

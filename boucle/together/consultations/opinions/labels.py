@@ -82,11 +82,9 @@ def list_caveats(opinion_map: OpinionMap) -> list[str]:
 def _describe_unstable_group(opinion_map: OpinionMap, group: int) -> str:
     if not opinion_map.bootstrap.sizes:
         return ""
-    (low, high), size, held = (
-        opinion_map.bootstrap.sizes[group],
-        opinion_map.sizes[group],
-        opinion_map.bootstrap.recovered[group],
-    )
+    (low, high) = opinion_map.bootstrap.sizes[group]
+    size = opinion_map.sizes[group]
+    held = opinion_map.bootstrap.recovered[group]
     if high - low <= MAX_RELATIVE_INTERVAL * size and held >= MIN_HOLD_SHARE:
         return ""
     message = _(
@@ -123,7 +121,8 @@ def _describe_skewed_groups(turnout: public.PublicTurnout) -> list[str]:
     skewed = []
     for entry in turnout.groups:
         if isinstance(entry.answered, int):
-            sample, population = entry.answered / turnout.respondents, (entry.group.population or 0) / everybody
+            sample = entry.answered / turnout.respondents
+            population = (entry.group.population or 0) / everybody
             ratio = max(sample / population, population / sample if sample else 2 * SKEW_RATIO)
             shares = {"came": formatting.format_percentage(sample), "lives": formatting.format_percentage(population)}
             skewed.append((-ratio, entry.group.name, message % {"name": entry.group.name, **shares}))
@@ -154,7 +153,8 @@ def describe_own_position(opinion_map: OpinionMap, position: OwnPosition | None)
 
 
 def build_recompute_command(consultation: Consultation, opinion_map: OpinionMap) -> str:
-    limits, file = opinion_map.limits, f"{consultation.contribution.reference}-votes.csv"
+    limits = opinion_map.limits
+    file = f"{consultation.contribution.reference}-votes.csv"
     return (
         f"boucle recompute opinions {file} --seed {limits.seed} --least-votes {limits.votes} "
         f"--smallest {limits.smallest} --resamples {limits.resamples}"

@@ -82,7 +82,8 @@ class OpinionMap:
 
 
 def _get_limits(consultation: Consultation) -> opinions.Limits:
-    rule, defaults = consultation.rule, opinions.Limits()
+    rule = consultation.rule
+    defaults = opinions.Limits()
     return opinions.Limits(
         votes=rule.get("minimum_votes", defaults.votes),
         smallest=max(MIN_GROUP_SIZE, rule.get("minimum_group", MIN_GROUP_SIZE), consultation.minimum_cell),
@@ -94,7 +95,8 @@ def _get_limits(consultation: Consultation) -> opinions.Limits:
 def compute_map(consultation: Consultation) -> OpinionMap:
     started = time.monotonic()
     vote_log = queries.load_votes(consultation.pk)
-    votes, limits = queries.build_vote_matrix(vote_log), _get_limits(consultation)
+    votes = queries.build_vote_matrix(vote_log)
+    limits = _get_limits(consultation)
     opinion_map = opinions.chart(votes, limits)
     counts = representative.tally(votes.matrix, opinion_map.all_labels(len(votes.participants)), opinion_map.count)
     totals = count_latest(votes.matrix)

@@ -47,7 +47,8 @@ class VoteLog:
     def ranks(self) -> NDArray[np.int64]:
         """Number each person's successive votes on a statement, from 1. Exports give these numbers as timestamps."""
         order = np.lexsort((np.arange(len(self.participants)), self.statements, self.participants))
-        who, what = self.participants[order], self.statements[order]
+        who = self.participants[order]
+        what = self.statements[order]
         is_first = np.ones(len(order), bool)
         is_first[1:] = (who[1:] != who[:-1]) | (what[1:] != what[:-1])
         indexes = np.arange(len(order))
@@ -229,7 +230,8 @@ def add_new_votes(consultation_id: int, tally: CachedTally) -> CachedTally:
     """Return the tally plus the votes cast since it was computed; votes are append-only."""
     sides = {name: Count("pk", Q(value=value)) for name, value in (("agree", AGREE), ("no", DISAGREE), ("skip", PASS))}
     new = Vote.objects.filter(consultation=consultation_id, id__gt=tally.last)
-    seen, last = dict(tally.seen), tally.last
+    seen = dict(tally.seen)
+    last = tally.last
     for item, agree, no, skip, end in new.values_list("item").annotate(**sides, end=Max("id")).order_by("item"):
         before = seen.get(item, (0, 0, 0))
         seen[item] = (before[0] + agree, before[1] + no, before[2] + skip)

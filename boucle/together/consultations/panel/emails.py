@@ -45,7 +45,8 @@ def list_email_statuses(
 def _send_panel_email(
     panellist: Panellist, code: str, template: Template, *, dedupe_key: str, context: Mapping[str, Any] | None = None
 ) -> None:
-    contact, consultation = panellist.contact, panellist.consultation
+    contact = panellist.contact
+    consultation = panellist.consultation
     if contact is None or not contact.email:
         return
     route = "consultations:consent_part" if consultation.method == Method.CONSENT else "consultations:take_part"

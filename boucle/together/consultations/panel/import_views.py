@@ -35,7 +35,8 @@ class PanelImporter(FileImporter):
     user: User
     letter_count: int = 0  # the new panellists who have no email address
     letters_url: str = ""
-    text_field, needs_go = "text", True
+    text_field = "text"
+    needs_go = True
     slot = "consultations/facilitate/import_letters.html"
 
     def read(self, file: BinaryIO, name: str = "", worksheet: str = "") -> sheets.Sheet:
@@ -50,7 +51,8 @@ class PanelImporter(FileImporter):
         return TARGETS
 
     def run(self, sheet: sheets.Sheet, *, is_dry_run: bool) -> Report[None]:
-        report, listed = Report[None](notes=list(sheet.notes)), sheet.rows
+        report = Report[None](notes=list(sheet.notes))
+        listed = sheet.rows
         if self.options.get("keeps_withdrawn"):
             listed = [replace(row, is_withdrawn=False) for row in listed]
         people = imports.parse_rows(listed, self.mapping, report.notes)
@@ -76,7 +78,8 @@ def _name_panellist(panellist: Panellist) -> str:
 
 
 def _add_row(report: Report[None], row: imports.InvitedRow) -> None:
-    person, outcome = row.person, Outcome.choose(is_new=row.is_new, is_changed=row.is_updated)
+    person = row.person
+    outcome = Outcome.choose(is_new=row.is_new, is_changed=row.is_updated)
     group = str(row.panellist.group or "") if row.panellist else person.group
     display = Display(person.name or person.email or "–", [person.email, group])
     # A column that is not imported may say that the person should not be invited.

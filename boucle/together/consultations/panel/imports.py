@@ -186,7 +186,8 @@ def _strip_person_words(column: str) -> str:
 
 def _list_consent_errors(row: files.Row, yes_no_columns: list[str]) -> Iterator[str]:
     for column in yes_no_columns:
-        header, cell = files.normalize_header(column), row.cells.get(column, "")
+        header = files.normalize_header(column)
+        cell = row.cells.get(column, "")
         answer = scalars.parse_consent(cell)
         is_opt_out = OPT_OUT_COLUMN.search(header)
         if (cell and answer is not False) if is_opt_out else (OPT_IN_COLUMN.search(header) and not answer):
@@ -208,7 +209,8 @@ def _parse_person(
 
 
 def _is_clear_refusal(column: str, cell: str) -> bool:
-    header, words = files.normalize_header(column), text.fold(cell)
+    header = files.normalize_header(column)
+    words = text.fold(cell)
     if OPT_OUT_COLUMN.search(header):
         return scalars.parse_boolean(cell) is True
     return bool(refusals.PANEL.search(words) or (AGREEMENT_COLUMN.search(header) and REFUSAL.fullmatch(words)))
@@ -335,7 +337,8 @@ def _import_row(
             )
         return InvitedRow(person, panellist, notes=_correct_group(panellist, user, person.group, groups))
     if namesakes := matcher.list_unlisted_namesakes(identity):
-        panellist, is_correction = namesakes[0], matcher.is_correction(identity)
+        panellist = namesakes[0]
+        is_correction = matcher.is_correction(identity)
         obstacle = corrections.find_obstacle(panellist) if is_correction and person.email else ""
         if is_correction and not obstacle and not matcher.corrects:
             obstacle = _("If it is the same person, send the list again and tick “This list corrects an earlier one”.")

@@ -145,12 +145,11 @@ def get_display_turnout(consultation: Consultation, round_: Round | None) -> Dis
     if not consultation.is_anonymous:
         lines = [DisplayTurnoutLine(**vars(line)) for line in counts.lines]
         return DisplayTurnout(DisplayTurnoutLine(**vars(counts.total)), lines, counts.others, counts.on_paper)
-    minimum, total = consultation.minimum_cell, counts.total
+    minimum = consultation.minimum_cell
+    total = counts.total
     sent = mask_extreme_count(total.sent, total.invited, minimum) if round_ is not None else 0
-    came, left = (
-        mask_extreme_count(total.came, total.invited, minimum),
-        _mask_small_count(total.left, minimum) if total.invited else 0,
-    )
+    came = mask_extreme_count(total.came, total.invited, minimum)
+    left = _mask_small_count(total.left, minimum) if total.invited else 0
     others = counts.others if sent == total.sent else _("hidden")
     return DisplayTurnout(
         DisplayTurnoutLine(None, None, total.invited, came, sent, left),
@@ -165,7 +164,8 @@ def _suppress_small_groups(counts: TurnoutCounts, minimum: int) -> list[DisplayT
 
     People who are in no group are treated as one more group, so that their count cannot be found by subtraction.
     """
-    lines, shown = counts.lines, {}
+    lines = counts.lines
+    shown = {}
     invited = {index: line.invited for index, line in enumerate(lines)}
     for name in ("came", "sent", "left"):
         sizes = {index: getattr(line, name) for index, line in enumerate(lines)}

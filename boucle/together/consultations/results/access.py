@@ -16,7 +16,8 @@ from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.views import layout
 
 JSON_OPTIONS = orjson.OPT_INDENT_2 | orjson.OPT_NON_STR_KEYS | orjson.OPT_SERIALIZE_NUMPY
-CSV_CONTENT_TYPE, PABULIB_CONTENT_TYPE = csv_writer.CONTENT_TYPE, "text/plain; charset=utf-8"
+CSV_CONTENT_TYPE = csv_writer.CONTENT_TYPE
+PABULIB_CONTENT_TYPE = "text/plain; charset=utf-8"
 
 
 def are_results_public(consultation: Consultation) -> bool:

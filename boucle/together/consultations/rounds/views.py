@@ -72,7 +72,8 @@ class RoundForm(DeadlineForm):
 
     def clean(self) -> dict[str, Any]:
         data = super().clean() or self.cleaned_data
-        begins, ends = data.get("opens_at"), data.get("closes_at")
+        begins = data.get("opens_at")
+        ends = data.get("closes_at")
         if begins and ends and ends <= begins:
             self.add_error("closes_at", _("A round ends after it begins."))
         return data
@@ -87,7 +88,8 @@ def _build_initial(round_: Round) -> dict[str, Any]:
     return {**forms.model_to_dict(round_, ["introduction", "opens_at", "closes_at"]), "items": items}
 
 
-DEFAULT_DURATION, FAST_DURATION = timedelta(days=14), timedelta(hours=24)
+DEFAULT_DURATION = timedelta(days=14)
+FAST_DURATION = timedelta(hours=24)
 
 
 @member_view("GET", "POST")

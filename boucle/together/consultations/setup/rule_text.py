@@ -92,7 +92,8 @@ def _describe_extra_conditions(rule: Rule) -> Iterator[str]:
 
 
 def _describe_median_thresholds(rule: Rule) -> Iterator[str]:
-    agreement, disagreement = rule.get("agreement"), rule.get("disagreement")
+    agreement = rule.get("agreement")
+    disagreement = rule.get("disagreement")
     if agreement:
         yield _("The group supports a proposal when the median score is %(count)s or more.") % _format_count_params(
             agreement["median_at_least"]

@@ -48,7 +48,8 @@ def update_grid(
 ) -> Survey:
     """Add `sites` and `questions`. A row that is `reworded` to nothing is deleted."""
     locked = _lock_draft(survey, user)
-    locked.title, locked.purpose = title, purpose
+    locked.title = title
+    locked.purpose = purpose
     locked.save()
     for row, text in (reworded or {}).items():
         _reword(row, text)
@@ -188,7 +189,8 @@ def save_synthesis(*, survey: Survey, user: User, synthesis: str, is_public: boo
     if is_public and (not synthesis or not queries.compare_sites(locked, is_public=True).themes):
         message = _("Publishing takes a synthesis, a code, and at least %(count)d interviews with consent.")
         raise NotAllowedError(message % {"count": MIN_CELL_SIZE})
-    locked.synthesis, locked.published_at = synthesis, clock.now() if is_public else None
+    locked.synthesis = synthesis
+    locked.published_at = clock.now() if is_public else None
     locked.save()
     territories_actions.bump_revision(territory_id=survey.territory_id)
 

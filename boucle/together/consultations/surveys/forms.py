@@ -63,7 +63,8 @@ class GridForm(SurveyForm):
                 label=f"{label} {number}", initial=row.text, max_length=MAX_LINE_LENGTH, required=False
             )
         field = self.fields[name] = self.fields.pop(name)  # moves it after its rows
-        field.label, field.required = more, False
+        field.label = more
+        field.required = False
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data

@@ -64,7 +64,8 @@ def list_codes(survey: Survey) -> list[str]:
 
 def locate_passage(passage: Passage) -> list[int] | None:
     """Return the stored span. Search for the words if there is none, or if erasing a name has shifted them."""
-    notes, start = passage.answer.text, passage.start
+    notes = passage.answer.text
+    start = passage.start
     if passage.text and start is not None and notes.startswith(passage.text, start):
         return [start, start + len(passage.text)]
     return passages.find_span(notes, passage.text)

@@ -69,7 +69,8 @@ def create_survey(request: MemberRequest, slug: str) -> HttpResponseBase:
 @member_view("GET", "POST")
 def edit_grid(request: MemberRequest, number: int) -> HttpResponseBase:
     """Edit a survey's sites and questions."""
-    survey, back = _get_survey(request, number), reverse("consultations:interviews", args=[number])
+    survey = _get_survey(request, number)
+    back = reverse("consultations:interviews", args=[number])
     return form_page(
         request,
         forms.GridForm,

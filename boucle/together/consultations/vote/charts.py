@@ -187,10 +187,8 @@ def _explain_choice(result: ChoiceResult) -> str:
     if not result.leading:
         return _("Nobody chose anything.")
     names = formatting.join_names([_("“%(text)s”") % {"text": result.options[index]} for index in result.leading])
-    count, people = (
-        formatting.format_integer(result.counts[result.leading[0]]),
-        formatting.format_integer(result.people),
-    )
+    count = formatting.format_integer(result.counts[result.leading[0]])
+    people = formatting.format_integer(result.people)
     if len(result.leading) > 1:
         template = _("%(names)s are tied, with %(count)s each: the rule does not choose between them.")
         return template % {"names": names, "count": count}
@@ -201,7 +199,8 @@ def _explain_choice(result: ChoiceResult) -> str:
 
 
 def _build_choice_figure(result: ChoiceResult) -> Figure:
-    stacks, table = [], []
+    stacks = []
+    table = []
     order = sorted(range(len(result.options)), key=lambda at: (-result.counts[at], at))
     for index in order:
         share = result.counts[index] / result.people if result.people else 0.0

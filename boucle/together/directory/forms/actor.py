@@ -100,7 +100,8 @@ class ProfileForm(PlaceForm):
             selected = [
                 (slug, names[slug]) for slug in self.initial.get(name) or () if slug in names.keys() - dict(top_level)
             ]
-            field.choices, field.known = [*top_level, *selected], frozenset(names)
+            field.choices = [*top_level, *selected]
+            field.known = frozenset(names)
             field.error_messages["invalid_choice"] = _("Unknown theme: select from the list.")
 
     def clean(self) -> dict[str, Any]:

@@ -26,7 +26,8 @@ def save_stakeholder(*, territory: Territory, user: User, pk: int | None = None,
     if row.has_recorded_consent:
         values.pop("profile", None)
     else:  # the right to withdraw a profile must not pass to another one
-        row.consent_note, row.consent_by = "", None
+        row.consent_note = ""
+        row.consent_by = None
     for name, value in values.items():
         setattr(row, name, value)
     for name, profile in rows.exclude(pk=pk or 0).values_list("name", "profile"):
@@ -69,7 +70,10 @@ def record_consent(
     ).contribution
     if rules.can_move(created, Verb.PUBLISH, rules.Principal(user=user)):
         lifecycle_actions.publish(contribution=created, by=rules.Principal(user=user))
-    row.profile_id, row.consent_note, row.consent_by, row.updated_on = created.pk, note, user, clock.today()
+    row.profile_id = created.pk
+    row.consent_note = note
+    row.consent_by = user
+    row.updated_on = clock.today()
     row.save()
     return row
 

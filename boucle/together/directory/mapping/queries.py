@@ -55,7 +55,8 @@ def load_map(territory: Territory) -> ActorMap:
     listed = {actor.profile_id: actor for actor in actors if actor.is_listed}
     known = {frozenset((each.source, each.target)) for each in relations if each.type == RelationType.WORKS_WITH}
     for tie in Tie.objects.filter(answer=RequestStatus.ACCEPTED, asker__in=listed, asked__in=listed):
-        source, target = listed[tie.asker_id], listed[tie.asked_id]
+        source = listed[tie.asker_id]
+        target = listed[tie.asked_id]
         if frozenset((source, target)) not in known:
             relations.append(Relation(source=source, target=target, type=RelationType.WORKS_WITH))
     return ActorMap(territory, actors, sorted(relations, key=lambda each: text.fold(str(each))))

@@ -108,7 +108,8 @@ def remove_actor(request: MemberRequest, slug: str, number: int) -> HttpResponse
 @member_view("GET", "POST")
 def record_consent(request: MemberRequest, slug: str, number: int) -> HttpResponse:
     """Record a mapped actor's consent, and create their profile in the directory."""
-    row, back = _get_stakeholder(request, slug, number), reverse("directory:map_actor", args=[slug, number])
+    row = _get_stakeholder(request, slug, number)
+    back = reverse("directory:map_actor", args=[slug, number])
     return form_actions.form_page(
         request,
         forms.ConsentForm,

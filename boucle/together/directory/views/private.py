@@ -36,7 +36,8 @@ class ActorPages(ContributionPages):
         "revise": "directory/contribution/revise.html",
         "ask": "directory/contribution/ask.html",
     }
-    my_label, your_label = gettext_lazy("my private page"), gettext_lazy("your page")
+    my_label = gettext_lazy("my private page")
+    your_label = gettext_lazy("your page")
     receipt_title = gettext_lazy("Thank you, we have received your page")
     what_follows = gettext_lazy("A referent reads it; then everybody finds you in the directory.")
 
@@ -56,7 +57,8 @@ class ActorPages(ContributionPages):
         return {"actor": own, "detail": private.load_private_page(own), "may_return": can_rejoin}
 
     def build_form(self, request: HttpRequest, own: Actor) -> directory_actor.ReviseForm:
-        contribution, territory = own.contribution, layout.get_request_territory(request)
+        contribution = own.contribution
+        territory = layout.get_request_territory(request)
         initial = {
             **directory_actor.build_initial(lifecycle_queries.get_latest_content(contribution), territory),
             "seen": lifecycle_queries.get_version(contribution),

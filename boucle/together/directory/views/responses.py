@@ -54,12 +54,14 @@ def _handle_answer(
     request: HttpRequest, row: Any, template: str, *, accept: Callable[[], Any], decline: Callable[[], Any]
 ) -> HttpResponseBase:
     layout.set_page_territory(request, lookups.find_home_territory(row.asked.contribution))
-    status, error_message = 200, ""
+    status = 200
+    error_message = ""
     if request.method == "POST":
         try:
             row = accept() if request.POST.get("answer") == "yes" else decline()
         except NotAllowedError as error:
-            status, error_message = 409, str(error)
+            status = 409
+            error_message = str(error)
             row.refresh_from_db(fields=["answer", "answered_at"])
     state = _get_display_status(row)
     is_settled = state in {RequestStatus.ACCEPTED, RequestStatus.DECLINED}  # the page already says so

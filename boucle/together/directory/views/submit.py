@@ -21,7 +21,8 @@ from boucle.together.directory.views.private import PAGES
 @require_http_methods(["GET", "HEAD", "POST"])
 def submit_actor(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Submit a person or an organisation to the directory."""
-    territory, visitor = layout.enter_territory(request, slug), guard_rules.get_visitor(request)
+    territory = layout.enter_territory(request, slug)
+    visitor = guard_rules.get_visitor(request)
     initial = {"who": request.GET.get("who", "")}
     form = SubmitActorForm(form_actions.get_post_data(request), territory=territory, visitor=visitor, initial=initial)
 

@@ -57,7 +57,8 @@ class ProjectForm(ConcurrentEditForm):
     form_key = forms.UUIDField(widget=forms.HiddenInput, required=False, initial=uuid4)
 
     def __init__(self, data: Any, *, step: Step, card: Card | None) -> None:
-        self.card, self.task = card, card.task if card and card.step_id == step.pk else None
+        self.card = card
+        self.task = card.task if card and card.step_id == step.pk else None
         if card is None:
             initial = {}
         elif card.step_id == step.pk:
@@ -125,7 +126,8 @@ class ModelSheetForm(ConcurrentEditForm):
         # A quote may be listed under both its theme and the theme's items. Offer it only once.
         taken = {(quote.answer_id, quote.text) for quote in chosen}
         others = {key: quote for quote in quotes if (key := (quote.answer_id, quote.text)) not in taken}.values()
-        self.criteria, self.quotes = list(criteria), {quote.pk: quote for quote in [*chosen, *others]}
+        self.criteria = list(criteria)
+        self.quotes = {quote.pk: quote for quote in [*chosen, *others]}
         for name, label in criteria.items():
             self.fields[name] = TextField(label=label, required=False, max_length=8000, widget=textarea(4))
         self.fields["text_0"].help_text = _(

@@ -98,7 +98,8 @@ def edit_project(request: MemberRequest, reference: str, number: int) -> HttpRes
 def draft_project(request: HttpRequest, code: str, number: int) -> HttpResponseBase:
     """Let participants write a project sheet together; card 0 is a blank sheet."""
     workshop = access.get_workshop_or_404(request, code)
-    participant, board = cookies.resume_from_cookie(request, workshop), load_board(workshop)
+    participant = cookies.resume_from_cookie(request, workshop)
+    board = load_board(workshop)
     home = reverse("workshops:take_part", args=[workshop.code])
     step, card = _find_project_step(request, board, number)
     if (

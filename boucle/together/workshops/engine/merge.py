@@ -8,7 +8,8 @@ def merge_text(base: str, current: str, edited: str, separator: str = "\n") -> s
     """
     if current == base:
         return edited
-    before, after = base.split(separator), edited.split(separator)
+    before = base.split(separator)
+    after = edited.split(separator)
     kept = [line for line in current.split(separator) if line in after or line not in before]
     added = [line for line in after if line not in before and line not in kept]
     return separator.join([*kept, *added] if current else added).strip()

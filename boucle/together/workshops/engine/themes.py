@@ -71,7 +71,8 @@ def _extend_by_meaning(groups: list[list[int]], vectors: np.ndarray) -> list[lis
     centred = vectors - vectors.mean(axis=0)
     unit = centred / np.maximum(np.linalg.norm(centred, axis=1, keepdims=True), 1e-12)
     cosines = unit @ unit.T
-    extended, remaining = [list(group) for group in groups], []
+    extended = [list(group) for group in groups]
+    remaining = []
     for index in sorted(set(range(len(vectors))).difference(*groups)):
         scores = [float(cosines[index, group].mean()) for group in groups]
         if scores and max(scores) >= MIN_COSINE:

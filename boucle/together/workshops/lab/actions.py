@@ -106,7 +106,9 @@ def save_member(
     if has_new_address:
         member.uid = uuid4()  # revokes the link that went to the wrong address
     member.contact = contact.save_details(member.contact, details)
-    member.group, member.role, member.is_confirmed = group, role, True
+    member.group = group
+    member.role = role
+    member.is_confirmed = True
     member.profile = profile
     member.save()
     if has_new_address:
@@ -216,7 +218,8 @@ def raise_subject(*, member: LabMember, text: str) -> LabSubject:
 @transaction.atomic
 def answer_subject(*, subject: LabSubject, user: User, answer: str, public_title: str = "") -> news.Reach:
     accounts_rules.check_coordinate(user, subject.member.lab.territory_id)
-    subject.answer, subject.public_title = answer, public_title
+    subject.answer = answer
+    subject.public_title = public_title
     subject.save(update_fields=["answer", "public_title"])
     territories_actions.bump_revision(territory_id=subject.member.lab.territory_id)
     key = f"answer:{subject.pk}:{ids.hash_secret(answer)[:16]}"

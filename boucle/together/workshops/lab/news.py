@@ -29,7 +29,8 @@ def notify_members(members: Collection[LabMember], key: str, title: str, body: s
     unreached = []
     url = settings.ORIGIN.rstrip("/") + path if path else ""
     for member in members:
-        name, private_path = member.contact.name, queries.build_private_path(member)
+        name = member.contact.name
+        private_path = queries.build_private_path(member)
         private = {"name": name, "body": f"{body}\n{url}".strip(), "private_path": private_path}
         notified = notify(
             to=[member.contact],

@@ -94,7 +94,8 @@ def group_lessons(source_ids: list[int]) -> defaultdict[int, list[Change]]:
 
 def list_changes(activity: LabActivity) -> Iterator[Change]:
     """Yield the projects and plan changes that came of an activity, without the words of anything private."""
-    source, workshop = activity.contribution, activity.workshop
+    source = activity.contribution
+    workshop = activity.workshop
     if activity.consultation:
         for project in ideas_queries.select_winners(activity.consultation):
             url = reverse("consultations:winner", args=[source.reference, project.number])

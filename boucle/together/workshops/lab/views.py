@@ -43,7 +43,8 @@ def lab_detail(request: HttpRequest, slug: str) -> HttpResponseBase:
 @require_http_methods(["GET", "HEAD", "POST"])
 def join_lab(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Ask to join a standing panel. The response is the same for an address that is already on it."""
-    lab, back = _get_public_lab(request, slug), reverse("workshops:lab", args=[slug])
+    lab = _get_public_lab(request, slug)
+    back = reverse("workshops:lab", args=[slug])
     form = forms.JoinForm(get_post_data(request), lab=lab, visitor=guard_rules.get_visitor(request))
     if form.is_bound:
         guard_actions.record_submission(network=form.visitor.network)
@@ -69,7 +70,8 @@ def join_lab(request: HttpRequest, slug: str) -> HttpResponseBase:
 def own_page(request: HttpRequest, secret: str) -> HttpResponseBase:
     """Show a panel member their invitations and the results, and let them confirm or leave."""
     member = or_404(queries.find_member(secret))
-    lab, command = member.lab, CommandForm.parse(request)["do"]
+    lab = member.lab
+    command = CommandForm.parse(request)["do"]
     if command == "leave":
         actions.leave(member=member)
         return redirect(reverse("workshops:lab", args=[lab.territory.slug]) + "?left")
@@ -209,7 +211,8 @@ def answer_subject(request: MemberRequest, slug: str, number: int) -> HttpRespon
 @member_view("GET", "POST")
 def edit_member(request: MemberRequest, slug: str, number: int | None = None) -> HttpResponseBase:
     """Add, correct or remove a member of the standing panel."""
-    lab, back = _get_coordinated_lab(request, slug), reverse("workshops:lab_members", args=[slug])
+    lab = _get_coordinated_lab(request, slug)
+    back = reverse("workshops:lab_members", args=[slug])
     member = None if number is None else get_object_or_404(queries.select_members(lab), pk=number)
     if member and CommandForm.parse(request)["do"] == "remove":
         actions.leave(member=member)
@@ -235,7 +238,8 @@ def edit_member(request: MemberRequest, slug: str, number: int | None = None) ->
 @member_view("GET", "POST")
 def invite(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Invite the standing panel to a consultation or a workshop."""
-    lab, back = _get_coordinated_lab(request, slug), reverse("workshops:lab_dashboard", args=[slug])
+    lab = _get_coordinated_lab(request, slug)
+    back = reverse("workshops:lab_dashboard", args=[slug])
     return form_page(
         request,
         forms.InvitationForm,

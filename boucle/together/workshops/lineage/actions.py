@@ -53,7 +53,8 @@ def link_proposal(proposal: Contribution, *, card: Card, user: User) -> None:
 def notify_plan_decision(sender: object, note: Note, **options: Any) -> None:
     """Email the decision on a proposed plan change. It goes to the participants of the workshop that proposed it."""
     for card in Card.objects.filter(became=note.pk).select_related("step__workshop__contribution"):
-        workshop, change = card.step.workshop, queries.PlanChange(card, note)
+        workshop = card.step.workshop
+        change = queries.PlanChange(card, note)
         path = reverse("plans:note", args=[note.contribution.reference]) if note.is_public else note.source_url
         emails.notify_participants(
             workshop,

@@ -35,7 +35,8 @@ def change_meeting(*, workshop: Workshop, user: User, held_at: datetime | None, 
     where = fit(Workshop, "where", text.clean_line(where))
     if (_drop_seconds(held_at), where) == (_drop_seconds(locked.held_at), locked.where):
         return news.Reach(0, [])
-    locked.held_at, locked.where = held_at, where
+    locked.held_at = held_at
+    locked.where = where
     locked.save(update_fields=["held_at", "where"])
     reload_pages(locked)
     territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
@@ -94,11 +95,13 @@ def _drop_seconds(value: datetime | None) -> datetime | None:
 
 
 def _announce(workshop: Workshop, user: User) -> news.Reach:
-    source, change = workshop.contribution, uuid4().hex[:12]
+    source = workshop.contribution
+    change = uuid4().hex[:12]
     prefix = f"{Template.WORKSHOP_DATE}:{workshop.pk}:"
     for outdated in (prefix, f"lab:{prefix}"):
         notifier.cancel_notifications(prefix=outdated)
-    title, path = news.format_title(source), reverse("workshops:take_part", args=[workshop.code])
+    title = news.format_title(source)
+    path = reverse("workshops:take_part", args=[workshop.code])
     when = format_datetime(workshop.held_at) if workshop.held_at else _("date to be confirmed")
     body = _("New date or venue: %(details)s.") % {"details": ", ".join(filter(None, [when, workshop.where]))}
     context = {"title": title, "when": when, "news": body}

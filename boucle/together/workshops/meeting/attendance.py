@@ -46,7 +46,8 @@ def parse_roles(value: str) -> list[tuple[str, int]]:
     roles = []
     for line in value.replace(",", "\n").splitlines():
         label = text.clean_line(line)
-        first, last = label.split(" ")[0], label.split(" ")[-1]
+        first = label.split(" ")[0]
+        last = label.split(" ")[-1]
         number = next((token for token in (first, last) if token.isascii() and token.isdigit()), "")
         role = label.removeprefix(number) if number == first else label.removesuffix(number)
         role = role.strip(" :,;–-")[:MAX_ROLE_LENGTH]

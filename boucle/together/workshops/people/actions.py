@@ -161,7 +161,8 @@ def leave_workshop(*, participant: Participant) -> None:
 def anonymize_participants(participants: QuerySet[Participant]) -> None:
     """Remove their nicknames, which must stay unique. Their cards and votes remain."""
     for participant in participants:
-        participant.nickname, participant.role = f"{MASK} {participant.pk}", ""
+        participant.nickname = f"{MASK} {participant.pk}"
+        participant.role = ""
         participant.save(update_fields=["nickname", "role"])
 
 

@@ -18,7 +18,8 @@ from boucle.together.workshops.steps.board import Board, limit_to_table
 
 def build_context(board: Board, participant: Participant, number: int | None) -> dict[str, Any]:
     """Build the context for step `number` if it has begun, and otherwise for the participant's current step."""
-    workshop, seat = board.workshop, _find_seat(board, participant)
+    workshop = board.workshop
+    seat = _find_seat(board, participant)
     own_step = board.find_step(seat.step) if seat else board.current
     requested_step = board.find_step(number or 0)
     if workshop.stage == Stage.ENDED:

@@ -197,7 +197,8 @@ def _participant_action(act: Callable[[HttpRequest, Step, Participant], str | No
 def save_card(request: HttpRequest, step: Step, participant: Participant) -> None:
     """Create a card, or edit or withdraw one of the participant's own."""
     data = CardCommandForm.parse(request)
-    text, number = data["text"], data["card"]
+    text = data["text"]
+    number = data["card"]
     if number:
         card = get_object_or_404(Card, step__workshop=step.workshop_id, pk=number)
         cards.update_own_card(card=card, author=participant, text=None if data["withdraw"] else text)
@@ -235,7 +236,9 @@ def answer_proposal(request: HttpRequest, step: Step, participant: Participant) 
 @_participant_action
 def place_on_plane(request: HttpRequest, step: Step, participant: Participant) -> str:
     """Place a card on the two axes."""
-    card_id, x, y = get_post_int(request, "card"), get_post_int(request, "x", 50), get_post_int(request, "y", 50)
+    card_id = get_post_int(request, "card")
+    x = get_post_int(request, "x", 50)
+    y = get_post_int(request, "y", 50)
     marks.place_on_plane(step=step, participant=participant, card_id=card_id, x=x, y=y, seen=_parse_versions(request))
     return f"#card-{card_id}"
 

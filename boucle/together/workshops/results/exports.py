@@ -60,7 +60,8 @@ def _list_cards(result: Result, with_aside: bool) -> list[dict[str, Any]]:
 
 
 def _serialize_card(card: Card) -> dict[str, Any]:
-    step, fields = card.step, projects.get_fields(card)
+    step = card.step
+    fields = projects.get_fields(card)
     has_column = step.is_writing and card.lane < len(step.lanes)
     return {
         "card": card.pk,

@@ -18,7 +18,8 @@ class CardOutcome:
 
 def list_card_outcomes(result: Result, participant: Participant) -> list[CardOutcome]:
     board = result.board
-    projects, changes = defaultdict(list), defaultdict(list)
+    projects = defaultdict(list)
+    changes = defaultdict(list)
     for sheet in result.projects:
         for card in [sheet.card, *(card for line in sheet.lineage for card in line)]:
             projects[card.pk].append(sheet)

@@ -36,10 +36,8 @@ def build_board(result: StepResult) -> Document:
         items.append(Paragraph(result.inputs[0].text, "quote"))
     if step.is_writing and len(step.lanes) > 1 and len(result.rows) == 1:
         cells = result.rows[0].cells
-        head, row = (
-            [cell.name for cell in cells],
-            ["\n\n".join(f"{one.card.number}. {one.card.text}" for one in cell.entries) for cell in cells],
-        )
+        head = [cell.name for cell in cells]
+        row = ["\n\n".join(f"{one.card.number}. {one.card.text}" for one in cell.entries) for cell in cells]
         items.append(Table("", head, [row], widths=[1] * len(head), has_row_headers=False, row_height_mm=150))
     else:
         items += report.build_step(result, 2, set())

@@ -187,7 +187,8 @@ def _build_table_heading(result: TableResult) -> Iterator[Item]:
 
 
 def _build_matrix(matrix: futures.Matrix) -> Table:
-    across, down = matrix.horizontal.uncertainty.text, matrix.vertical.uncertainty.text
+    across = matrix.horizontal.uncertainty.text
+    down = matrix.vertical.uncertainty.text
     head = [down, *(f"{across} → {outcome.text}" for outcome in matrix.horizontal.outcomes)]
     rows = [[[card.text] for card in (outcome, *cards)] for outcome, cards in matrix.rows]
     return _build_table(head=head, rows=rows, wide=[1, 2])
@@ -248,7 +249,8 @@ def _format_quote(quote: Quote) -> str:
 
 
 def _build_vote(result: StepResult) -> Iterator[Item]:
-    count, step = result.count, result.step
+    count = result.count
+    step = result.step
     voters = ngettext("%(number)d online voter", "%(number)d online voters", count.voters)
     if step.type in (StepType.CONSENT, StepType.PLANE):  # for these steps, paper ballots are entered one by one
         voters = ngettext("%(number)d voter, online or on paper", "%(number)d voters, online or on paper", count.voters)

@@ -206,14 +206,16 @@ class Board:
 
     def find_ballot_card(self, step: Step, card_id: int) -> Card | None:
         """Return the card if it is on the step's ballot. Otherwise return its group if on the ballot, or else None."""
-        ballot, card = self.list_inputs(step), self.cards.get(card_id)
+        ballot = self.list_inputs(step)
+        card = self.cards.get(card_id)
         while card is not None and card not in ballot:
             card = None if card.is_aside else self.cards.get(card.group_id or 0)
         return card
 
     def list_lineage(self, card: Card) -> list[list[Card]]:
         """Return the cards that led to a card, one list per step, ending with the card itself."""
-        ancestors, pending = {card.pk: card}, [card]
+        ancestors = {card.pk: card}
+        pending = [card]
         while pending:
             item = pending.pop()
             topic_id = item.step.table.topic_id if item.step.table else None
@@ -242,7 +244,8 @@ class Board:
         return card if version >= card.version else self._wordings[card.pk, version]
 
     def _list_table_inputs(self, step: Step, breakout: Step) -> list[Card]:
-        topic, inputs = self.cards.get(step.table.topic_id or 0) if step.table else None, self.list_inputs(breakout)
+        topic = self.cards.get(step.table.topic_id or 0) if step.table else None
+        inputs = self.list_inputs(breakout)
         # When a table compares models, the models stay its input even if the table has its own question.
         is_comparison = step.type in (StepType.GRID, StepType.PLANE) and any(
             card.step.type == StepType.MODELS for card in inputs

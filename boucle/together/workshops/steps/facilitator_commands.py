@@ -36,7 +36,8 @@ def _end_or_reopen(command: commands.Command) -> str:
 
 
 def _add_step(command: commands.Command) -> None:
-    kind, user = command.get_text("kind"), _get_user(command)
+    kind = command.get_text("kind")
+    user = _get_user(command)
     table = command.step.table if command.shown else None
     if kind in STEP_KINDS:
         step = editing.add_step(workshop=command.workshop, user=user, kind=kind, table=table)

@@ -34,7 +34,8 @@ STEP_FIELDS = ("title", "instruction", "help", "minutes", "starts_at", "lanes") 
 class LinesField(forms.CharField):
     def __init__(self, *, max_lines: int, max_line_length: int, **options: Any) -> None:
         super().__init__(widget=textarea(5), required=False, **options)
-        self.max_lines, self.max_line_length = max_lines, max_line_length
+        self.max_lines = max_lines
+        self.max_line_length = max_line_length
 
     def prepare_value(self, value: Any) -> Any:
         return "\n".join(value) if isinstance(value, list) else value
@@ -165,7 +166,8 @@ class StepForm(forms.Form):
             first, *others = data.pop("sources") or [0]
             changes |= {"source": self.earlier.get(first), "other_sources": others}
         if data.get("passed_lane") is not None:  # the columns may have been edited in the same submission
-            name, lanes = self.initial["lanes"][data["passed_lane"]], changes["lanes"]
+            name = self.initial["lanes"][data["passed_lane"]]
+            lanes = changes["lanes"]
             if name in lanes:
                 data["passed_lane"] = lanes.index(name)
             elif data["passed_lane"] >= len(lanes):

@@ -33,7 +33,8 @@ def list_slots(board: Board, table: Table | None = None) -> list[Slot]:
         if start and slots and step.settings.get("next_day"):
             morning = next((slot.starts_at for slot in reversed(slots) if slot.is_new_day), start)
             start = max(start, timezone.localtime(morning) + timedelta(days=1))
-        start, previous = step.starts_at or start, slots[-1].starts_at if slots else None
+        start = step.starts_at or start
+        previous = slots[-1].starts_at if slots else None
         is_new_day = bool(start and (previous is None or timezone.localdate(previous) != timezone.localdate(start)))
         slots.append(Slot(step, start, is_new_day, board.list_tables(step) if step.type == StepType.BREAKOUT else []))
         start = slots[-1].ends_at

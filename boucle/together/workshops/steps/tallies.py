@@ -186,15 +186,18 @@ def _count_consent(tally: Tally, electorate: decision.Electorate) -> None:
     objections = {mark.participant_id: mark for mark in standing if mark.value == ConsentAnswer.OBJECTION}
     answers = [to_answer(mark) for mark in tally.marks if mark.value in POLL_OPTIONS]
     judged = decision.judge(answers, electorate, version=tally.wording.version, is_blocked=bool(objections))
-    tally.yes, tally.no_objection = judged.compared.consent.yes, judged.compared.consent.abstain
-    tally.objections, tally.verdict = list(objections.values()), judged.outcome
+    tally.yes = judged.compared.consent.yes
+    tally.no_objection = judged.compared.consent.abstain
+    tally.objections = list(objections.values())
+    tally.verdict = judged.outcome
     if electorate.size:
         figures = {"answered": judged.answered, "asked": judged.electorate, "quorum": judged.quorum.needed}
         tally.turnout = _("Answers: %(answered)d of %(asked)d; quorum: %(quorum)d.") % figures
 
 
 def _describe_earlier(step: Step, tally: Tally, wording: Card | Wording) -> str:
-    values, text = [mark.value for mark in tally.earlier[wording]], _quote_difference(wording, tally.wording)
+    values = [mark.value for mark in tally.earlier[wording]]
+    text = _quote_difference(wording, tally.wording)
     if step.type == StepType.CONSENT:
         message = _("Earlier text: “%(text)s” (yes: %(yes)d; no objection: %(none)d; objections: %(no)d).")
         yes, none, no = (values.count(answer) for answer in ConsentAnswer)

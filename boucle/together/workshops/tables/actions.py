@@ -50,7 +50,8 @@ def add_tables(*, breakout: Step, user: User, format_code: str, count: int = 1) 
 @transaction.atomic
 def update_table(*, table: Table, user: User, details: TableDetails) -> None:
     workshop = base.lock_workshop(table.breakout.workshop, user)
-    table.name, table.host = text.clean_line(details.name), text.clean_line(details.host)
+    table.name = text.clean_line(details.name)
+    table.host = text.clean_line(details.host)
     table.topic = _save_question(table, details.question) if details.question else details.topic
     table.rapporteur = details.rapporteur
     table.save(update_fields=["name", "host", "topic", "rapporteur"])

@@ -86,7 +86,8 @@ def edit_table(request: MemberRequest, reference: str, number: int) -> HttpRespo
 def rapporteur_dashboard(request: HttpRequest, code: str) -> HttpResponseBase:
     """Let a rapporteur run their table's steps and write its summary."""
     workshop = access.get_workshop_or_404(request, code)
-    participant, board = cookies.resume_from_cookie(request, workshop), load_board(workshop)
+    participant = cookies.resume_from_cookie(request, workshop)
+    board = load_board(workshop)
     tables = [table for table in board.tables if participant and table.rapporteur_id == participant.pk and table.step]
     if not tables or not workshop.is_open:
         return redirect("workshops:take_part", workshop.code)

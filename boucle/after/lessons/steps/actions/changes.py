@@ -60,7 +60,8 @@ def record_accepted_proposal(*, note: Note, revisions: tuple[int, int] | None, *
 
     The right to edit the section is enough: the lesson's managers gave their consent by proposing.
     """
-    section, user = note.taken_into, note.answered_by
+    section = note.taken_into
+    user = note.answered_by
     if not (section and user and note.source and (revisions or note.is_internal)):
         return
     lesson = Lesson.objects.select_for_update(of=("self",)).filter(pk=note.source.pk).first()

@@ -49,11 +49,9 @@ def decide_lesson(
     stage does not allow the decision.
     """
     locked = stages.lock_lesson(lesson, user)
-    clean_reason, clean_body, clean_amendment = (
-        core_text.clean(reason)[:MAX_TEXT_LENGTH],
-        core_text.clean_line(body)[:MAX_BODY_LENGTH],
-        core_text.clean(words),
-    )
+    clean_reason = core_text.clean(reason)[:MAX_TEXT_LENGTH]
+    clean_body = core_text.clean_line(body)[:MAX_BODY_LENGTH]
+    clean_amendment = core_text.clean(words)
     if not clean_reason:
         raise NotAllowedError(_("Enter a reason: a decision cannot be published without one."))
     if not clean_body:

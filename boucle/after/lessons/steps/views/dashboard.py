@@ -51,10 +51,8 @@ def dashboard(request: MemberRequest, slug: str) -> HttpResponseBase:
 def create_lesson(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create a lesson. `?from=` names its testimonies, `?review=` its review, `?activity=` its panel activity."""
     place, user = base.get_managed_territory(request, slug)
-    chosen, review = (
-        _get_requested_testimonies(request),
-        reviews_queries.find_review(place, parse_int(request.GET.get("review"), 0)),
-    )
+    chosen = _get_requested_testimonies(request)
+    review = reviews_queries.find_review(place, parse_int(request.GET.get("review"), 0))
     activity = lifecycle_queries.find_by_reference(request.GET["activity"]) if "activity" in request.GET else None
     initial = (
         _get_initial_from_testimonies(chosen)
@@ -102,7 +100,8 @@ def _get_initial_from_review(review: Review, line: str) -> dict[str, Any]:
 def _save_new_lesson(
     place: Territory, user: User, data: dict[str, Any], chosen: list[Testimony], review: Review | None
 ) -> Lesson:
-    key, activity = data.pop("key"), data.pop("activity")
+    key = data.pop("key")
+    activity = data.pop("activity")
     lesson = lessons.create_lesson(territory=place, user=user, form_key=key, testimonies=chosen, review=review, **data)
     if activity is not None:
         lessons.link_source(lesson=lesson, user=user, source=activity)

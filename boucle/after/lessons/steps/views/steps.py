@@ -58,7 +58,8 @@ def _serve_step_form(
     **extra_context: Any,
 ) -> HttpResponseBase:
     """Show a step's form; if it is valid, call `action(lesson=, user=, **cleaned_data)` and redirect to the lesson."""
-    url, user = reverse("lessons:lesson", args=[lesson.contribution.reference]), current_user.get_member(request)
+    url = reverse("lessons:lesson", args=[lesson.contribution.reference])
+    user = current_user.get_member(request)
     title, lede, submit_label = labels
     return form_actions.form_page(
         request,
@@ -233,7 +234,8 @@ def _save_task(request: HttpRequest, *, due: date, key: UUID | None, **fields: A
 def propose_plan_change(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Propose a lesson as a task or as a change to a section's text."""
     lesson, _user = base.get_managed_lesson(request, reference)
-    row, url = lesson.contribution, reverse("lessons:lesson", args=[reference])
+    row = lesson.contribution
+    url = reverse("lessons:lesson", args=[reference])
     scenario = Scenario.objects.filter(activations__situation=lesson.event_id or 0).first()
     return proposal.proposal_page(
         request, source=row, addition=_get_proposed_text(lesson), reason=row.title, back_url=url, scenario=scenario

@@ -34,7 +34,8 @@ from boucle.foundation.territories.models import Territory
 class ArticlePages(ContributionPages):
     app_name = "library"
     templates = {"propose": "library/contribution/propose.html", "revise": "library/contribution/revise.html"}
-    my_label, your_label = gettext_lazy("my article"), gettext_lazy("your article")
+    my_label = gettext_lazy("my article")
+    your_label = gettext_lazy("your article")
     receipt_title = gettext_lazy("Thank you, we have received your article")
     what_follows = gettext_lazy("A referent will read it; it will then be available to everyone in the library.")
 

@@ -42,8 +42,14 @@ def queue_draft(*, draft: Draft, user: User) -> Draft:
     locked = reports_drafts.lock_draft(draft, user)
     locked.found = report_articles.assign_keys(locked.found)
     _validate_draft(locked)
-    locked.stage, locked.asked_by, locked.asked_at, locked.problem = DraftStage.WAITING, user, clock.now(), ""
-    locked.report, locked.sessions_done, locked.written, locked.known = None, 0, 0, 0
+    locked.stage = DraftStage.WAITING
+    locked.asked_by = user
+    locked.asked_at = clock.now()
+    locked.problem = ""
+    locked.report = None
+    locked.sessions_done = 0
+    locked.written = 0
+    locked.known = 0
     locked.save(update_fields=["found", "asked_by", "asked_at", "problem", *PROGRESS_FIELDS])
     wakeup.wake_workers()
     return locked
@@ -131,13 +137,16 @@ def _publish_session(draft: Draft, user: User) -> None:
         profiles.set_organiser(session, draft.found["organiser"])
     draft.sessions_done += 1
     if draft.sessions_done == len(draft.found["sessions"]):
-        draft.stage, draft.published_at = DraftStage.DONE, clock.now()
+        draft.stage = DraftStage.DONE
+        draft.published_at = clock.now()
     draft.save(update_fields=PROGRESS_FIELDS)
 
 
 class SessionPublisher:
     def __init__(self, draft: Draft, by: rules.Principal, session: PlannedSession) -> None:
-        self.draft, self.by, self.planned = draft, by, session
+        self.draft = draft
+        self.by = by
+        self.planned = session
         self.source = fit(Contribution, "source", draft.found["name"])
         self.known = self.find_existing(session.articles)
 

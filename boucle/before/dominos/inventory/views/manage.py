@@ -267,7 +267,8 @@ def library_rules(request: MemberRequest, slug: str) -> HttpResponseBase:
 
 
 def _save_service(form: forms.ServiceForm, user: User) -> None:
-    code, source = form.cleaned_data["code"], form.get_figure_source()
+    code = form.cleaned_data["code"]
+    source = form.get_figure_source()
     actions.save_service(
         inventory=form.inventory, user=user, code=code, figure_source=source, **form.get_model_fields()
     )

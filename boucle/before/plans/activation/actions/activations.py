@@ -198,7 +198,8 @@ def end_activation(
         tasks_actions.drop_task(task=task, by=user, reason=reason)
     call_out.cancel_unsent_call_out(locked)
     # An activation that is cancelled before it starts gets its start time as its end time.
-    locked.ended_at, locked.ended_by = max(clock.now(), locked.started_at), user
+    locked.ended_at = max(clock.now(), locked.started_at)
+    locked.ended_by = user
     locked.save(update_fields=["ended_at", "ended_by"])
     stand_down.send_stand_down(activation=locked, user=user)
     if locked.plan and locked.situation.nature in MILESTONE_NATURES and locked.started_at <= clock.now():

@@ -46,7 +46,8 @@ def alert_people(*, activation: Activation, measures: Sequence[Measure], measure
 
     `measures` includes standing duties: a role that has no task is still called out.
     """
-    territory, email_context = activation.situation.territory, _build_email_context(activation)
+    territory = activation.situation.territory
+    email_context = _build_email_context(activation)
     plan = activation.plan or find_own_plan(territory)
     recipients, listed = _create_recipients(activation, plan, measures, by)
     call_out.arrange_deputies(listed, at=activation.started_at)
@@ -90,16 +91,20 @@ def _create_recipients(
     members[by] = Recipient(activation=activation, user=by, reached_at=clock.now(), reached_by=by)
     people = list_people(plan) if activation.plan and plan else list_town_people(territory)
     accounts = match_accounts(people, list(members), territory.country)
-    listed, starter = [], identify(by, territory.country)
+    listed = []
+    starter = identify(by, territory.country)
     for index, person in enumerate(people):
         roles = sorted({measure.role for measure in measures if person.is_responsible_for(measure)})
         if index in accounts or person.email or roles or person.is_on_call_list or person.stands_in_for_id:
             recipient = members.pop(accounts[index]) if index in accounts else Recipient(activation=activation)
-            recipient.contact, recipient.function = person.contact, person.function
-            recipient.service_phone, recipient.roles = person.service_phone, roles
+            recipient.contact = person.contact
+            recipient.function = person.function
+            recipient.service_phone = person.service_phone
+            recipient.roles = roles
             if index not in accounts and score_match(person.identify(territory.country), starter) > MAILBOX_ONLY:
                 # This is the user who started the activation.
-                recipient.reached_at, recipient.reached_by = clock.now(), by
+                recipient.reached_at = clock.now()
+                recipient.reached_by = by
             elif (roles or person.is_on_call_list) and recipient.user != by:
                 recipient.call_at = call_at
             listed.append((person, recipient))
@@ -124,7 +129,8 @@ def _assign_and_alert(
     recipient: Recipient, email_context: dict[str, Any], own_tasks: list[Task]
 ) -> OutgoingEmail | None:
     """Give `own_tasks` to the recipient's directory contact, and email that contact. Return the email, if any."""
-    contact, plan = recipient.contact, recipient.activation.plan
+    contact = recipient.contact
+    plan = recipient.activation.plan
     if contact is None:
         return None
     tasks_actions.assign_to_contact(tasks=own_tasks, contact=contact)
@@ -136,7 +142,8 @@ def _assign_and_alert(
 
 
 def _build_email_context(activation: Activation) -> dict[str, Any]:
-    situation, plan = activation.situation, activation.plan
+    situation = activation.situation
+    plan = activation.plan
     with translation.override(settings.LANGUAGE_CODE):
         start = timezone.localtime(activation.started_at)
         day = f"{formats.date_format(start, 'DATE_FORMAT')}, {formats.date_format(start, 'H:i')}"

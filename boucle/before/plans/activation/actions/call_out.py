@@ -57,7 +57,8 @@ def arrange_deputies(listed: Sequence[tuple[ListedPerson, Recipient]], *, at: da
             )
             principal = next(colleagues, None)
             if principal is not None:
-                principal.call_at, recipient.call_at = principal.call_at or recipient.call_at, None
+                principal.call_at = principal.call_at or recipient.call_at
+                recipient.call_at = None
         if principal is not None and principal != recipient:
             recipient.stands_in_for = principal
             if not person.is_on_call_list and set(recipient.roles) <= set(principal.roles):
@@ -85,7 +86,8 @@ def advance_call_out(activation: Activation) -> int:
     """Send the call-out to the recipients and deputies who are now due, and return how many were called."""
     if not select_running().select_for_update(of=("self",)).filter(pk=activation.pk).exists():
         return 0
-    recipients, count = _load_recipients(activation), 0
+    recipients = _load_recipients(activation)
+    count = 0
     with translation.override(settings.LANGUAGE_CODE):
         while due := next(_iter_due_calls(recipients), None):
             _call_recipient(*due)
@@ -113,7 +115,8 @@ def _iter_due_calls(recipients: list[Recipient]) -> Iterator[tuple[Recipient, Re
 
 
 def _call_recipient(recipient: Recipient, replaced: Recipient | None) -> None:
-    activation, now = recipient.activation, clock.now()
+    activation = recipient.activation
+    now = clock.now()
     key = f"activated:{activation.pk}:call:{recipient.pk}:{replaced.pk if replaced else ''}:{now.timestamp():.0f}"
     call = _format_call(recipient, replaced)
     if replaced is None:  # the activation's email has left already
@@ -157,7 +160,8 @@ def carry_over_answers(activation: Activation, recipients: Sequence[Recipient]) 
 
     They get an SMS about the new crisis and need not reply. The caller saves the recipients.
     """
-    situation, country = activation.situation, activation.situation.territory.country
+    situation = activation.situation
+    country = activation.situation.territory.country
     if situation.nature != Nature.REAL:
         return
     others = select_running().filter(
@@ -174,7 +178,8 @@ def carry_over_answers(activation: Activation, recipients: Sequence[Recipient]) 
     for recipient in recipients:
         same = next((each for each in present if _is_same_person(each, recipient, country)), None)
         if same is not None and recipient.call_at and not recipient.reached_at:
-            recipient.answer, recipient.arrives_at = CallOutAnswer.COMING, same.arrives_at
+            recipient.answer = CallOutAnswer.COMING
+            recipient.arrives_at = same.arrives_at
             send(recipient, f"activated:{activation.pk}:also:{recipient.pk}", message % {"situation": situation.name})
 
 

@@ -44,7 +44,8 @@ def save_debrief(*, activation: Activation, user: User, seen: str | None = None,
             _("This debrief has changed since you opened this page. Read it again; your text is kept below.")
         )
     _validate_debrief(locked, debrief)
-    debrief.written_at, debrief.written_by = clock.now(), user
+    debrief.written_at = clock.now()
+    debrief.written_by = user
     debrief.is_open = False  # unpublish the debrief, because nobody has previewed the new text
     debrief.save()
     if locked.plan:

@@ -56,7 +56,8 @@ def cancel_superseded(situation: Situation) -> None:
 
 def _notify_recipient(recipient: Recipient, activation: Activation, elsewhere: list[Recipient]) -> bool:
     """Queue one recipient's stand-down SMS and email. Return False if neither can be sent."""
-    situation, batch = activation.situation, _get_batch_name(activation)
+    situation = activation.situation
+    batch = _get_batch_name(activation)
     subject = _("Crisis team stood down: %(situation)s.") % {"situation": situation.name}
     own = _list_emails_and_mobiles(recipient, situation.territory.country)
     other = next(

@@ -68,7 +68,8 @@ def render_board(
 def _build_live_board_context(
     request: HttpRequest, situation: Situation, activation: Activation | None, is_staff: bool
 ) -> dict[str, Any]:
-    user, role = current_user.get_member(request), request.GET.get("role", "").strip()
+    user = current_user.get_member(request)
+    role = request.GET.get("role", "").strip()
     is_partner = not is_staff and activation is not None and activation_rules.is_partner(activation, user)
     shown = board.build_board(situation, user, is_staff=is_staff, is_partner=is_partner, role=role)
     shows_calls = is_staff and activation is not None and activation.ended_at is None
@@ -124,8 +125,10 @@ def _format_board_summary(board: board.Board) -> str:
 @member_view("GET", "POST")
 def end_activation(request: MemberRequest, number: int) -> HttpResponseBase:
     """End the activation on POST, dropping the chosen tasks. Then redirect to the debrief or the closing page."""
-    activation, form = get_managed_activation(request, number), EndActivationForm(request.POST)
-    situation, user = activation.situation, request.user
+    activation = get_managed_activation(request, number)
+    form = EndActivationForm(request.POST)
+    situation = activation.situation
+    user = request.user
     if request.method == "POST" and form.is_valid():
         form_actions.run_with_message(
             request, "", lambda: activations.end_activation(activation=activation, user=user, **form.cleaned_data)

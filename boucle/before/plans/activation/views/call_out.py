@@ -34,7 +34,8 @@ def answer_call_out(request: HttpRequest, token: str) -> HttpResponseBase:
     """Let a member of the crisis team say whether and when they are coming, and show their tasks."""
     recipients = Recipient.objects.select_related("activation__situation__territory", "stands_in_for", "contact")
     recipient = get_object_or_404(recipients, pk=call_out.ANSWER_SIGNER.unsign(token) or 0)
-    activation, situation = recipient.activation, recipient.activation.situation
+    activation = recipient.activation
+    situation = recipient.activation.situation
     layout.set_page_context(request, situation.territory, situation)
     is_over = activation.ended_at is not None or situation.is_closed
     form = AnswerForm(request.POST)

@@ -58,7 +58,8 @@ class ChronologyForm(forms.Form):
 def upload_chronology(request: MemberRequest, slug: str, number: int) -> HttpResponseBase:
     """Import a file of events as injects, compressed to the exercise's length."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
-    scenario, user = activations.get_scenario_or_404(plan, number), request.user
+    scenario = activations.get_scenario_or_404(plan, number)
+    user = request.user
     lede = _("Events from a timeline are replayed at speed, with their sources, even where they conflict.")
     return import_page(
         request,
@@ -91,7 +92,8 @@ class ChronologyImporter(Importer[Inject]):
             raise NotAllowedError(_("No row has a valid date: use the format 14/07/2021."))
         start, end = engine.find_busiest_window(events)
         if begins_at := self.options.get("begins_at"):
-            start, end = begins_at.replace(tzinfo=None), max(self.dates.values())
+            start = begins_at.replace(tzinfo=None)
+            end = max(self.dates.values())
         if ends_at := self.options.get("ends_at"):
             end = ends_at.replace(tzinfo=None)
         self.by_line = injects.build_injects(

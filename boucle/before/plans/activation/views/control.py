@@ -49,7 +49,8 @@ def record_reaction(request: MemberRequest, number: int, inject: int) -> HttpRes
     activation = activations.get_managed_activation(request, number)
     played_injects = activation.played.select_related("activation__scenario__plan")
     played_inject = or_404(played_injects.filter(inject=inject).first())
-    text, user = request.POST.get("seen", ""), request.user
+    text = request.POST.get("seen", "")
+    user = request.user
     form_actions.run_with_message(
         request,
         _("Your changes are saved."),
@@ -61,7 +62,8 @@ def record_reaction(request: MemberRequest, number: int, inject: int) -> HttpRes
 @member_view("POST")
 def toggle_autoplay(request: MemberRequest, number: int) -> HttpResponseBase:
     """Switch automatic playing of injects on or off."""
-    activation, user = activations.get_managed_activation(request, number), request.user
+    activation = activations.get_managed_activation(request, number)
+    user = request.user
     is_on = request.POST.get("alone") == "1"
     message = _("Injects are played automatically.") if is_on else _("Injects are played manually again.")
     form_actions.run_with_message(

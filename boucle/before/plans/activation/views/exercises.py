@@ -128,7 +128,8 @@ def cancel_exercise(request: MemberRequest, slug: str, number: int) -> HttpRespo
 def create_lesson_exercise(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Create an exercise from open lessons, with suggested defaults. `?lesson=` preselects one lesson."""
     plan = activations.get_staff_plan(request, slug, must_manage=True)
-    user, requested = request.user, _get_requested_lessons(request, plan)
+    user = request.user
+    requested = _get_requested_lessons(request, plan)
     newest = queries.list_offered_lessons(plan)
     offered = requested + [past_lesson for past_lesson in newest if past_lesson not in requested]
     form = LessonExerciseForm(

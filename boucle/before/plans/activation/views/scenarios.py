@@ -96,7 +96,8 @@ def _handle_scenario_form(request: HttpRequest, plan: Plan, scenario: Scenario |
 
 
 def _save_scenario(request: HttpRequest, plan: Plan, scenario: Scenario | None, form: ScenarioForm) -> Scenario:
-    user, data = current_user.get_member(request), form.cleaned_data
+    user = current_user.get_member(request)
+    data = form.cleaned_data
     if scenario is None:
         return scenarios.create_scenario(plan=plan, user=user, form_key=data["form_key"], **form.get_scenario_fields())
     return scenarios.update_scenario(scenario=scenario, user=user, seen=data["seen"], **form.get_scenario_fields())
@@ -176,7 +177,8 @@ def _get_inject_prefill(request: HttpRequest, inject: Inject | None) -> dict[str
 
 
 def _save_inject(request: HttpRequest, scenario: Scenario, inject: Inject | None, form: InjectForm) -> Inject:
-    user, fields = current_user.get_member(request), form.get_inject_fields()
+    user = current_user.get_member(request)
+    fields = form.get_inject_fields()
     if inject is not None:
         return injects.update_inject(inject=inject, user=user, **fields)
     return injects.add_inject(scenario=scenario, user=user, form_key=form.cleaned_data["form_key"], **fields)

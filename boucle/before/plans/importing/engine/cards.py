@@ -63,7 +63,8 @@ def _build_draft(role: str, content: list[Block]) -> CardDraft | None:
     used = sorted([*phases, *items])
     if len(used) != used[-1] - used[0] + 1:  # a remark between two steps would lose its place
         return None
-    steps, prefix = [], ""
+    steps = []
+    prefix = ""
     for at in used:
         if at in phases:
             prefix = f"{phases[at]} : "

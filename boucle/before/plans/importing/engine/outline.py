@@ -30,7 +30,8 @@ class Chapter:
 
 
 def split_chapters(blocks: Sequence[Block]) -> list[Chapter]:
-    chapters, ranks = [Chapter("")], _rank_headings(blocks)
+    chapters = [Chapter("")]
+    ranks = _rank_headings(blocks)
     above: list[Rank] = []
     for index, block in enumerate(blocks):
         if isinstance(block, Paragraph) and index in ranks:
@@ -81,7 +82,8 @@ def _rank_card_titles(paragraphs: dict[int, Paragraph], guessed: dict[int, Rank]
 
 def _guess_rank(paragraph: Paragraph, body_size: float, is_in_list: bool) -> Rank | None:
     """Return the heading rank that a paragraph's size, case and numbering suggest, or None for body text."""
-    text, depth = paragraph.text, _get_depth(paragraph)
+    text = paragraph.text
+    depth = _get_depth(paragraph)
     is_bullet = paragraph.list_depth and not paragraph.is_numbered
     if paragraph.is_aside or is_bullet or not 3 < len(text) <= MAX_TITLE_LENGTH or text[-1] in ".,;!":
         return None
@@ -134,14 +136,16 @@ def split_text(pieces: Sequence[str], limit: int) -> list[str]:
 
 def _keep_numbers(pieces: Sequence[str]) -> Iterator[str]:
     """Markdown counts on from a list's first number. After a gap, changing the delimiter starts another list."""
-    expected, delimiter = None, "."
+    expected = None
+    delimiter = "."
     for piece in pieces:
         if item := re.match(r"(\d{1,4})\. ", piece):
             if expected not in (None, int(item[1])):
                 delimiter = ")" if delimiter == "." else "."
             expected = int(item[1]) + 1
         elif not piece.startswith(" "):
-            expected, delimiter = None, "."
+            expected = None
+            delimiter = "."
         yield piece.replace(".", delimiter, 1) if item else piece
 
 

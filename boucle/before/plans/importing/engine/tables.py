@@ -56,7 +56,8 @@ def guess_content(table: Table, heading: str) -> str:
     """Return the most likely entry type for the table, or "" to keep the table as text."""
     if is_register(table, heading):
         return ""
-    header, title = " ".join(tokenize(" ".join(table.rows[0]))), " ".join(tokenize(heading))
+    header = " ".join(tokenize(" ".join(table.rows[0])))
+    title = " ".join(tokenize(heading))
     scores = {}
     for content, topic in TOPICS.items():
         fields = set(entries_engine.guess_column_mapping(table.rows[0], content).values()) - {""}

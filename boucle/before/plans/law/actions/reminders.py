@@ -118,10 +118,8 @@ def send_reminders() -> int:
 
 
 def _claim_reminders(due_items: Iterable[DueItem]) -> Iterable[tuple[ClaimedReminder, list[User]]]:
-    claimed_count, sent_keys = (
-        0,
-        set(Reminder.objects.values_list("plan", "regime", "clock", "section", "exercise", "due_on", "stage")),
-    )
+    claimed_count = 0
+    sent_keys = set(Reminder.objects.values_list("plan", "regime", "clock", "section", "exercise", "due_on", "stage"))
     for due in due_items:
         if due.key in sent_keys:
             continue

@@ -29,9 +29,11 @@ def merge_texts(base: str, current: str, proposed: str) -> Merge:
     lines = base.splitlines()
     edits = [*_list_edits(lines, current, is_proposed=False), *_list_edits(lines, proposed, is_proposed=True)]
     merged: list[str] = []
-    conflicts, done = [], 0
+    conflicts = []
+    done = 0
     for group in _group_overlapping(edits):
-        start, end = group[0].start, max(edit.end for edit in group)
+        start = group[0].start
+        end = max(edit.end for edit in group)
         merged += lines[done:start]
         ours, theirs = (
             _apply(lines, start, end, [e for e in group if e.is_proposed == side]) for side in (False, True)

@@ -55,7 +55,8 @@ def apply_edit(markdown: str, edited: str) -> str:
     """Return `markdown` with the changes that `edited` makes to `strip_markup(markdown)`. New text is never markup."""
     if edited.strip() == strip_markup(markdown):
         return markdown
-    old, new = _parse(markdown), ["", *(line.strip() for line in edited.splitlines())]
+    old = _parse(markdown)
+    new = ["", *(line.strip() for line in edited.splitlines())]
     result: list[str] = []
     for tag, start, end, first, last in SequenceMatcher(None, [line.shown for line in old], new).get_opcodes():
         if tag == "equal":
@@ -92,7 +93,8 @@ def _parse_inline(text: str, styles: tuple[Style, ...] = ()) -> Iterator[_Char]:
     done = 0
     for match in INLINE.finditer(text):
         yield from (_Char(char, char, styles) for char in text[done : match.start()])
-        name, done = str(match.lastgroup), match.end()
+        name = str(match.lastgroup)
+        done = match.end()
         if name in ("escaped", "footnote"):
             yield _Char(match[name], match[0], styles)
         else:
@@ -112,7 +114,8 @@ def _match_lines(old: list[_Line], new: list[str]) -> dict[int, _Line]:
         for rank in range(max(0, at - LOOKAHEAD), min(len(new), at + LOOKAHEAD))
         if words & (other := after[rank])
     )
-    unused, matched = dict(enumerate(old)), dict[int, _Line]()
+    unused = dict(enumerate(old))
+    matched = dict[int, _Line]()
     for _score, at, rank in pairs:
         if at in unused and rank not in matched:
             matched[rank] = unused.pop(at)
@@ -141,7 +144,8 @@ def _rewrite(line: _Line, text: str) -> str:
 
 
 def _edit_chars(line: _Line, text: str) -> Iterator[_Char]:
-    old, new = TOKEN.findall("".join(char.shown for char in line.chars)), TOKEN.findall(text)
+    old = TOKEN.findall("".join(char.shown for char in line.chars))
+    new = TOKEN.findall(text)
     offsets = [0, *accumulate(map(len, old))]
     padded = [_Char("", ""), *line.chars, _Char("", "")]
     for tag, start, end, first, last in SequenceMatcher(None, old, new).get_opcodes():

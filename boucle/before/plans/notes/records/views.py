@@ -69,9 +69,11 @@ def decision_page(request: MemberRequest, note: Note) -> HttpResponseBase:
     """Show the record's own form under the proposal. Saving a change closes the proposal."""
     if note.record is None or note.section.content not in CONTENTS:
         raise Http404
-    entry_set, history = SectionEntries(note.section), note.section.entry_changes.filter(by=request.user)
+    entry_set = SectionEntries(note.section)
+    history = note.section.entry_changes.filter(by=request.user)
     entry_set.check_write(request.user)
-    before, url = history.count(), reverse("plans:note", args=[note.contribution.reference])
+    before = history.count()
+    url = reverse("plans:note", args=[note.contribution.reference])
     if record := entry_set.select().filter(pk=note.record["id"] or 0).first():
         response = records_views.edit_entry(request, entry_set, record, url, lede=note.proposed)
     else:

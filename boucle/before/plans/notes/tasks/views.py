@@ -75,7 +75,8 @@ def _suggest_task(plan: Plan, addition: str, scenario: Scenario | None) -> Plann
 def decision_page(request: MemberRequest, note: Note) -> HttpResponseBase:
     """Show a proposed task, for a coordinator to amend and apply."""
     assert note.task is not None
-    plan, measure = note.section.plan, queries.find_changed_measure(note)
+    plan = note.section.plan
+    measure = queries.find_changed_measure(note)
     context = {"note": note, "title": _("Decide on a proposal"), "lede": plan.name}
     posted = form_actions.get_post_data(request)
     form = TaskForm(posted, plan=plan, task=PlannedTask(**note.task), seen=queries.get_version(measure))

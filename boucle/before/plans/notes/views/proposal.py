@@ -71,7 +71,8 @@ def _text_page(
         if request.method == "POST":
             raise Http404
         return render(request, "plans/work/choose_section.html", {**context, "nodes": nodes})
-    section, row = node.section, node.section.contribution
+    section = node.section
+    row = node.section.contribution
     initial = {"reason": reason, "proposed": f"{row.text}\n\n{addition}".strip(), "revision": row.number}
     form = ProposalForm(form_actions.get_post_data(request), initial=initial, is_public=section.is_public)
     propose = partial(actions.propose_change, section=section, user=request.user, source=source, on_created=on_created)

@@ -34,7 +34,8 @@ MAX_PASSAGE_LENGTH = 300
 class NotePages(ContributionPages):
     app_name = "plans"
     templates = {"propose": "plans/contribution/propose.html", "follow": "plans/contribution/follow.html"}
-    my_label, your_label = gettext_lazy("my note"), gettext_lazy("your note")
+    my_label = gettext_lazy("my note")
+    your_label = gettext_lazy("your note")
     receipt_title = gettext_lazy("Thank you, we have received your note")
     what_follows = gettext_lazy("After review by a referent, it appears next to the section, whose owner will reply.")
     verbs = (Verb.REVISE, Verb.WITHDRAW, Verb.RESTORE)

@@ -59,7 +59,8 @@ def release(contact_ids: Iterable[int | None]) -> list[int]:
 
 def is_same_person(old_name: str, new_name: str) -> bool:
     """Return whether a new name only completes or shortens the old one. Any other name is a successor's."""
-    old, new = set(text.tokenize(old_name)), set(text.tokenize(new_name))
+    old = set(text.tokenize(old_name))
+    new = set(text.tokenize(new_name))
     return old == new or (bool(old and new) and (old <= new or new <= old))
 
 
@@ -80,10 +81,13 @@ def set_contact(entry: Held, details: ContactDetails, user: User | None) -> bool
 
 def correct_contact(contact: Contact, details: ContactDetails, user: User | None, edited: Held | None = None) -> bool:
     """Save a person's new details, and return whether they differ. The caller reports the change of `edited`."""
-    old_phone, email = contact.phone, text.clean_email(details.email)
+    old_phone = contact.phone
+    email = text.clean_email(details.email)
     if (contact.name, old_phone, contact.email) == (details.name, details.phone, email):
         return False
-    contact.name, contact.phone, contact.email = details.name, details.phone, email
+    contact.name = details.name
+    contact.phone = details.phone
+    contact.email = email
     contact.save(update_fields=["name", "phone", "email"])
     if user is not None:
         Holder.objects.filter(contact=contact).update(link_version=F("link_version") + 1, asked_on=None)

@@ -66,7 +66,8 @@ def add_entries(
 
 def _add_drafts(entry_set: EntrySet, user: User | None, drafts: Sequence[EntryDraft]) -> list[Entry]:
     """A draft that only repeats one of the town's records brings that record into the set."""
-    model, book = entry_set.type.model, contacts.ContactBook(entry_set.town)
+    model = entry_set.type.model
+    book = contacts.ContactBook(entry_set.town)
     first = ordering.get_next_position(entry_set)
     unlisted: defaultdict[str, list[Entry]] = defaultdict(list)
     for record in entry_set.select_unlisted():
@@ -123,7 +124,8 @@ def update_entry(
     locking.lock_for_edit(entry_set, user)
     entry = locking.reload_entry(entry)
     locking.check_version(entry.version, seen)
-    before, old_contact_id = queries.format_values(entry, entry_set.type), getattr(entry, "contact_id", None)
+    before = queries.format_values(entry, entry_set.type)
+    old_contact_id = getattr(entry, "contact_id", None)
     for name, value in fields.items():
         setattr(entry, name, value)
     after = queries.format_values(entry, entry_set.type)

@@ -46,7 +46,8 @@ def set_ranks(ranks: Mapping[int, int]) -> None:
 
 
 def _swap_with_neighbour(entry_set: EntrySet, entry: Entry, *, is_up: bool) -> bool:
-    entries, name = entry_set.select(), "position"
+    entries = entry_set.select()
+    name = "position"
     if isinstance(entry, Person):
         entries = entries.filter(rank__isnull=entry.rank is None)
         name = "position" if entry.rank is None else "rank"

@@ -110,7 +110,8 @@ class Command(BaseCommand):
 
 def _start_run(options: dict[str, Any]) -> ImportRun:
     if options["resume"] or options["undo"]:
-        name, territory = options["file"].name, _resolve_territory(options["territory"])
+        name = options["file"].name
+        territory = _resolve_territory(options["territory"])
         started = ImportRun.objects.exclude(stage__in=(Stage.READ, Stage.DRY_RUNNING, Stage.DRY_RUN_DONE, Stage.UNDONE))
         run = started.filter(territory=territory, file_name=fit(ImportRun, "file_name", text.clean_line(name))).first()
         if run is None:

@@ -95,7 +95,8 @@ def _empty_tables() -> None:
 def _fill_tables(progress: Callable[[int, int], object]) -> int:
     contributions = Contribution.objects.filter(state=State.PUBLISHED, erased_at__isnull=True, kind__in=registry.KINDS)
     contributions = contributions.exclude(registry.match_hidden())
-    total, done = contributions.count(), 0
+    total = contributions.count()
+    done = 0
     counts: Counter[str] = Counter()
     lookup = IndexLookup()
     source = contributions.select_related(*registry.KINDS).order_by("pk").iterator(CHUNK_SIZE)

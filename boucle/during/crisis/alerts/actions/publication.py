@@ -152,7 +152,8 @@ def approve_alert(
     reach.check_order(locked)
     locked.proposal = None
     locked.status = _get_cap_status(locked.room)
-    locked.approved_by, locked.sent_at = user, clock.now()
+    locked.approved_by = user
+    locked.sent_at = clock.now()
     locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
     _validate_and_save(locked)
     approvers.cancel_approval_requests(locked.uid)
@@ -217,7 +218,8 @@ def _copy_draft(alert: PublicAlert) -> AlertDraft:
 def _announce_remainder(end: PublicAlert, proposal: Proposal, user: User) -> None:
     """Publish the order again for the streets that it still holds. Their residents already have it: no SMS leaves."""
     assert end.follows is not None
-    former, place = end.follows, end.room.situation.territory
+    former = end.follows
+    place = end.room.situation.territory
     streets = [each for each in former.streets if each not in end.streets]
     texts = [
         text | {"headline": initial_data.build_default_headline(text["event"], streets, [], place, text["language"])}
@@ -279,7 +281,8 @@ def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
 
 
 def _format_publication(alert: PublicAlert) -> str:
-    headline, language = alert.texts[0]["headline"], alert.texts[0]["language"]
+    headline = alert.texts[0]["headline"]
+    language = alert.texts[0]["language"]
     if alert.type == CapMessageType.CANCEL and headline.startswith(phrases.get_phrase("over", language)):
         return str(headline)
     template = {
@@ -298,12 +301,20 @@ def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAler
     alert.category = phrases.get_cap_category(draft.event)
     alert.responses = phrases.list_response_types(draft.steps)
     alert.texts = [dict(text) for text in draft.texts]
-    alert.urgency, alert.severity, alert.certainty = draft.urgency, draft.severity, draft.certainty
-    alert.begins_at, alert.expires_at, alert.circle = draft.begins_at, draft.expires_at, draft.circle
-    alert.polygon, alert.streets, alert.is_silent = draft.polygon, list(draft.streets), draft.is_silent
+    alert.urgency = draft.urgency
+    alert.severity = draft.severity
+    alert.certainty = draft.certainty
+    alert.begins_at = draft.begins_at
+    alert.expires_at = draft.expires_at
+    alert.circle = draft.circle
+    alert.polygon = draft.polygon
+    alert.streets = list(draft.streets)
+    alert.is_silent = draft.is_silent
     alert.exclusions = [dict(each) for each in draft.exclusions]
     alert.proposal = None
-    alert.centre, alert.written_by, alert.written_at = draft.centre, user, now
+    alert.centre = draft.centre
+    alert.written_by = user
+    alert.written_at = now
     _validate_and_save(alert)
     alert.communes.set(reach.keep_reachable(alert, draft.communes))
     if proposal := _prepare_order(alert, draft.proposal):

@@ -43,7 +43,8 @@ class OrderForm(AlertForm):
 
     def __init__(self, *args: Any, room: Room, zone: Zone | None = None, **options: Any) -> None:
         """`zone` is the order in force that the form changes."""
-        self.room, self.zone = room, zone
+        self.room = room
+        self.zone = zone
         super().__init__(*args, place=room.situation.territory, **options)
         self.fields["ready"].label = _("Further instructions")
         self.fields["ready"].required = False
@@ -182,7 +183,8 @@ class ReturnForm(KeyedForm):
         self.zone = zone
         field = self.fields["streets"]
         assert isinstance(field, forms.MultipleChoiceField)
-        field.choices, field.initial = [(name, name) for name in zone.streets], zone.streets
+        field.choices = [(name, name) for name in zone.streets]
+        field.initial = zone.streets
         if zone.is_drawn or len(zone.streets) < 2 or not can_split:
             del self.fields["streets"]
 

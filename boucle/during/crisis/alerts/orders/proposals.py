@@ -54,7 +54,8 @@ def infer_proposal(alert: PublicAlert) -> Proposal | None:
 
 def build_zone_draft(alert: PublicAlert, kind: str) -> ZoneDraft:
     """Return the area of the alert's order. An order never shrinks but by a return, so it keeps what it had."""
-    territory, zone = alert.room.situation.territory, alert.zone
+    territory = alert.room.situation.territory
+    zone = alert.zone
     hazard = phrases.find_event_code(alert.event)
     shape = _load_shape(alert)
     if shape is None and not (zone and zone.is_drawn):
@@ -114,7 +115,8 @@ def list_exclusions(alert: PublicAlert, proposal: Proposal) -> list[evacuations.
 def add_stay_steps(texts: list[dict[str, Any]], order: Zone, kept_streets: Sequence[str]) -> list[dict[str, Any]]:
     """Those who go home may find another order there, to stay in, so the return says it."""
     released = Zone(streets=[each for each in order.streets if each not in kept_streets])
-    released.geometry, released.is_drawn = order.geometry, order.is_drawn
+    released.geometry = order.geometry
+    released.is_drawn = order.is_drawn
     staying = [each for each in _list_orders(order.room, ZoneKind.CONFINED) if _overlaps(released, each)]
     if not (order.is_evacuation and staying):
         return texts

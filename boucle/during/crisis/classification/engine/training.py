@@ -30,12 +30,15 @@ def train(samples: Sequence[Sample], classes: Sequence[str]) -> LinearModel:
             C=INVERSE_REGULARISATION, class_weight="balanced", solver="liblinear", random_state=0
         )
         model.fit(features[rows], targets, sample_weight=[samples[row].weight for row in rows])
-        table[:, column], intercepts[column] = model.coef_[0], model.intercept_[0]
+        table[:, column] = model.coef_[0]
+        intercepts[column] = model.intercept_[0]
     return _quantise_weights(tuple(classes), table, intercepts)
 
 
 def _build_feature_matrix(messages: Sequence[str]) -> sparse.csr_matrix:
-    ends, columns, values = [0], list[int](), list[float]()
+    ends = [0]
+    columns = list[int]()
+    values = list[float]()
     for message in messages:
         found = _compute_features(message)
         columns += found.keys()

@@ -45,7 +45,8 @@ def merge_situations(*, duplicate: Situation, into: Situation, user: User) -> Si
     accounts_rules.check_coordinate(user, into.territory_id)
     pair = sorted((duplicate, into), key=lambda each: each.pk)
     rooms = {each.pk: actions.lock_room(actions.get_or_create_room(each)) for each in pair}
-    old, kept = rooms[duplicate.pk], rooms[into.pk]
+    old = rooms[duplicate.pk]
+    kept = rooms[into.pk]
     if old.situation.is_closed or not select_mergeable(duplicate).filter(pk=into.pk).exists():
         raise NotAllowedError(_("Only two open crises of the same territory and nature can be merged."))
     with site_language():
@@ -109,7 +110,8 @@ def _move_rows(old: Room, kept: Room, user: User | None) -> None:
         model.objects.filter(room=old).update(room=kept)
     for model in OF_SITUATION:
         model.objects.filter(situation=old.pk).update(situation=kept.pk)
-    seats, worsenings = models.Seat.objects, models.Worsening.objects
+    seats = models.Seat.objects
+    worsenings = models.Worsening.objects
     seats.filter(room=old).exclude(user__in=seats.filter(room=kept).values("user")).update(room=kept)
     causes = worsenings.filter(situation=kept.pk).values("cause")
     worsenings.filter(situation=old.pk).exclude(cause__in=causes).update(situation=kept.pk)
@@ -118,7 +120,8 @@ def _move_rows(old: Room, kept: Room, user: User | None) -> None:
         if not Activation.objects.filter(situation=kept.pk).exists():
             activation.situation_id = kept.pk
         elif activation.ended_at is None:
-            activation.ended_at, activation.ended_by = max(clock.now(), activation.started_at), user
+            activation.ended_at = max(clock.now(), activation.started_at)
+            activation.ended_by = user
         activation.save()
 
 
@@ -130,9 +133,13 @@ def _copy_log(old: Room, kept: Room) -> None:
     for entry in LogEntry.objects.filter(room=old, strike=None).select_related("settles").order_by("number"):
         if (uid := uuid5(entry.uid, str(kept.pk))) in copies:
             continue
-        original, kept.last_line = entry.pk, kept.last_line + 1
+        original = entry.pk
+        kept.last_line = kept.last_line + 1
         entry.text += " " + _("(merged log, no. %(number)d)") % {"number": entry.number}  # lines cite each other
-        entry.pk, entry.uid, entry.room, entry.number = None, uid, kept, kept.last_line
+        entry.pk = None
+        entry.uid = uid
+        entry.room = kept
+        entry.number = kept.last_line
         entry.settles_id = copies.get(uuid5(entry.settles.uid, str(kept.pk))) if entry.settles else None
         entry._state.adding = True
         entry.save(force_insert=True)

@@ -43,7 +43,8 @@ class ClosingChoices:
 def close_situation(*, situation: Situation, user: User, choices: ClosingChoices | None = None) -> Situation:
     """Close the situation if it is open. `close.process_closing` archives its public pages afterwards."""
     accounts_rules.check_coordinate(user, situation.territory_id)
-    room, choices = actions.lock_room(actions.get_or_create_room(situation)), choices or ClosingChoices()
+    room = actions.lock_room(actions.get_or_create_room(situation))
+    choices = choices or ClosingChoices()
     if room.situation.is_closed:
         return room.situation
     _end_chosen_items(room, user, choices)
@@ -101,7 +102,8 @@ def without_settled_questions(inventory: queries.Inventory, choices: ClosingChoi
 
 
 def _end_chosen_items(room: Room, user: User, choices: ClosingChoices) -> None:
-    inventory, reason = queries.load_open_inventory(room), site_gettext("Closing of the situation")
+    inventory = queries.load_open_inventory(room)
+    reason = site_gettext("Closing of the situation")
     for alert in inventory.alerts:
         if alert.pk in choices.alert_ids:
             publication.cancel_alert(alert=alert, user=user, reason=reason)

@@ -69,7 +69,8 @@ def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, rol
     if locked.situation.is_closed and draft.signal is None and not draft.is_follow_up:
         raise NotAllowedError(_("This situation is closed: its log can no longer be edited."))
     entry = _build_entry(locked, draft)
-    entry.written_by, entry.role = user, role
+    entry.written_by = user
+    entry.role = role
     entry.is_danger_asked = danger.looks_urgent(entry)
     _validate_entry(entry)
     locked.last_line = entry.number

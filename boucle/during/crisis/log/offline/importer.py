@@ -142,7 +142,8 @@ def _warn_about_corrections(room: Room, new_uids: set[UUID], file_uids: set[UUID
     """
     logged = list(room.entries.filter(strike=None).order_by("number"))
     earlier = [each for each in logged if each.uid not in file_uids]
-    by_time, by_text = {each.happened_at: each for each in earlier}, {each.text: each for each in earlier}
+    by_time = {each.happened_at: each for each in earlier}
+    by_text = {each.text: each for each in earlier}
     message = _("Entry %(new)d has the time or text of entry %(old)d. If it is a correction, strike out entry %(old)d.")
     for entry in logged:
         if entry.uid in new_uids and (old := by_text.get(entry.text) or by_time.get(entry.happened_at)):

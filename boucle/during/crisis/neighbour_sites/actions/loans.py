@@ -46,7 +46,8 @@ class Asked:
 def ask(*, room: Room, user: User, draft: RequestDraft) -> Asked:
     """Ask an owner, or the group. Submitting the same form again has no effect."""
     rules.check_publish(room, user)
-    borrower, is_played = room.situation.territory, is_exercise(room)
+    borrower = room.situation.territory
+    is_played = is_exercise(room)
     lender = draft.record.town if draft.record else find_lending_group(borrower)
     if lender is None or lender == borrower:
         raise NotAllowedError(_("There is no group of communes to ask."))
@@ -61,7 +62,8 @@ def ask(*, room: Room, user: User, draft: RequestDraft) -> Asked:
     sent = ResourceRequest(**fields, is_incoming=False, territory=borrower, partner=lender, room=room)
     offer = _find_offer(sent, draft.record) if draft.record else None
     for each in (sent, received):
-        each.name, each.variety = draft.name, draft.variety
+        each.name = draft.name
+        each.variety = draft.variety
         _save_with_offer(each, offer)
     steps.add_own_step(sent, Kind.ASKED, user, quantity=draft.quantity, note=draft.note)
     received.refresh_from_db()
@@ -81,7 +83,8 @@ def _find_offer(sent: ResourceRequest, record: Means | Refuge) -> offers.Offer:
 
 def _save_with_offer(request: ResourceRequest, offer: offers.Offer | None) -> None:
     if offer is not None:
-        request.name, request.variety = offer.record.name, offer.variety
+        request.name = offer.record.name
+        request.variety = offer.variety
         request.means = offer.record if isinstance(offer.record, Means) else None
         request.refuge = offer.record if isinstance(offer.record, Refuge) else None
     request.save()
@@ -130,7 +133,8 @@ def assign(*, request: ResourceRequest, user: User, record: Means | Refuge) -> A
 
 def _pass_on(sent: ResourceRequest, received: ResourceRequest, offer: offers.Offer, user: User) -> ResourceRequest:
     """Replace the group's row with one for the owner. The group's log keeps the request."""
-    asked, owner = received.steps.get(kind=Kind.ASKED), offer.record.town
+    asked = received.steps.get(kind=Kind.ASKED)
+    owner = offer.record.town
     for each in (sent, received):
         if each.room is not None:
             with site_language():

@@ -134,7 +134,8 @@ def deliver_next_step() -> bool:
 
 def _post_step(step: RequestStep) -> str:
     """Post the step to the other site. Return "" if that site acknowledged it, otherwise an error code."""
-    request, site = step.request, step.request.neighbour
+    request = step.request
+    site = step.request.neighbour
     assert site is not None
     message = Message(request.uid, request.name, request.is_exercise, step.kind, step.quantity, step.note)
     try:

@@ -32,12 +32,16 @@ def save_site(*, site: NeighbourSite, user: User) -> None:
     feed = f"{site.url}alerts.atom"
     if site.source is not None and not (site.is_on and site.source.address == feed):
         sources.delete_source(source=site.source, user=user)
-        site.source, site.datasets, site.read_at = None, {}, None
+        site.source = None
+        site.datasets = {}
+        site.read_at = None
     if site.is_on:
         site.source = sources.add_source(
             territory=site.territory, user=user, type_=SourceType.ALERTS, address=feed, name=site.name
         )
-    site.key, site.next_at, site.error = site.key or ids.generate_secret(), clock.now(), ""
+    site.key = site.key or ids.generate_secret()
+    site.next_at = clock.now()
+    site.error = ""
     site.save()
     RequestStep.objects.filter(request__neighbour=site, next_at__isnull=False).update(next_at=clock.now())
 

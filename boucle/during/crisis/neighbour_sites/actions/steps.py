@@ -18,7 +18,8 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 
-BORROWER_KINDS, LENDER_KINDS = (Kind.ASKED, Kind.WITHDRAWN), (Kind.ACCEPTED, Kind.REFUSED)
+BORROWER_KINDS = (Kind.ASKED, Kind.WITHDRAWN)
+LENDER_KINDS = (Kind.ACCEPTED, Kind.REFUSED)
 
 
 def lock_rooms(rooms: Iterable[Room | None]) -> None:
@@ -48,7 +49,8 @@ def add_own_step(
 
 
 def add_step(request: ResourceRequest, step: RequestStep, user: User | None) -> None:
-    step.request, step.at = request, clock.now()
+    step.request = request
+    step.at = clock.now()
     step.next_at = step.at if step.is_local and request.neighbour_id else None
     step.save()
     request.state = max(request.state, step.kind, key=Kind.values.index)
@@ -75,7 +77,8 @@ def log_step(request: ResourceRequest, step: RequestStep, user: User | None, *, 
         label = f"{step.get_kind_display()} ({step.quantity})" if step.quantity else step.get_kind_display()
         detail = _("Delivered to the other site") if is_receipt else step.note
         text = " – ".join(filter(None, (queries.describe(request), label, detail)))
-    is_sent, site = step.is_local and not is_receipt, request.party.name
+    is_sent = step.is_local and not is_receipt
+    site = request.party.name
     draft = entries.EntryDraft(
         text,
         uid=uuid5(request.uid, f"{request.pk} {step.kind} {is_receipt}"),

@@ -108,7 +108,8 @@ def _is_ready_for_digest(user: User, is_urgent: bool) -> bool:
 
 def _notify_staff(due: list[DueItem], *, wakes: bool) -> int:
     """Notify each item's recipients. An item waits while all of them have had a digest too recently."""
-    load_duty, is_ready = cache(duty.load_duty), cache(_is_ready_for_digest)
+    load_duty = cache(duty.load_duty)
+    is_ready = cache(_is_ready_for_digest)
     can_be_texted = cache(_can_be_texted)
     by_user: dict[User, list[DueItem]] = defaultdict(list)
     handled: list[tuple[DueItem, ringing.Audience]] = []

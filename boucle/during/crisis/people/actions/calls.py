@@ -20,7 +20,8 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.situations.models import Situation
 
-RETRY_DELAY, PRESSING_RETRY_DELAY = timedelta(hours=1), timedelta(minutes=15)
+RETRY_DELAY = timedelta(hours=1)
+PRESSING_RETRY_DELAY = timedelta(minutes=15)
 EMERGENCY_CLAIM = timedelta(hours=1)  # limited, because whoever deals with it may be called away
 
 
@@ -28,7 +29,8 @@ EMERGENCY_CLAIM = timedelta(hours=1)  # limited, because whoever deals with it m
 def claim_next_call(*, room: Room, user: User) -> Case | None:
     """Reserve and return the next case to phone, or None if no call is due."""
     actions.lock_room(room)  # so that two callers never get the same case
-    now, waiting = clock.now(), queries.select_to_call(room.situation)
+    now = clock.now()
+    waiting = queries.select_to_call(room.situation)
     is_pressing = Q(is_fragile=True) | Q(instruction=Instruction.LEAVE)
     is_due = Q(tried_at=None) | Q(tried_at__lte=now - RETRY_DELAY)
     is_due |= is_pressing & Q(tried_at__lte=now - PRESSING_RETRY_DELAY)

@@ -282,7 +282,8 @@ def follow_transfer(*, rows: QuerySet[Case], situation: Situation) -> None:
             sharing.share(situation=situation, case_ids=[root.pk])
             continue
         for row in group:
-            row.merged_into_id, row.lent = None, ""
+            row.merged_into_id = None
+            row.lent = ""
             new_cases.move_case(case=row, situation=situation)
         for row in group[1:]:
             links.link(case=group[0], other=row)

@@ -87,7 +87,9 @@ def add_rows(*, situation: Situation, rows: list[Case]) -> list[Case]:
 
 def change_address(*, row: Case, address: str) -> None:
     """Correct a row's address, and so its door. Only a member takes somebody out of a zone."""
-    row.address, row.street, row.number = fit(Case, "address", address), "", 0
+    row.address = fit(Case, "address", address)
+    row.street = ""
+    row.number = 0
     addresses.EvacuatedZones(row.situation).place(row)
     row.save(update_fields=["address", "zone", "instruction", "street", "number"])
     status.refresh([row.pk])

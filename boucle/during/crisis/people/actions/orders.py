@@ -37,7 +37,8 @@ ADDRESS_COLUMNS = ("territory_id", "key", "address", "street", "number", "lat", 
 @transaction.atomic
 def order_evacuation(*, zone: Zone) -> None:
     """List the zone's addresses, people and sites as to warn. Those already told to leave keep their status."""
-    room, impact = actions.lock_room(zone.room), Impact(zone)
+    room = actions.lock_room(zone.room)
+    impact = Impact(zone)
     with occupants.follow_shelters(room):
         again = _list_addresses(zone, impact)
         order_cases(zone, _build_named_cases(room, impact), again)
@@ -46,7 +47,8 @@ def order_evacuation(*, zone: Zone) -> None:
 @transaction.atomic
 def order_confinement(*, zone: Zone) -> None:
     """Ask for news of the vulnerable people and the sites that must stay in. No team is sent out to their doors."""
-    impact, now = Impact(zone), clock.now()
+    impact = Impact(zone)
+    now = clock.now()
     found = [
         *residents.iter_sites(impact, impact.list_sites()),
         *residents.iter_people(impact, impact.select_people()),
@@ -95,11 +97,14 @@ def place_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
 
 def order_cases(zone: Zone, found: list[residents.Found], again: list[int]) -> None:
     """List these people under the zone's order. `again` holds the ids of known doors that it also concerns."""
-    situation, now = zone.room.situation, clock.now()
+    situation = zone.room.situation
+    now = clock.now()
     index = addresses.StreetIndex.load(situation)
     for draft, _cannot_leave in found:
         index.place(draft)
-        draft.zone_id, draft.instruction, draft.since = zone.pk, Instruction.LEAVE.value, now
+        draft.zone_id = zone.pk
+        draft.instruction = Instruction.LEAVE.value
+        draft.since = now
     stored = listing.add_cases(situation=situation, drafts=[draft for draft, _cannot_leave in found])
     known = [(case, draft) for case, (draft, _cannot_leave) in zip(stored, found, strict=True) if case is not draft]
     asked = _order_known(zone, known)
@@ -127,8 +132,10 @@ def _order_known(zone: Zone, known: list[tuple[Case, Case]]) -> set[int]:
     for case, draft in known:
         root = roots[case.root_id]
         if not root.is_evacuating or (root.is_unlocated and not draft.is_unlocated):
-            root.instruction, root.is_unlocated = Instruction.LEAVE, draft.is_unlocated
-            root.street, root.number = draft.street, draft.number
+            root.instruction = Instruction.LEAVE
+            root.is_unlocated = draft.is_unlocated
+            root.street = draft.street
+            root.number = draft.number
             ordered[root.pk] = root
     bulk_update(list(ordered.values()), ["is_unlocated", "street", "number"])
     return set(ordered)
@@ -136,7 +143,8 @@ def _order_known(zone: Zone, known: list[tuple[Case, Case]]) -> set[int]:
 
 def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
     """List the zone's addresses, and return the ids of those that were known without an order to leave."""
-    situation, houses = zone.room.situation, impact.list_houses()
+    situation = zone.room.situation
+    houses = impact.list_houses()
     rows = {
         (each.territory_id, each.key): (each.address, each.street, each.number, each.lat, each.lon) for each in houses
     }
@@ -153,7 +161,8 @@ def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
     sharing.mark_ordered(situation=situation, case_ids=found)
     # Tuples, because a zone may have 20,000 addresses.
     blank = Case(situation_id=zone.room_id, kind=CaseKind.ADDRESS.value, size=0, headcount=0, zone=zone)
-    blank.instruction, blank.status = Instruction.LEAVE.value, CaseStatus.TO_WARN.value
+    blank.instruction = Instruction.LEAVE.value
+    blank.status = CaseStatus.TO_WARN.value
     blank.since = connection.ops.adapt_datetimefield_value(clock.now())
     fields = [each for each in Case._meta.concrete_fields if each.attname not in ("id", *ADDRESS_COLUMNS)]
     shared = {str(each.column): value for each in fields if (value := getattr(blank, each.attname)) is not None}
@@ -194,7 +203,8 @@ def remove_from_zone(*, case: Case, user: User) -> None:
     update = StatusUpdate(case=case, source=StatusSource.STAFF, user=user, at=clock.now())
     update.note = site_gettext("The address is outside the zone.")
     if (case.status, case.source) == (CaseStatus.TRANSPORT, StatusSource.ORDER):
-        update.status, update.seen_at = CaseStatus.TO_WARN, case.status_at
+        update.status = CaseStatus.TO_WARN
+        update.seen_at = case.status_at
     status.add_updates([update])
 
 

@@ -75,7 +75,8 @@ def share_out_cases(*, zone: Zone, part: Zone) -> None:
 
 def _add_stays(zone: Zone) -> None:
     """Those who came to a shelter from the zone on their own are to be told too."""
-    situation, impact = zone.room.situation, Impact(zone)
+    situation = zone.room.situation
+    impact = Impact(zone)
     stays = queries.select_cases(situation).filter(instruction="", key__startswith="stay:").exclude(address="")
     from_zone = [each.pk for each in stays if impact.contains_address(each.address, situation.territory)]
     Case.objects.filter(pk__in=from_zone).update(zone=zone, instruction=Instruction.LEAVE)

@@ -92,10 +92,12 @@ def _build_case(situation: Situation, stay: Household) -> Case:
 def _build_stay_update(case: Case, stay: Household, *, is_first: bool) -> StatusUpdate:
     update = StatusUpdate(case=case, source=StatusSource.SHELTER)
     if stay.left_at is None:
-        update.status, update.place = CaseStatus.ARRIVED, stay.shelter.name
+        update.status = CaseStatus.ARRIVED
+        update.place = stay.shelter.name
         update.at = stay.arrived_at if is_first else clock.acted_at()
     else:
-        update.status, update.at = CaseStatus.LEFT, stay.left_at
+        update.status = CaseStatus.LEFT
+        update.at = stay.left_at
         update.note = site_gettext("Checked out of %(shelter)s.") % {"shelter": stay.shelter.name}
     return update
 

@@ -46,7 +46,8 @@ def _create_signal(case: Case, room: Room, user: User) -> Signal:
     requests = select_open_needs().filter(queries.match_group(case, "case__"), urgent_since__isnull=False)
     is_urgent = case.status in engine.EMERGENCIES and not requests.exists()
     text = site_gettext("Entry no. %(number)s") % {"number": case.pk} + f" · {case.get_status_display()}"
-    now, place = clock.now(), {"place": case.address, "lat": case.lat, "lon": case.lon}
+    now = clock.now()
+    place = {"place": case.address, "lat": case.lat, "lon": case.lon}
     signal = Signal.objects.create(
         room=room,
         title=text,

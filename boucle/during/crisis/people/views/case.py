@@ -33,7 +33,8 @@ from boucle.foundation.lifecycle.views import form_actions
 def case_detail(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
     """Show a person, household, site or address, and record news of it. Reading its name is logged."""
     ctx = get_room_context(request, number)
-    case, data = get_case(ctx, pk), form_actions.get_post_data(request)
+    case = get_case(ctx, pk)
+    data = form_actions.get_post_data(request)
     has_counts = data is not None and "expected" in data and case.kind == CaseKind.SITE
     source = StatusSource.CALL if case.phones and case.status not in engine.GRAVE else StatusSource.STAFF
     form = StatusForm(None if has_counts else data, initial={"source": source, "place": case.place})
@@ -81,7 +82,8 @@ def _says_who(row: Case) -> bool:
 
 
 def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
-    cases, events = queries.select_known(ctx.room.situation), timeline.list_events(case)
+    cases = queries.select_known(ctx.room.situation)
+    events = timeline.list_events(case)
     merged = list(queries.with_current(case.merged.all(), ctx.room.situation))
     similar = list(cases.filter(Q(similar_to=case) | Q(pk=case.similar_to_id or 0), merged_into=None))
     access.log_access(situation=ctx.room.situation, cases=[case, *merged, *similar], user=ctx.user)
@@ -113,7 +115,8 @@ def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
 def act_on_case(request: HttpRequest, number: int, pk: int, verb: str) -> HttpResponseBase:
     """Take charge of a case, put it outside its zone, or confirm or reject its link to another entry or a request."""
     ctx = get_room_context(request, number)
-    case, other_id = get_case(ctx, pk), get_post_int(request, "other")
+    case = get_case(ctx, pk)
+    other_id = get_post_int(request, "other")
 
     def get_other() -> Case:
         if (other := queries.select_known(ctx.room.situation).filter(pk=other_id).first()) is None:

@@ -45,7 +45,8 @@ TAB_LABELS = {
 def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """List who is not accounted for, gravest first. A search is posted, so that no name appears in a URL."""
     ctx = get_room_context(request, number)
-    situation, search = ctx.room.situation, SearchForm(form_actions.get_post_data(request))
+    situation = ctx.room.situation
+    search = SearchForm(form_actions.get_post_data(request))
     tally = cases_tally.count_cases(situation)
     context: dict[str, Any] = {"tally": tally, "search": search, "safe": figures.describe_safe(tally)}
     context["orders"] = orders_in_force = list(addresses.select_evacuated_zones(situation))
@@ -69,7 +70,8 @@ def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def _build_page(request: HttpRequest, ctx: RoomContext, tally: cases_tally.Tally) -> dict[str, Any]:
-    tab, street = request.GET.get("show", ""), request.GET.get("street", "").replace("\x00", "")
+    tab = request.GET.get("show", "")
+    street = request.GET.get("street", "").replace("\x00", "")
     if tab not in queries.TABS:
         tab = "open" if tally.rows["open"] else "known"
     cases = queries.select_cases(ctx.room.situation)
@@ -129,7 +131,8 @@ def add_case(request: HttpRequest, number: int) -> HttpResponseBase:
 @room_view
 def start_round(request: HttpRequest, number: int) -> HttpResponseBase:
     """Start a round of calls and visits, and set how often it repeats."""
-    ctx, url = get_room_context(request, number), reverse("crisis:people", args=[number])
+    ctx = get_room_context(request, number)
+    url = reverse("crisis:people", args=[number])
     response = form_actions.form_page(
         request,
         RoundForm,

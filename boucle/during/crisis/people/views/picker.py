@@ -55,14 +55,16 @@ def offer_cases_to_host(request: HttpRequest, slug: str, pk: int) -> HttpRespons
 
 def _answer(request: HttpRequest, situation: Situation, user: User | None, desk: Shelter | None) -> HttpResponse:
     """`desk` is the shelter of a reader who is not in the crisis room."""
-    is_by_link, team = desk is not None, desk.name if desk else ""
+    is_by_link = desk is not None
+    team = desk.name if desk else ""
     offered = select_expected(desk) if desk else select_offered(situation, is_by_link=False)
     if request.method == "POST":
         typed = [text.clean_line(each[:MAX_TYPED]) for each in request.POST.getlist("typed")[:MAX_FIELDS]]
         found = picker.search(offered, typed)
         access.log_access(situation=situation, cases=found, user=user, team=team)
         return JsonResponse({"offers": [picker.describe(case, is_by_link=is_by_link) for case in found]})
-    cases, aliases = list(offered), picker.list_aliases(offered)
+    cases = list(offered)
+    aliases = picker.list_aliases(offered)
     reader = site_gettext("Offline copy: %(reader)s") % {"reader": user or team}
     access.log_access(situation=situation, cases=cases, user=user, team=reader, period=SAME_COPY)
     offers = [picker.describe(case, is_by_link=is_by_link, aliases=aliases[case.pk]) for case in cases]

@@ -28,7 +28,8 @@ MAX_RESULTS = 20
 def find_same(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
     """Search for the case that this one duplicates. At first, show those at its address."""
     ctx = get_room_context(request, number)
-    case, search = get_case(ctx, pk), SearchForm(form_actions.get_post_data(request))
+    case = get_case(ctx, pk)
+    search = SearchForm(form_actions.get_post_data(request))
     query = search.cleaned_data["query"] if search.is_valid() else case.address or case.name
     linkable = queries.select_known(ctx.room.situation).filter(queries.IS_NAMED).exclude(pk=case.pk).values("pk")
     found = list(queries.search(ctx.room.situation, query).filter(pk__in=linkable)[:MAX_RESULTS])

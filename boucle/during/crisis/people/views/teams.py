@@ -50,7 +50,8 @@ FORM_METHODS = ["GET", "HEAD", "POST"]
 def team_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """List the teams with their members, streets and tasks. A POST gives streets, or manages who may join."""
     ctx = get_room_context(request, number)
-    room, territory = ctx.room, ctx.room.situation.territory
+    room = ctx.room
+    territory = ctx.room.situation.territory
     if _run_command(request, ctx):
         return redirect("crisis:field_staff", number)
     streets = doors.list_streets(room.situation)
@@ -154,7 +155,8 @@ def _run_command(request: HttpRequest, ctx: RoomContext) -> bool:
 
 
 def _build_list_context(request: HttpRequest, ctx: RoomContext, streets: list[dict[str, Any]]) -> dict[str, Any]:
-    room, listed = ctx.room, rosters.list_rosters(ctx.room.situation)
+    room = ctx.room
+    listed = rosters.list_rosters(ctx.room.situation)
     members.log_reading(contacts=[line.member.contact for each in listed for line in each.lines], user=ctx.user)
     owners = {street: each.team.name for each in listed for street in each.team.streets}
     remaining = {each["street"]: each["remaining"] for each in streets}

@@ -51,7 +51,8 @@ def get_or_create_draft(*, room: Room, user: User) -> SituationReport:
     current = queries.find_draft(locked)
     if current is not None:
         return current
-    last, now = queries.find_last_signed(locked), clock.now()
+    last = queries.find_last_signed(locked)
+    now = clock.now()
     since = queries.get_period_start(locked, last)
     evacuated = last.evacuated if last else None
     report = SituationReport.objects.create(
@@ -89,7 +90,8 @@ def update_draft(*, report: SituationReport, user: User, draft: ReportDraft) -> 
     A section with a conflict keeps both versions of its text.
     """
     locked = lock_draft(report, user)
-    section_texts, conflicts = sections.load_texts(locked), []
+    section_texts = sections.load_texts(locked)
+    conflicts = []
     for name, edit in draft.texts.items():
         current = section_texts[name]
         text, has_conflict = engine.merge_edit(edit.base, core_text.clean(edit.text), current.text)
@@ -106,10 +108,13 @@ def update_draft(*, report: SituationReport, user: User, draft: ReportDraft) -> 
         raise NotAllowedError(_("“%(title)s” becomes too long: shorten it first.") % {"title": title})
     now = clock.now()
     locked.sentences = serialize_marked_texts(locked.room, section_texts)
-    locked.severity, locked.confidence, locked.next_at = draft.severity, draft.confidence, draft.next_at
+    locked.severity = draft.severity
+    locked.confidence = draft.confidence
+    locked.next_at = draft.next_at
     _set_evacuated(locked, draft.evacuated)
     locked.written_by_id = sections.find_main_writer(section_texts, user.pk)
-    locked.written_at, locked.ready_at = now, now if draft.is_ready else None
+    locked.written_at = now
+    locked.ready_at = now if draft.is_ready else None
     save_draft(locked)
     if draft.is_ready:
         _request_signature(locked)
@@ -127,7 +132,8 @@ def _set_evacuated(report: SituationReport, count: int | None) -> None:
     if count != report.evacuated:
         figure = figures.build_evacuated_figure(report.room, count)
         others = [each for each in figures.load_figures(report) if each.name != figure.name]
-        report.evacuated, report.figures = count, figures.serialize_figures([figure, *others])
+        report.evacuated = count
+        report.figures = figures.serialize_figures([figure, *others])
 
 
 def _request_signature(report: SituationReport) -> None:

@@ -45,7 +45,8 @@ def sign_report(
         room, {name: replace(each, is_taken=False) for name, each in section_texts.items()}
     )
     locked.number = room.last_report
-    locked.signed_by, locked.signed_at = user, clock.now()
+    locked.signed_by = user
+    locked.signed_at = clock.now()
     drafts.save_draft(locked)
     approvers.cancel_approval_requests(locked.uid)
     override = None

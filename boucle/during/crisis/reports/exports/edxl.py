@@ -60,12 +60,7 @@ def _build_sitrep(report: SituationReport) -> SitRep:
     is_final = situation.is_closed and room.last_report == report.number
     status = _get_distribution_status(report)
     purpose = _("Situation report for those who decide, help or are next to be concerned.")
-    if is_final:
-        report_version = "Final"
-    elif last:
-        report_version = "Update"
-    else:
-        report_version = "Initial"
+    running_version = "Update" if last else "Initial"
     fields: dict[str, Any] = {
         "messageID": str(report.uid),
         "preparedBy": _serialize_person(
@@ -76,7 +71,7 @@ def _build_sitrep(report: SituationReport) -> SitRep:
         ),
         "reportPurpose": purpose if status == CapStatus.ACTUAL else f"{_format_exercise_warning(status)} {purpose}",
         "reportNumber": report.number,
-        "reportVersion": report_version,
+        "reportVersion": "Final" if is_final else running_version,
         "forTimePeriod": {
             "fromDateTime": _format_datetime(report.from_at),
             "toDateTime": _format_datetime(report.to_at),

@@ -200,7 +200,8 @@ def _build_editor_context(report: SituationReport, form: ReportForm) -> dict[str
 def sign_report(request: HttpRequest, number: int, uid: UUID) -> HttpResponseBase:
     """Sign a situation report. It is then emailed to its readers, unless the user unticked that option."""
     ctx = get_room_context(request, number)
-    report, version = _get_report_or_404(ctx, uid), get_post_int(request, "version")
+    report = _get_report_or_404(ctx, uid)
+    version = get_post_int(request, "version")
 
     def sign() -> SituationReport:
         reason = request.POST.get("override_reason", "")

@@ -95,9 +95,11 @@ def _list_stays(case: Case) -> list[Household]:
 
 def merge_stays(*, kept: Case, merged: Case, is_part: bool, **kwargs: Any) -> None:
     """Keep one line for the people whom two cases, about to be linked, each have in a register."""
-    earlier, added = _list_stays(kept), _list_stays(merged)
+    earlier = _list_stays(kept)
+    added = _list_stays(merged)
     for stay in added if earlier else ():
-        new, known = _describe(stay), list(map(_describe, earlier))
+        new = _describe(stay)
+        known = list(map(_describe, earlier))
         site_name = kept.name if kept.kind == CaseKind.SITE else ""
         repeated = [] if is_part else arrivals.find_twin(new, known, site_name)
         if not repeated and kept.kind != CaseKind.SITE:
@@ -128,7 +130,8 @@ def _replace(stay: Household, repeated: list[Household]) -> None:
     shelters = _lock_shelters([kept, *others])
     for other in others:
         if other.needs and other.needs_met_at is None and other.needs not in kept.needs:
-            kept.needs, kept.needs_met_at = f"{kept.needs}\n{other.needs}".strip(), None
+            kept.needs = f"{kept.needs}\n{other.needs}".strip()
+            kept.needs_met_at = None
         other.is_superseded, other.replaced_by, other.left_at = True, kept, other.left_at or kept.arrived_at
         other.save(update_fields=["is_superseded", "replaced_by", "left_at"])
     kept.save(update_fields=["needs", "needs_met_at"])

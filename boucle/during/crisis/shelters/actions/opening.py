@@ -81,7 +81,8 @@ def _build_shelter(room: Room, refuge: Refuge, capacity: int | None) -> Shelter:
 
 
 def _count_unlent_places(room: Room, refuge: Refuge) -> int | None:
-    capacity, opened = offers.get_capacity(refuge), offers.list_open_shelters([refuge], is_played=is_exercise(room))
+    capacity = offers.get_capacity(refuge)
+    opened = offers.list_open_shelters([refuge], is_played=is_exercise(room))
     return capacity and max(0, capacity - sum(each.capacity or 0 for each in opened if each.is_lent))
 
 
@@ -110,7 +111,8 @@ def _notify_host(shelter: Shelter, refuge: Refuge, user: User) -> None:
 
 def open_lent_places(*, request: ResourceRequest, quantity: int, user: User, **kwargs: Any) -> None:
     """Open the places that a host grants, in the borrower's room. More places in one building join its register."""
-    room, refuge = request.room, request.refuge
+    room = request.room
+    refuge = request.refuge
     assert room is not None
     assert refuge is not None
     shelter = room.shelters.filter(refuge=refuge, is_lent=True, closed_at=None).first()
@@ -254,7 +256,8 @@ def _close(shelter: Shelter, user: User, departing: int, destination: Shelter | 
     locked = register.lock_shelter(shelter)
     if locked.closed_at is not None and not locked.occupancy:
         return
-    present, sentences = locked.households.filter(left_at=None), [site_gettext("Shelter closed") + "."]
+    present = locked.households.filter(left_at=None)
+    sentences = [site_gettext("Shelter closed") + "."]
     moved = list(present.values_list("pk", flat=True))
     if locked.occupancy and destination is not None:
         target = register.lock_shelter(destination)
@@ -273,7 +276,8 @@ def _close(shelter: Shelter, user: User, departing: int, destination: Shelter | 
     events.stays_changed.send(Household, situation=locked.room.situation, stays=list(stays), user=user)
     events.shelter_closed.send(Shelter, shelter=locked, user=user)
     is_returned = locked.is_lent and locked.closed_at is None
-    locked.closed_at, locked.occupancy = locked.closed_at or clock.now(), 0
+    locked.closed_at = locked.closed_at or clock.now()
+    locked.occupancy = 0
     locked.save()
     _publish_and_log(locked, " ".join(sentences), user)
     if is_returned:
@@ -297,7 +301,8 @@ def reopen_shelter(*, shelter: Shelter, user: User) -> Shelter:
     unlent = _count_unlent_places(locked.room, refuge) if refuge else None
     if refuge and unlent is not None and unlent != offers.get_capacity(refuge):
         locked.capacity = min(unlent, locked.capacity or unlent)
-    locked.closed_at, locked.is_declared_full = None, False
+    locked.closed_at = None
+    locked.is_declared_full = False
     locked.save()
     events.shelter_placed.send(Shelter, shelter=locked, user=user)
     _publish_and_log(locked, site_gettext("Shelter opened."), user)

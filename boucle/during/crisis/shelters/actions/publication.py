@@ -23,7 +23,8 @@ def sync_fiche(shelter: Shelter) -> None:
     if is_exercise(shelter.room):
         return
     with translation.override(settings.LANGUAGE_CODE):
-        content, note = _build_content(shelter), _("Shelter closed") if shelter.closed_at else _("Shelter to evacuate")
+        content = _build_content(shelter)
+        note = _("Shelter closed") if shelter.closed_at else _("Shelter to evacuate")
     if shelter.closed_at is not None or queries.is_evacuated(shelter):
         if shelter.fiche is not None and shelter.fiche.is_public:
             lifecycle_actions.archive(contribution=shelter.fiche, by=lifecycle_rules.SYSTEM, note=note)

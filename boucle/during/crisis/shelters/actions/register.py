@@ -104,7 +104,9 @@ def check_in(
     pick: Pick | None = None,
 ) -> Shelter:
     """Save the households, even if the shelter is full or closed. A `pick` is that of the only household."""
-    locked, now, saved = lock_shelter(shelter), clock.acted_at(), []
+    locked = lock_shelter(shelter)
+    now = clock.acted_at()
+    saved = []
     for number, draft in enumerate(drafts):
         # Include the content in the key. A form reused with the Back button then still saves the next household.
         key = uuid5(form_key, f"{shelter.pk} {number} {draft}")
@@ -136,7 +138,9 @@ def _copy_draft_fields(household: Household, draft: HouseholdDraft) -> None:
     if draft.needs != household.needs:
         household.needs_met_at = None
     household.name, household.name_key, household.size = draft.name, build_name_key(draft.name), draft.size
-    household.phone, household.address, household.needs = draft.phone, draft.address, draft.needs
+    household.phone = draft.phone
+    household.address = draft.address
+    household.needs = draft.needs
 
 
 def _report_danger(household: Household, draft: HouseholdDraft, user: User | None) -> None:

@@ -83,7 +83,8 @@ def hosted_register(request: HttpRequest, slug: str, pk: int) -> HttpResponseBas
 
 def get_hosted_shelter(request: HttpRequest, slug: str, pk: int) -> tuple[Shelter, User]:
     """Return a shelter that the territory hosts, and the member of its staff. Raise Http404 or PermissionDenied."""
-    host, user = get_object_or_404(Territory, slug=slug), request.user
+    host = get_object_or_404(Territory, slug=slug)
+    user = request.user
     current_user.check_room_right(request, host.pk)
     assert isinstance(user, User)
     shelter = or_404(find_shelter(queries.select_hosted(host), pk))
@@ -101,7 +102,8 @@ def shelter_link(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
 
     The link stops working when it is revoked, or a day after the shelter closes.
     """
-    shelter, offers_url = find_linked_shelter(pk, key), reverse("crisis:shelter_offers", args=[pk, key])
+    shelter = find_linked_shelter(pk, key)
+    offers_url = reverse("crisis:shelter_offers", args=[pk, key])
     if shelter is None:
         unsaved = [request.POST.get(name) for name in ("name", "size", "phone", "address", "needs", "lines")]
         context = {"unsaved": [value for value in unsaved if value], "offers_url": offers_url}
@@ -126,7 +128,8 @@ def _serve_register(
 ) -> HttpResponseBase:
     if "paper" in request.GET:
         return send_document(exports.build_register(shelter), "register")
-    post, country = request.POST, shelter.territory.country
+    post = request.POST
+    country = shelter.territory.country
     stays = shelter.households.filter(is_superseded=False).exclude(name="")
     household = stays.filter(pk=get_post_int(request, "household")).first()
     if post.get("do") not in (None, "edit"):

@@ -43,7 +43,8 @@ MAX_ACCESSES = 50
 def shelter_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """List the shelters, open one, or search their registers. A search is a POST, so that no name is in a URL."""
     ctx = get_room_context(request, number)
-    room, post = ctx.room, request.POST
+    room = ctx.room
+    post = request.POST
     if "refuge" in post:
         refuges = presets.select_usable_entries(Refuge, room.situation.territory)
         refuge = get_object_or_404(refuges, pk=get_post_int(request, "refuge"))

@@ -58,7 +58,8 @@ def apply_new_information(signal: Signal, suggested: Classification, origin: str
     if signal.reading == MessageCategory.NOISE or (
         signal.reading == MessageCategory.OFFER and signal.urgency == Urgency.HIGH
     ):
-        signal.reading, signal.is_sorted = suggested.reading, False
+        signal.reading = suggested.reading
+        signal.is_sorted = False
     signal.ended_at = None
     if signal.verification_level == VerificationLevel.DENIED:
         reopen_denied(signal)
@@ -133,7 +134,9 @@ def raise_to_emergency(message: Message) -> None:
     message.is_urgent = True
     message.save(update_fields=["is_urgent"])
     signal = message.signal
-    signal.urgency, signal.reading, signal.attention_at = Urgency.HIGH, MessageCategory.REQUEST, message.received_at
+    signal.urgency = Urgency.HIGH
+    signal.reading = MessageCategory.REQUEST
+    signal.attention_at = message.received_at
     signal.is_guessed = False
     signal.save(update_fields=["urgency", "reading", "attention_at", "is_guessed"])
 

@@ -90,7 +90,8 @@ def _save_groups(room: Room, signal_ids: list[int], reports: list[_Report]) -> N
         return
     matched = {report.match.signal for report in reports if report.match}
     targets = Signal.objects.filter(merged_into=None, messages_count__gt=0).in_bulk(matched)
-    moves, indexed = [], []
+    moves = []
+    indexed = []
     for report in reports:
         signal = own[report.message.signal_id]
         # A report that has become an emergency since was not compared as strictly as one.
@@ -111,7 +112,8 @@ def _save_groups(room: Room, signal_ids: list[int], reports: list[_Report]) -> N
 
 
 def _save_location(signal: Signal, report: _Report) -> None:
-    draft, message = report.item.draft, report.message
+    draft = report.item.draft
+    message = report.message
     if report.item.place is None or message.lat is not None:
         return
     Message.objects.filter(pk=message.pk).update(lat=draft.lat, lon=draft.lon)
@@ -139,8 +141,11 @@ def _move_messages(moves: list[tuple[_Report, Signal]]) -> None:
     moved = {report.message.pk: report.message for report, _target in moves}
     Message.objects.filter(pk__in=moved).delete()
     for report, target in moves:
-        message, draft = report.message, report.item.draft
-        message.signal, message.lat, message.lon = target, draft.lat, draft.lon
+        message = report.message
+        draft = report.item.draft
+        message.signal = target
+        message.lat = draft.lat
+        message.lon = draft.lon
     core_actions.bulk_insert(list(moved.values()))
     copies: dict[int, list[Message]] = {}
     for report, _target in moves:

@@ -19,7 +19,8 @@ from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
 
-URGENT_DELAY, DELAY = timedelta(minutes=30), timedelta(hours=4)
+URGENT_DELAY = timedelta(minutes=30)
+DELAY = timedelta(hours=4)
 
 
 def build_task_draft(signal: Signal, title: str, role: str) -> tasks_actions.TaskDraft:
@@ -30,7 +31,8 @@ def build_task_draft(signal: Signal, title: str, role: str) -> tasks_actions.Tas
 
 def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
     """Create a task from a signal. Email a link to the people who hold the task's role in a plan's directory."""
-    situation, draft = signal.room.situation, build_task_draft(signal, title, role)
+    situation = signal.room.situation
+    draft = build_task_draft(signal, title, role)
     task = tasks_actions.create_task(territory=situation.territory, draft=draft, by=user, situation=situation)
     signal.tasks.add(task)
     tasks.notify_role(room=signal.room, task=task)

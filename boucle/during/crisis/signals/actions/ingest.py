@@ -93,21 +93,26 @@ def prepare_message(
     The message becomes a signal of its own, which staff see at once and `backlog` later locates and groups. An
     emergency is located at once, and also compared unless `_can_defer_comparison`.
     """
-    now, emergency, is_compared = clock.now(), None, False
+    now = clock.now()
+    emergency = None
+    is_compared = False
     if draft.is_urgent or classification.urgency == Urgency.HIGH:
         emergency = analyse_draft(room, draft, draft.text, classification)
         if is_compared := not _can_defer_comparison(room):
             candidates = similarity_index.load_candidates(room, [emergency.features])
             if match := candidates.find_match(emergency.features):
                 return partial(_join_signal, room, emergency, candidates, match.signal)
-        draft, classification = emergency.draft, emergency.classification
+        draft = emergency.draft
+        classification = emergency.classification
     signal = _build_signal(room, draft.text, classification, min(draft.said_at or now, now))
     signal.messages_count = signal.source_count = 1
     signal.ungrouped_since = None if is_compared else now
     if emergency:
         fill_signal_location(signal, emergency)
     else:
-        signal.place, signal.lat, signal.lon = draft.place, draft.lat, draft.lon
+        signal.place = draft.place
+        signal.lat = draft.lat
+        signal.lon = draft.lon
     message = _build_message(room, draft, classification, signal, Placement(-1, None, is_news=True))
     return partial(_save_alone, message, classification, emergency)
 
@@ -155,7 +160,8 @@ def _find_denied(room_id: int) -> QuerySet[Any, Any]:
 
 
 def _save_alone(message: Message, classification: classifier.Classification, emergency: AnalysedDraft | None) -> None:
-    room, signal = message.room, message.signal
+    room = message.room
+    signal = message.signal
     _lock(room)
     message.received_at = clock.now()
     attention.apply_new_information(signal, classification, message.origin)
@@ -294,7 +300,8 @@ def _build_signal(room: Room, text: str, classification: classifier.Classificati
 def _build_message(
     room: Room, draft: MessageDraft, classification: classifier.Classification, signal: Signal, placement: Placement
 ) -> Message:
-    duplicate_of, now = placement.duplicate_of, clock.now()
+    duplicate_of = placement.duplicate_of
+    now = clock.now()
     return Message(
         room=room,
         signal=signal,

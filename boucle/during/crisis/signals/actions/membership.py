@@ -92,7 +92,8 @@ def _merge_unread_and_urgency(target: Signal, absorbed: Signal) -> None:
         target.attention_at = clock.now()
     if absorbed.unread_since or absorbed.urgency == Urgency.HIGH:
         if target.reading == MessageCategory.NOISE:
-            target.reading, target.is_sorted = absorbed.reading, absorbed.is_sorted
+            target.reading = absorbed.reading
+            target.is_sorted = absorbed.is_sorted
         if target.verification_level == VerificationLevel.DENIED:
             attention.reopen_denied(target)
 
@@ -146,7 +147,9 @@ def split_unseen(locked: Signal) -> Signal | None:
     locked.messages.filter(copies__in=ids).update(copies=None)
     rest = _split_off(locked, unseen[0], ids)
     if not rest.place:
-        rest.place, rest.lat, rest.lon = locked.place, locked.lat, locked.lon
+        rest.place = locked.place
+        rest.lat = locked.lat
+        rest.lon = locked.lon
     if locked.urgency == Urgency.HIGH and not unseen[0].is_urgent:
         rest.urgency = Urgency.SOON
         rest.is_borderline = True
@@ -198,7 +201,8 @@ def blank_messages(messages: Iterable[Message]) -> None:
     """Erase the messages' words and places, wherever they are quoted. Their signals keep their counts."""
     for signal_id, group in groupby(sorted(messages, key=attrgetter("room_id", "signal_id")), attrgetter("signal_id")):
         erased = list(group)
-        room, signal = actions.lock_room(Room(pk=erased[0].room_id)), Signal.objects.get(pk=signal_id)
+        room = actions.lock_room(Room(pk=erased[0].room_id))
+        signal = Signal.objects.get(pk=signal_id)
         quotations.mask_quotations(signal, erased)
         rows = Message.objects.filter(pk__in=[each.pk for each in erased])
         columns.blank(rows)
@@ -208,7 +212,9 @@ def blank_messages(messages: Iterable[Message]) -> None:
             Signal.objects.filter(pk=signal_id).update(title=MASK)
         elif signal.title in {similarity_index.build_title(each.text) for each in erased}:
             signal.title = similarity_index.build_title(others[0].text)
-            signal.place, signal.lat, signal.lon = others[0].place, others[0].lat, others[0].lon
+            signal.place = others[0].place
+            signal.lat = others[0].lat
+            signal.lon = others[0].lon
             signal.save(update_fields=["title", "place", "lat", "lon"])
         SimilarityKey.objects.filter(signal=signal).delete()
         index_signals(room, ((signal, similarity_index.extract_message_features(each)) for each in others))
@@ -228,12 +234,16 @@ def correct_message(
     former_place = signal.place
     has_moved = message.place != fit(Message, "place", place)
     message.text = text
-    message.place, message.lat, message.lon = fit(Message, "place", place), lat, lon
+    message.place = fit(Message, "place", place)
+    message.lat = lat
+    message.lon = lon
     message.save(update_fields=["text", "place", "lat", "lon"])
     if has_moved and signal.messages_count > 1:  # the message was grouped with the others because of its old address
         signal = _split_off(signal, message, [message.pk])
     if signal.messages_count == 1:
-        signal.place, signal.lat, signal.lon = message.place, lat, lon
+        signal.place = message.place
+        signal.lat = lat
+        signal.lon = lon
     _refresh_signals([signal], former_text=former)
     dispatch.notify_address_change(signal=signal, former=former_place)
     suggested = classifier.classify_with_danger([text])[0]
@@ -250,11 +260,16 @@ def _refresh_signals(signals: list[Signal], *, former_text: str = "") -> None:
         source_counts.mark_duplicates(signal.messages.all())
         originals = list(signal.messages.filter(copies=None).order_by("id").defer("photo")[:MAX_INDEXED_MESSAGES])
         if not originals:
-            signal.title, signal.place, signal.lat, signal.lon = _("Withdrawn by the reporter"), "", None, None
+            signal.title = _("Withdrawn by the reporter")
+            signal.place = ""
+            signal.lat = None
+            signal.lon = None
             signal.ended_at = signal.ended_at or clock.now()
         elif former_text and signal.title == similarity_index.build_title(former_text):
             signal.title = similarity_index.build_title(originals[0].text)
-            signal.place, signal.lat, signal.lon = originals[0].place, originals[0].lat, originals[0].lon
+            signal.place = originals[0].place
+            signal.lat = originals[0].lat
+            signal.lon = originals[0].lon
         signal.ungrouped_since = None
         signal.save(update_fields=["title", "place", "lat", "lon", "ended_at", "ungrouped_since"])
         attention.recompute_unread_since(signal)

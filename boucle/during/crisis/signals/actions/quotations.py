@@ -40,7 +40,8 @@ def mask_quotations(signal: Signal, messages: Sequence[Message]) -> None:
         texts += [revision.content.get("text", ""), *engine.list_doors(revision.content.get("address", ""))]
     if is_last:
         texts += engine.list_strings(list(family.values_list("title", "place")))
-    terms, authors = engine.build_quotation_terms(texts), _build_author_terms(messages)
+    terms = engine.build_quotation_terms(texts)
+    authors = _build_author_terms(messages)
 
     def change(text: str) -> str:
         return authors.mask(terms.mask(QUOTED.sub(engine.MASK, text) if is_last else text))

@@ -68,7 +68,8 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
 @transaction.atomic
 def reply_to_sender(*, message: Message, user: User, text: str, key: UUID) -> None:
     """Text the sender of a message. Idempotent on `key`. Raise NotAllowedError if it cannot be queued."""
-    situation, text = message.room.situation, core_text.clean(text)[:MAX_REPLY_LENGTH]
+    situation = message.room.situation
+    text = core_text.clean(text)[:MAX_REPLY_LENGTH]
     rules.check_operate(message.room, user)
     if not text:
         raise NotAllowedError(_("Write your reply."))

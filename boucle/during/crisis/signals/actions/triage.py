@@ -44,7 +44,9 @@ def triage_signal(*, signal: Signal, user: User, changes: Mapping[str, str]) -> 
     `changes` may hold `reading` (the signal's category), `topic`, `urgency`, `title`, `place` and `point`.
     """
     locked = lock_signal(signal, user)
-    former_urgency, was_open, former_place = locked.urgency, locked.is_open, locked.place
+    former_urgency = locked.urgency
+    was_open = locked.is_open
+    former_place = locked.place
     for name, values in CHOICE_FIELDS.items():
         if name in changes:
             if changes[name] not in values:
@@ -95,7 +97,8 @@ def mark_signal_read(*, signal: Signal, user: User) -> None:
 
 def _update_coordinates(signal: Signal, changes: Mapping[str, str]) -> None:
     """Use the submitted point if it changed; otherwise geocode a changed place, clearing the point if that fails."""
-    raw_point, place = changes.get("point", "").strip(), core_text.clean_line(changes.get("place", ""))
+    raw_point = changes.get("point", "").strip()
+    place = core_text.clean_line(changes.get("place", ""))
     point = points.parse_point(raw_point)
     if raw_point and point is None:
         raise NotAllowedError(_("Place not found. Enter its address with the commune, or its coordinates."))
@@ -120,7 +123,8 @@ def assign_task(*, signal: Signal, user: User, role: str = "", title: str, to: s
     instead.
     """
     locked = lock_signal(signal, user)
-    title, to = core_text.clean_line(title), match_role(locked.room, to)
+    title = core_text.clean_line(title)
+    to = match_role(locked.room, to)
     if same := locked.tasks.filter(title=title, role=to, ended_at=None, is_refused=False).first():
         return same
     attention.mark_read(locked)  # do this before creating the task, because the team gets only the read messages
@@ -141,7 +145,8 @@ def pass_to_emergency_services(*, signal: Signal, user: User, role: str = "", at
 
     The signal stays open until somebody knows the outcome.
     """
-    locked, now = lock_signal(signal, user), clock.now()
+    locked = lock_signal(signal, user)
+    now = clock.now()
     passed_at = now if at is None else timezone.localtime(now).replace(hour=at.hour, minute=at.minute, second=0)
     if passed_at > now + timedelta(minutes=1):
         passed_at -= timedelta(days=1)
@@ -171,7 +176,8 @@ def end_signal(*, signal: Signal, user: User, role: str = "", outcome: str = "")
 
 def save_end(locked: Signal, *, user: User | None, role: str = "", outcome: str) -> Signal:
     """End a signal whose room is locked, and log it."""
-    locked.ended_at, locked.outcome = clock.now(), fit(Signal, "outcome", core_text.clean_line(outcome))
+    locked.ended_at = clock.now()
+    locked.outcome = fit(Signal, "outcome", core_text.clean_line(outcome))
     locked.save(update_fields=["ended_at", "outcome"])
     _sync_shelter_needs(locked)
     text = _("Signal dealt with: “%(title)s”.") % {"title": locked.title}

@@ -78,7 +78,8 @@ class SignalIndex:
 
     def _compare(self, features: TextFeatures, other: TextFeatures, signal: int) -> float:
         if signal in self.denied:  # even a report from another home must reach the signal that it contradicts
-            features, other = replace(features, is_urgent=False), replace(other, is_urgent=False)
+            features = replace(features, is_urgent=False)
+            other = replace(other, is_urgent=False)
         return compute_similarity(features, other, self.idf)
 
     def add(self, signal: int, message: int, features: TextFeatures, *, is_copy: bool = False) -> None:

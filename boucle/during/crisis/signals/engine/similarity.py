@@ -25,7 +25,8 @@ class IdfWeights:
     """Inverse document frequency over `count` signals. Drop a word from `weights` if its frequency changes."""
 
     def __init__(self, count: int, frequencies: Mapping[str, int]) -> None:
-        self.frequencies, self.total = frequencies, count + PRIOR_SIGNALS + 1
+        self.frequencies = frequencies
+        self.total = count + PRIOR_SIGNALS + 1
         self.highest = log(self.total / 0.5)
         self.weights: dict[str, float] = {}
 
@@ -92,5 +93,6 @@ def _compute_distance(first: tuple[float, float], second: tuple[float, float]) -
 
 
 def is_duplicate(first: TextFeatures, second: TextFeatures) -> bool:
-    shared, fewest = len(first.shingles & second.shingles), min(len(first.shingles), len(second.shingles))
+    shared = len(first.shingles & second.shingles)
+    fewest = min(len(first.shingles), len(second.shingles))
     return fewest > 0 and shared >= max(min(MIN_SHARED_SHINGLES, fewest), DUPLICATE_SHARE * fewest)

@@ -55,7 +55,8 @@ def extract_features(
 ) -> TextFeatures:
     """Extract a message's features. `place` is the content of a separate place field."""
     cleaned = MENTIONS_AND_LINKS.sub(" ", text)
-    text_words, place_words = WORD.findall(core_text.fold(cleaned)), WORD.findall(core_text.fold(place))
+    text_words = WORD.findall(core_text.fold(cleaned))
+    place_words = WORD.findall(core_text.fold(place))
     content_words = [word for word in (*text_words, *place_words) if word not in STOP_WORDS]
     places = [
         word

@@ -82,7 +82,8 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
 
     def _accept_despite_errors(self) -> None:
         """Accept the report, and append the invalid input to its text for staff to read."""
-        cleaned, remarks = self.cleaned_data, []
+        cleaned = self.cleaned_data
+        remarks = []
         for name in [name for name in self.errors if name != NON_FIELD_ERRORS]:
             del self.errors[name]
             value = core_text.clean_line(self._get_input(name))

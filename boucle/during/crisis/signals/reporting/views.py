@@ -51,7 +51,8 @@ class ReportPages(ContributionPages):
         "follow": "crisis/reporting/follow.html",
         "revise": "crisis/reporting/revise.html",
     }
-    my_label, your_label = gettext_lazy("my report"), gettext_lazy("your report")
+    my_label = gettext_lazy("my report")
+    your_label = gettext_lazy("your report")
     receipt_title = gettext_lazy("Your report has been recorded")
     what_follows = gettext_lazy("It is in the crisis team’s queue. Nobody has read it yet. None of it is public.")
 

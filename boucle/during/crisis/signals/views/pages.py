@@ -54,14 +54,16 @@ def signal_list(request: HttpRequest, number: int) -> HttpResponseBase:
 
 def _build_queue_context(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]:
     filters = queue.parse_filters(request.GET)
-    number, reader = parse_page_number(request.GET), Reader(request, ctx.room.channel, ctx.last_event_id)
+    number = parse_page_number(request.GET)
+    reader = Reader(request, ctx.room.channel, ctx.last_event_id)
     shared = reader.get(
         ("signals", filters, number, filters.held == "me" and ctx.user.pk),
         lambda: _load_queue(ctx, filters, number),
         version=queue.get_emergency_version(),
         is_full=lambda loaded: loaded["queue"].is_full,
     )
-    page, query_string = shared["queue"], filters.to_query_string()
+    page = shared["queue"]
+    query_string = filters.to_query_string()
     return shared | {
         "shown_event": reader.shown_event,
         "filters": filters,

@@ -33,8 +33,10 @@ Data = dict[str, Any]  # a cleaned `CommandForm`
 def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """Correct a signal's automatic classification or mark it read, then return to the same place in the queue."""
     ctx = get_room_context(request, number)
-    found, changes = get_signal_or_404(request, ctx, signal), TriageForm.parse(request)
-    queue_query, outcome = changes.pop("back", None), changes.pop("outcome", "")
+    found = get_signal_or_404(request, ctx, signal)
+    changes = TriageForm.parse(request)
+    queue_query = changes.pop("back", None)
+    outcome = changes.pop("outcome", "")
     is_done = form_actions.run_with_message(
         request,
         _("Your changes are saved.") if queue_query is None else "",
@@ -58,7 +60,8 @@ def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
 def act_on_signal(request: HttpRequest, number: int, signal: int) -> HttpResponseBase:
     """End, reopen, merge or split a signal, assign a task or log a message. The POST field `do` selects the action."""
     ctx = get_room_context(request, number)
-    found, data = get_signal_or_404(request, ctx, signal), CommandForm.parse(request)
+    found = get_signal_or_404(request, ctx, signal)
+    data = CommandForm.parse(request)
     handler = or_404(HANDLERS.get(data["do"]))
     saved = form_actions.run_with_message(
         request, _("Your changes are saved."), lambda: handler(request, ctx, found, data) or found
@@ -72,7 +75,8 @@ def _get_message(signal: Signal, data: Data) -> Message:
     message = signal.messages.filter(pk=data["message"]).first()
     if message is None:
         raise NotAllowedError(_("This message is not in this signal any more."))
-    message.signal, message.room = signal, signal.room
+    message.signal = signal
+    message.room = signal.room
     return message
 
 
@@ -108,7 +112,8 @@ def _log(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> 
 
 
 def _reply(request: HttpRequest, ctx: RoomContext, signal: Signal, data: Data) -> None:
-    key, message = forms.UUIDField().clean(data["key"]), _get_message(signal, data)
+    key = forms.UUIDField().clean(data["key"])
+    message = _get_message(signal, data)
     sms.reply_to_sender(message=message, user=ctx.user, text=data["text"], key=key)
     if signal.last_seen_message is None:
         signal.last_seen_message = message.pk  # a later message stays unread

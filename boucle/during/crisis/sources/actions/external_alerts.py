@@ -46,7 +46,9 @@ def reset_if_borders_changed(source: Source, footprint: areas.Footprint) -> None
     """
     digest = footprints.compute_digest(footprint)
     if digest != source.footprint_digest:
-        source.footprint_digest, source.etag, source.modified = digest, "", ""
+        source.footprint_digest = digest
+        source.etag = ""
+        source.modified = ""
         Source.objects.filter(pk=source.pk).update(footprint_digest=digest, etag="", modified="")
         source.alerts.filter(is_over=False).update(version="")
 
@@ -107,7 +109,9 @@ def _save_alert(*, source: Source, alert: cap.Alert, address: str, footprint: ar
     record = copy.copy(existing) or ExternalAlert(source=source, identifier=identifier)
     for name, value in fields.items():
         setattr(record, name, value)
-    record.address, record.absences, record.received_at = address or record.address, 0, clock.now()
+    record.address = address or record.address
+    record.absences = 0
+    record.received_at = clock.now()
     record.is_over = record.is_over or was_replaced
     ended = _end_referenced_alerts(source, alert)
     if not alert.infos:  # a cancellation may hold only references
@@ -165,7 +169,8 @@ def _end_referenced_alerts(source: Source, alert: cap.Alert) -> list[ExternalAle
         earlier = ExternalAlert.objects.get_or_create(
             source=source, identifier=fit(ExternalAlert, "identifier", each.identifier), defaults=placeholder
         )[0]
-        earlier.is_over, earlier.absences = True, 0
+        earlier.is_over = True
+        earlier.absences = 0
         earlier.save(update_fields=["is_over", "absences"])
         ended.append(earlier)
     return ended
@@ -259,7 +264,9 @@ def withdraw_unlisted(*, source: Source, listed: Collection[str] | None) -> None
         absences = 0 if is_listed else min(alert.absences + 1, MAX_ABSENCES)
         if absences == alert.absences:
             continue
-        was_over, alert.absences, alert.is_over = alert.is_over, absences, absences == MAX_ABSENCES
+        was_over = alert.is_over
+        alert.absences = absences
+        alert.is_over = absences == MAX_ABSENCES
         alert.save(update_fields=["absences", "is_over"])
         if alert.is_over != was_over and alert.is_here and alert.status == CapStatus.ACTUAL:
             territories_actions.bump_revision(territory_id=source.territory_id)

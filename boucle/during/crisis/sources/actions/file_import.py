@@ -67,7 +67,8 @@ class MessageImporter(Importer[MessageDraft]):
 
     def guess_mapping(self, sheet: Sheet) -> dict[str, str]:
         """If no header names the messages, take the titles, or else the column with the most text."""
-        mapping, rows = super().guess_mapping(sheet), sheet.rows[:200]
+        mapping = super().guess_mapping(sheet)
+        rows = sheet.rows[:200]
         if "text" in mapping.values():
             return mapping
         sizes = {each: sum(len(row.cells.get(each, "")) for row in rows) for each in mapping if not mapping[each]}
@@ -87,7 +88,8 @@ class MessageImporter(Importer[MessageDraft]):
         text = "\n".join(dict.fromkeys(filter(None, [values["title"], row["text"].strip()])))
         if not text:
             raise NotAllowedError(_("There is no message on this row."))
-        raw_date, zone = f"{values['at']} {values['hour']}".strip(), timezone.get_default_timezone()
+        raw_date = f"{values['at']} {values['hour']}".strip()
+        zone = timezone.get_default_timezone()
         at = datetimes.parse_datetime(raw_date, zone, self.order, near=clock.today()) if raw_date else None
         if at and at.is_unclear and values["at"]:  # e.g. a time such as “in the morning”
             at = datetimes.parse_datetime(values["at"], zone, self.order)
@@ -124,7 +126,8 @@ class MessageImporter(Importer[MessageDraft]):
         """Ingest the messages and log the import. They join signals at once, so this cannot be undone."""
         room = actions.get_or_create_room(self.options["situation"])
         if ingest.ingest_messages(room=room, drafts=[row.record for row in rows]):
-            seat, name = queries.find_seat(room, self.user), self.options["file"].name
+            seat = queries.find_seat(room, self.user)
+            name = self.options["file"].name
             note = _("%(count)s messages imported from the file “%(name)s”") % {"count": len(rows), "name": name}
             draft = entries.EntryDraft(note, direction=Direction.IN, channel=Channel.OTHER)
             entries.create_entry(room=room, draft=draft, user=self.user, role=seat.role if seat else "")

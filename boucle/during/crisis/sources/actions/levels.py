@@ -34,8 +34,10 @@ def save_weather_levels(*, source: Source, bulletin: vigilance.Bulletin) -> str:
     for (department, phenomenon), periods in bulletin.periods.items():
         if department in departments and (remaining := [each for each in periods if each.ends_at > clock.now()]):
             alert = _build_weather_alert(phenomenon, remaining)
-            alert.subject, alert.sent_at = f"{department} {phenomenon}", min(bulletin.issued_at, clock.now())
-            alert.codes, alert.area = [f"FR-{department}"], names.get(f"FR-{department}", department)
+            alert.subject = f"{department} {phenomenon}"
+            alert.sent_at = min(bulletin.issued_at, clock.now())
+            alert.codes = [f"FR-{department}"]
+            alert.area = names.get(f"FR-{department}", department)
             alerts.append(alert)
     unknown = departments - bulletin.complete
     # Where a colour is unknown, a warning that the map no longer gives is kept: it may still be in force.
@@ -90,7 +92,8 @@ def save_flood_levels(*, source: Source, bulletin: vigicrues.Bulletin) -> str:
     shape = footprints.load_shape(source.territory)
     if shape is None:
         return "no position"
-    issued_at, near = min(bulletin.issued_at or clock.now(), clock.now()), bulletin.list_near(shape)
+    issued_at = min(bulletin.issued_at or clock.now(), clock.now())
+    near = bulletin.list_near(shape)
     alerts = [
         ExternalAlert(
             subject=section.code,
@@ -178,7 +181,8 @@ def _replace_alerts(source: Source, alerts: Sequence[ExternalAlert], *, unchange
     Alerts are matched by `subject`: a river section's code, a period's start, or a département and a phenomenon.
     Stored alerts whose subject is in `unchanged` are left as they are.
     """
-    now, wanted = clock.now(), {alert.subject: alert for alert in alerts}
+    now = clock.now()
+    wanted = {alert.subject: alert for alert in alerts}
     has_changed = False
     for stored in source.alerts.filter(is_over=False).exclude(subject__in=unchanged).select_for_update():
         alert = wanted.get(stored.subject)
@@ -186,7 +190,8 @@ def _replace_alerts(source: Source, alerts: Sequence[ExternalAlert], *, unchange
             del wanted[stored.subject]
             if (alert.expires_at, alert.periods) == (stored.expires_at, stored.periods):
                 continue
-            stored.expires_at, stored.periods = alert.expires_at, alert.periods
+            stored.expires_at = alert.expires_at
+            stored.periods = alert.periods
             stored.sent_at = alert.sent_at
         else:
             stored.is_over = True
@@ -195,8 +200,11 @@ def _replace_alerts(source: Source, alerts: Sequence[ExternalAlert], *, unchange
         stored.save(update_fields=["expires_at", "periods", "sent_at", "is_over"])
         has_changed = True
     for alert in wanted.values():
-        alert.source, alert.status, alert.type = source, CapStatus.ACTUAL, CapMessageType.ALERT
-        alert.identifier, alert.received_at = str(ids.uuid7()), now
+        alert.source = source
+        alert.status = CapStatus.ACTUAL
+        alert.type = CapMessageType.ALERT
+        alert.identifier = str(ids.uuid7())
+        alert.received_at = now
         alert.save()
         external_alerts.log_alert(source, alert, now)
     if has_changed or wanted:

@@ -118,7 +118,8 @@ def _poll_gauges(sources: Sequence[Source]) -> None:
 
 def _poll_kiwis(sources: Sequence[Source], network: str) -> None:
     """Poll a Belgian gauge. Its series is looked up once, because the networks ration their downloads."""
-    station, series_id = sources[0].query, max(source.cursor for source in sources)
+    station = sources[0].query
+    series_id = max(source.cursor for source in sources)
     if not series_id or any(source.name == station and not source.cursor for source in sources):
         series = clients.fetch_series(station)
         series_id = series_id or series.id

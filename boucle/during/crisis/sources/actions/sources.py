@@ -54,7 +54,10 @@ def add_source(
 def set_source_enabled(*, source: Source, user: User, is_on: bool) -> None:
     """Enable a source, which is then polled at once, or disable it, which also hides its alerts."""
     check_manage_sources(source.territory, user)
-    source.is_on, source.next_at, source.failures, source.error_type = is_on, clock.now(), 0, ""
+    source.is_on = is_on
+    source.next_at = clock.now()
+    source.failures = 0
+    source.error_type = ""
     source.save(update_fields=["is_on", "next_at", "failures", "error_type"])
     territories_actions.bump_revision(territory_id=source.territory_id)
 

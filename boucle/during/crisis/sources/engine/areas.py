@@ -180,6 +180,7 @@ def build_geojson(infos: Iterable[Info]) -> dict[str, Any] | None:
 def simplify_to_geojson(union: base.BaseGeometry) -> dict[str, Any]:
     tolerance = 0.0005
     while shapely.get_num_coordinates(union) > MAX_POINTS and tolerance < 1:
-        union, tolerance = shapely.simplify(union, tolerance), tolerance * 2
+        union = shapely.simplify(union, tolerance)
+        tolerance = tolerance * 2
     found: dict[str, Any] = json.loads(shapely.to_geojson(shapely.set_precision(union, 0.0001)))
     return found

@@ -106,7 +106,8 @@ def _parse_info(info: Any, zone: tzinfo) -> Info:
         for each in info.iterchildren("{*}parameter")
     }
     level = awareness.parse_level(parameters.get("awareness_level", ""))
-    event, headline = _get_child_text(info, "event"), _get_child_text(info, "headline")
+    event = _get_child_text(info, "event")
+    headline = _get_child_text(info, "headline")
     return Info(
         language=_get_child_text(info, "language") or "en-US",  # CAP's default
         event=event,

@@ -158,7 +158,8 @@ def _parse_json_item(item: dict[str, Any], url: str, zone: tzinfo) -> Entry:
     def get_first(*names: str) -> str:
         return next((str(item[name]) for name in names if item.get(name)), "")
 
-    key, link = get_first("id", "guid", "url", "link"), get_first("url", "link")
+    key = get_first("id", "guid", "url", "link")
+    link = get_first("url", "link")
     is_alert = "expirationDate" in item
     return Entry(
         key=urljoin(url, key),

@@ -61,7 +61,8 @@ def parse_series(content: bytes, network: str, now: datetime) -> list[Series] | 
     for row in rows:
         lon, lat = (documents.parse_number(row.get(name)) for name in ("station_longitude", "station_latitude"))
         at = timestamps.parse_timestamp(str(row.get("timestamp") or ""), timestamps.CENTRAL_EUROPE)
-        code, label = f"{network}:{row.get('station_no') or ''}", str(row.get("ts_name"))
+        code = f"{network}:{row.get('station_no') or ''}"
+        label = str(row.get("ts_name"))
         if at is None and NETWORKS[network].has_undated_series:
             at = now - RETIRED_AFTER  # in service, but ranked after any series that has a date
         if lon is None or lat is None or at is None or now - at > RETIRED_AFTER or not STATION_CODE.fullmatch(code):

@@ -19,5 +19,6 @@ def parse_timestamp(text: str, zone: tzinfo) -> datetime | None:
     """Parse a date. If it has neither an offset nor a zone name, it is read in `zone`."""
     value = text.strip()
     if named := ZONE_NAME.search(value):
-        value, zone = value[: named.start()], datetime.strptime(OFFSETS[named[1].upper()], "%z").tzinfo or zone
+        value = value[: named.start()]
+        zone = datetime.strptime(OFFSETS[named[1].upper()], "%z").tzinfo or zone
     return datetimes.parse_datetime(value, zone).value if value else None

@@ -36,13 +36,16 @@ class Bulletin:
 def parse_bulletin(content: bytes) -> Bulletin | None:
     """Parse the map. Return None if it is unreadable, so that this is not mistaken for "no warning"."""
     product = _get_object(documents.parse_object(content), "product")
-    issued_at, days = _parse_time(product, "update_time"), documents.get_objects(product, "periods")
+    issued_at = _parse_time(product, "update_time")
+    days = documents.get_objects(product, "periods")
     if issued_at is None or not days:
         return None
     found: dict[tuple[str, str], list[Period]] = defaultdict(list)
-    listed, ends = [], []
+    listed = []
+    ends = []
     for day in days:
-        begins_at, ends_at = _parse_time(day, "begin_validity_time"), _parse_time(day, "end_validity_time")
+        begins_at = _parse_time(day, "begin_validity_time")
+        ends_at = _parse_time(day, "end_validity_time")
         if begins_at is None or ends_at is None:
             return None
         domains = documents.get_objects(_get_object(day, "timelaps"), "domain_ids") or []

@@ -21,7 +21,8 @@ MIN_RANGE_METRES = 0.5  # minimum range of the height axis, so that small change
 
 def build_height_chart(readings: Sequence[GaugeReading], thresholds: Sequence[Trigger]) -> Figure:
     """Build the chart of a gauge. `readings` must not be empty, and must be sorted oldest first."""
-    latest, peak = readings[-1], max(readings, key=lambda each: each.height_mm)
+    latest = readings[-1]
+    peak = max(readings, key=lambda each: each.height_mm)
     levels = sorted({(each.height_mm or 0) / 1000 for each in thresholds})
     hourly = {each.measured_at.replace(minute=0, second=0): each for each in readings}
     summary = _("Highest in three days: %(height)s, on %(when)s.") % _format_reading(peak)

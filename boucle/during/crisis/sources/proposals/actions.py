@@ -54,7 +54,8 @@ def evaluate_triggers() -> int:
 
 
 def _update_proposals(trigger: Trigger, matches: Sequence[queries.Match]) -> int:
-    now, current = clock.now(), Proposal.objects.filter(trigger=trigger, cleared_at=None)
+    now = clock.now()
+    current = Proposal.objects.filter(trigger=trigger, cleared_at=None)
     if not matches and not current.exists():  # the usual case takes no write lock
         return 0
     count = 0
@@ -78,7 +79,8 @@ def _update_proposals(trigger: Trigger, matches: Sequence[queries.Match]) -> int
 
 
 def _propose_scenario(trigger: Trigger, match: queries.Match) -> None:
-    scenario, now = trigger.scenario, clock.now()
+    scenario = trigger.scenario
+    now = clock.now()
     notified_at = _find_recent_notification(scenario, match)
     superseded = Proposal.objects.filter(trigger=trigger, cause=match.cause, cleared_at=None)
     queries.select_undecided().filter(pk__in=superseded).delete()
@@ -121,7 +123,8 @@ def _notify_duty_person(proposal: Proposal) -> None:
 
     This person may have no account, and so cannot be expected to see the proposal on the site.
     """
-    plan, key = proposal.scenario.plan, f"proposal:{proposal.pk}"
+    plan = proposal.scenario.plan
+    key = f"proposal:{proposal.pk}"
     person = on_call.find_duty_person(plan)
     if person is None:
         return

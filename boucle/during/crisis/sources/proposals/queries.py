@@ -166,7 +166,8 @@ def list_item_sources() -> list[ItemSource]:
 
 
 def _build_item(proposal: Proposal) -> OpenItem:
-    scenario, is_met = proposal.scenario, proposal.is_met
+    scenario = proposal.scenario
+    is_met = proposal.is_met
     title = _("Activate “%(scenario)s”?") % {"scenario": scenario.name}
     return OpenItem(
         key=f"scenario_proposal:{scenario.pk}",
@@ -208,7 +209,8 @@ def list_worsening_item_sources() -> list[ItemSource]:
 
 
 def _build_worsening_item(worsening: Worsening) -> OpenItem:
-    territory, is_met = worsening.situation.territory, worsening.ended_at is None
+    territory = worsening.situation.territory
+    is_met = worsening.ended_at is None
     return OpenItem(
         key=f"worsening:{worsening.pk}",
         title=worsening.reason if is_met else _("%(reason)s (no longer the case)") % {"reason": worsening.reason},

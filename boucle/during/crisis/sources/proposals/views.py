@@ -29,7 +29,8 @@ HISTORY_LENGTH = 10
 def trigger_list(request: HttpRequest, slug: str, number: int) -> HttpResponseBase:
     """Show a scenario's triggers and proposals. A POST adds or removes a trigger, or declines the proposals."""
     plan = activations.get_staff_plan(request, slug, must_manage=request.method == "POST")
-    scenario, command = activations.get_scenario_or_404(plan, number), CommandForm.parse(request)
+    scenario = activations.get_scenario_or_404(plan, number)
+    command = CommandForm.parse(request)
     action = command["do"]
     stations = {gauge.source.query: gauge.source.name for gauge in gauges_queries.list_plan_gauges(plan)}
     bound = {
@@ -74,13 +75,15 @@ def _remove_trigger(request: HttpRequest, scenario: Scenario, number: int | None
 
 
 def _add_trigger_or_decline(request: HttpRequest, scenario: Scenario, form: Form, stations: Mapping[str, str]) -> None:
-    user, data = current_user.get_member(request), form.cleaned_data
+    user = current_user.get_member(request)
+    data = form.cleaned_data
     if isinstance(form, DeclineForm):
         actions.decline_proposals(scenario=scenario, user=user, **data)
         messages.success(request, _("Your decision is recorded."))
         return
     if isinstance(form, GaugeTriggerForm):
-        station, height_mm = data["station"], int(data["height"] * 1000)
+        station = data["station"]
+        height_mm = int(data["height"] * 1000)
         triggers_actions.add_gauge_trigger(
             scenario=scenario, user=user, station=station, station_name=stations[station], height_mm=height_mm
         )

@@ -207,7 +207,8 @@ def _build_email_context(alert: PublicAlert, text: AlertText) -> dict[str, str]:
 
 def rewrite_unsent(alert: PublicAlert, **kwargs: Any) -> None:
     """Update the text of an alert's queued SMS and emails, after a shelter that the alert names closes or reopens."""
-    audience, territory = Audience(alert), alert.room.situation.territory
+    audience = Audience(alert)
+    territory = alert.room.situation.territory
     concerned = AlertSubscriber.objects.filter(territory__in=audience.area.territory_ids)
     for language, place in concerned.order_by().values_list("language", "territory").distinct():
         text = audience.get_text(language, place)

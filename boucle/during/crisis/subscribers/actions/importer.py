@@ -149,7 +149,8 @@ def _number_namesakes(
     profiles_by_key: dict[tuple[str, ...], list[matching.Profile]] = defaultdict(list)
     numbered = []
     for person, row in accepted:
-        profile, rank = matching.build_profile(person, country), 0
+        profile = matching.build_profile(person, country)
+        rank = 0
         for destination in row.destinations:
             others = profiles_by_key[(destination, *names.build_key(person.name))]
             index = next((i for i, each in enumerate(others) if not profile.differs_in_file(each)), len(others))
@@ -186,7 +187,8 @@ def _report_existing_subscriptions(
     `withdrawn` holds the numbers and email addresses at which the person clearly refuses alerts. Mark a subscription
     for removal only if its destination is in `withdrawn`, and staff enrolled it under this person's name alone.
     """
-    removed, remaining = set(), set()
+    removed = set()
+    remaining = set()
     for each in queries.select_subscribers(territory).filter(destination__in=destinations):
         if each.destination in withdrawn and each.enrolled_by_id and names.is_same(person.name, each.name):
             findings.withdrawn.append(each.pk)

@@ -96,7 +96,8 @@ def _create_subscriber(details: Details, enrolled_by: User | None = None) -> Ale
 
 
 def _send_code(subscriber: AlertSubscriber) -> None:
-    code, key = queries.compute_code(subscriber), f"alert-code:{subscriber.pk}"
+    code = queries.compute_code(subscriber)
+    key = f"alert-code:{subscriber.pk}"
     message = _("%(code)s is your code to get alerts. If you did not ask for it, ignore this message.") % {"code": code}
     if subscriber.channel == AlertChannel.SMS:
         opt_out = phrases.get_phrase("opt_out", get_language()[:2]) if sms_queries.can_mention_stop() else ""
@@ -248,7 +249,8 @@ def locate_subscribers(**kwargs: Any) -> None:
     """Give a point to those who signed up before their commune's addresses were loaded."""
     waiting = AlertSubscriber.objects.filter(lat=None).exclude(address="")
     for territory in Territory.objects.filter(pk__in=waiting.values("territory")):
-        locator, located = coverage.Locator(territory), []
+        locator = coverage.Locator(territory)
+        located = []
         for subscriber in waiting.filter(territory=territory).only("address"):
             if position := locator.locate(subscriber.address, territory):
                 subscriber.lat, subscriber.lon = position.lat, position.lon

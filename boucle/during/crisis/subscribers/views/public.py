@@ -76,7 +76,8 @@ def confirm_subscription(request: HttpRequest, token: str) -> HttpResponseBase:
 
     def get_context() -> dict[str, Any]:
         key = f"alert-code:{subscriber.pk}"
-        sms, email = OutgoingSms.objects.filter(batch=key).first(), OutgoingEmail.objects.filter(dedupe=key).first()
+        sms = OutgoingSms.objects.filter(batch=key).first()
+        email = OutgoingEmail.objects.filter(dedupe=key).first()
         is_held = sms and sms.status == Status.QUEUED and _is_sms_blocked(subscriber.territory_id)
         has_failed = is_held or (sms and sms.needs_call) or (email and email.delivery_state == "failed")
         return {"subscriber": subscriber, "has_failed": has_failed}

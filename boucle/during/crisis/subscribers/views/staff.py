@@ -34,11 +34,13 @@ PAGE_SIZE = 50
 @room_view
 def subscriber_list(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Count a territory's alert subscribers; search, enrol, import or remove them."""
-    territory, user = get_object_or_404(Territory, slug=slug), current_user.get_member(request)
+    territory = get_object_or_404(Territory, slug=slug)
+    user = current_user.get_member(request)
     for right in (Right.SEE, Right.DECIDE):
         accounts_rules.check_right(user, right, territory_id=territory.pk, theme_id=None)
     layout.set_page_context(request, territory, None)
-    action, subscribers = request.POST.get("do"), queries.select_subscribers(territory)
+    action = request.POST.get("do")
+    subscribers = queries.select_subscribers(territory)
     if action == "remove":
         subscriptions.unsubscribe(subscribers.filter(pk=get_post_int(request, "subscriber")))
         messages.success(request, _("This subscription is deleted."))

@@ -22,7 +22,8 @@ from boucle.foundation.lifecycle.views import form_actions
 def task_board(request: HttpRequest, number: int) -> HttpResponseBase:
     """Show a crisis's tasks and roll call, or add a task. `?again=<id>` prefills the form from a declined task."""
     ctx = get_room_context(request, number)
-    situation, again = ctx.room.situation, parse_int(request.GET.get("again"), 0)
+    situation = ctx.room.situation
+    again = parse_int(request.GET.get("again"), 0)
     refused = situation.tasks.filter(pk=again, is_refused=True).values("title", "place").first() if again else None
     form = TaskForm(form_actions.get_post_data(request), initial=refused or {})
 

@@ -54,12 +54,11 @@ def publish_notice(*, signal: Signal, user: User, content: dict[str, Any], role:
     current = find_correctable_notice(locked)
     if current is not None:
         _correct_notice(current, cleaned, user)
-        notice, template = current, site_gettext("Correction published: “%(title)s”.")
+        notice = current
+        template = site_gettext("Correction published: “%(title)s”.")
     else:
-        notice, template = (
-            Notice.objects.get(pk=_create_notice(locked, cleaned, user).pk),
-            site_gettext("Notice published: “%(title)s”."),
-        )
+        notice = Notice.objects.get(pk=_create_notice(locked, cleaned, user).pk)
+        template = site_gettext("Notice published: “%(title)s”.")
     _log_and_broadcast(locked.room, locked, template % {"title": cleaned["title"]}, user, role)
     return notice
 

@@ -115,7 +115,8 @@ def _resembles(denial: Notice, alert: PublicAlert) -> bool:
 
 def _select_overlapping(situation: Situation) -> QuerySet[Notice]:
     public = Notice.objects.published().filter(signal__isnull=False, contribution__nature=situation.nature)
-    place, territory_id = "signal__room__situation__territory", situation.territory_id
+    place = "signal__room__situation__territory"
+    territory_id = situation.territory_id
     overlaps = Q(**{f"{place}__inward__inside": territory_id}) | Q(**{f"{place}__outward__outside": territory_id})
     return public.filter(overlaps).select_related("contribution", "signal__room__situation").distinct()
 

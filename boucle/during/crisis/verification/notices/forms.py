@@ -118,7 +118,8 @@ class NoticeForm(AddressChoiceForm, PlaceForm):
     def clean(self) -> dict[str, Any]:
         data: dict[str, Any] = super().clean() or self.cleaned_data
         data["lat"], data["lon"] = self.resolve_place()
-        since, until = data.get("since"), data.get("until")
+        since = data.get("since")
+        until = data.get("until")
         if since and until and until <= since:
             self.add_error("until", _("The end must be after the start."))
         elif until and until <= clock.now():
@@ -163,7 +164,8 @@ def _build_initial(signal: Signal, notice: Notice | None) -> dict[str, Any]:
             was_false = signal.checks.filter(target=VerificationLevel.DENIED).exists()
             return {**initial, "title": _suggest_fact(signal), "since": None if was_false else signal.first_at}
         return {**initial, "said": signal.title if privacy.can_share_title(signal) else ""}
-    row, place = notice.contribution, notice.contribution.territory
+    row = notice.contribution
+    place = notice.contribution.territory
     own = {name: getattr(notice, name) for name in ("said", "seen", "topic", "since", "until")}
     shared = {"title": row.title, "text": row.text, "address": row.address, "point": _format_point(row.lat, row.lon)}
     return {**own, **shared, "commune": _get_commune_name(place, signal.room.situation.territory)}

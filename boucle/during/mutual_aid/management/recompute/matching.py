@@ -45,10 +45,8 @@ def add_arguments(parser: ArgumentParser) -> None:
 
 def run(options: dict[str, Any]) -> dict[str, Any]:
     notes: list[str] = []
-    needs, offers = (
-        _load_rows(options["needs"], NEED_DEFAULTS, notes),
-        _load_rows(options["offers"], OFFER_DEFAULTS, notes),
-    )
+    needs = _load_rows(options["needs"], NEED_DEFAULTS, notes)
+    offers = _load_rows(options["offers"], OFFER_DEFAULTS, notes)
     if needs and offers and needs[0]["has_point"] != offers[0]["has_point"]:
         notes.append(_("Distances are ignored, because one of the files gives no coordinates."))
         for row in (*needs, *offers):

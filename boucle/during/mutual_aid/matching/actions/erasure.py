@@ -41,7 +41,8 @@ def find_erasure_hold(item: Need | Offer) -> ErasureHold | None:
     now = clock.now()
     ends = item.matches.exclude(agreed_at=None).values_list("ended_at", flat=True)
     until = max(((end or now) + REPORT_PERIOD for end in ends), default=now)
-    is_urgent, is_reported = isinstance(item, Need) and item.is_urgent, item.matches.filter(is_reported=True).exists()
+    is_urgent = isinstance(item, Need) and item.is_urgent
+    is_reported = item.matches.filter(is_reported=True).exists()
     return (
         ErasureHold(is_urgent, is_reported, until if until > now else None)
         if is_urgent or is_reported or until > now

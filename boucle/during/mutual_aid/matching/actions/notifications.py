@@ -227,7 +227,8 @@ def _count_unanswered(need: Need) -> int:
 def _create_and_send_notification(
     need: Need, match: Match | None, recipient: Contribution, event: Event, mark: str, text: str
 ) -> None:
-    key, contact = f"help:{event}:{mark}:{recipient.pk}", identity.find_author_contact(recipient)
+    key = f"help:{event}:{mark}:{recipient.pk}"
+    contact = identity.find_author_contact(recipient)
     if contact is None or not (contact.email or contact.phone or contact.street):
         return
     if Notification.objects.filter(key=key).exists():
@@ -263,7 +264,8 @@ def _send(recipient: Contribution, event: str, key: str, text: str, path: str = 
     to = contact if contact is not None and (contact.email or contact.phone) else recipient.author
     if to is None or (to != contact and not messages_actions.can_notify_author(recipient)):
         return messages_actions.Notified()
-    path, phone = path or lifecycle_queries.build_private_path(recipient), find_help_phone(recipient.territory)
+    path = path or lifecycle_queries.build_private_path(recipient)
+    phone = find_help_phone(recipient.territory)
     context = {"event": event, "is_helper": recipient.kind == "offer", "phone": phone}
     context |= messages_actions.build_contribution_context(recipient)
     with translation.override(recipient.language):

@@ -20,9 +20,11 @@ from boucle.foundation.lifecycle.models import Contact
 
 REMINDER_BEFORE = timedelta(days=1)
 FOLLOW_UP_TIMEOUT = timedelta(days=3)
-NOTE_RETENTION, CIRCLE_NOTE_RETENTION = timedelta(days=30), timedelta(days=60)
+NOTE_RETENTION = timedelta(days=30)
+CIRCLE_NOTE_RETENTION = timedelta(days=60)
 SUSPENSION_RETENTION = timedelta(days=3 * 365)
-NEW_FOR, NEW_BATCH_SIZE = timedelta(minutes=5), 20
+NEW_FOR = timedelta(minutes=5)
+NEW_BATCH_SIZE = 20
 _tried: set[UUID] = set()  # lost on restart, after which the new needs are only tried once more
 
 
@@ -95,7 +97,8 @@ def _follow_up(match: Match) -> bool:
 
     Return True if the question was asked or the match was ended.
     """
-    now, due_at = clock.now(), match.need.due_at
+    now = clock.now()
+    due_at = match.need.due_at
     mark = str(due_at.date())
     if match.checked_at is None and now >= match.check_at:
         match.checked_at = now

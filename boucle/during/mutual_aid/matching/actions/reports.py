@@ -52,7 +52,8 @@ def _save_report(match: Match, is_helper: bool, description: str, *, author: str
     if description:
         locked.report_text = f"{locked.report_text}\n{author} — {description}".strip()
     was_paused = locked.is_paused
-    locked.is_reported, locked.reported_at = True, clock.now()
+    locked.is_reported = True
+    locked.reported_at = clock.now()
     locked.save()
     if locked.status in ACTIVE_STATUSES and not was_paused:
         notifications.dismiss_callbacks(locked.need, for_helper=is_helper)

@@ -37,7 +37,8 @@ def attach_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
         save_need_fields(lock_need(need), attention_at=clock.now())
     if not involved:
         return False
-    need, is_emergency = involved[0][0], detector.may_be_in_danger(message.text)
+    need = involved[0][0]
+    is_emergency = detector.may_be_in_danger(message.text)
     if is_emergency:
         flag_need_as_urgent(need=need, text=message.text)
     messages_actions.answer_sms(message=message, territory=need.contribution.territory, is_emergency=is_emergency)
@@ -72,7 +73,8 @@ def _answer_proposal(message: IncomingSms, contacts: list[Contact]) -> bool:
 
 def _iter_involvements(number: str) -> Iterator[tuple[Need, Contact, bool]]:
     """Yield (need, contact, is_helper) for each open need whose requester or volunteer has this phone number."""
-    needs, matches = select_open_needs().order_by(), Match.objects.active()
+    needs = select_open_needs().order_by()
+    matches = Match.objects.active()
     contacts = Contact.objects.authors().exclude(phone="").select_related("contribution__territory").order_by("-pk")
     requesters = contacts.filter(contribution__need__in=needs)
     volunteers = contacts.filter(contribution__offer__matches__in=matches).distinct()

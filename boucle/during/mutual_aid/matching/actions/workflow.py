@@ -166,7 +166,8 @@ def record_outcome(*, match: Match, is_helper: bool, happened: bool) -> Match:
         locked.save()
         _schedule_next_visit(need)
         return locked
-    locked.status, locked.ended_at = MatchStatus.DONE, clock.now()
+    locked.status = MatchStatus.DONE
+    locked.ended_at = clock.now()
     locked.save()
     if need.is_urgent:
         save_need_fields(need, stage=Stage.WAITING, attention_at=clock.now())
@@ -188,7 +189,9 @@ def end_match(match: Match, reason: str) -> Match:
 
     Flag the need for staff, and notify each side that had agreed. Call `lock_match` first.
     """
-    match.status, match.ended_at, match.reason = MatchStatus.ENDED, clock.now(), reason
+    match.status = MatchStatus.ENDED
+    match.ended_at = clock.now()
+    match.reason = reason
     match.save()
     need = match.need
     if need.stage in OPEN_STAGES:
@@ -247,7 +250,8 @@ def reset_consent(match: Match) -> None:
 
     `agreed_at` is kept, because the two sides already know each other's details and may still report each other.
     """
-    match.status, match.proposed_at = MatchStatus.ASKED, clock.now()
+    match.status = MatchStatus.ASKED
+    match.proposed_at = clock.now()
     match.helper_agrees = match.volunteer_outcome = match.checked_at = None
     match.save()
     save_need_fields(match.need, stage=Stage.PROPOSED)
@@ -262,7 +266,8 @@ def reset_consent(match: Match) -> None:
 def close_need(need: Need, stage: Stage, *, service: str = "", outcome: str = "", user: User | None = None) -> Need:
     """Close a need as met, referred to `service`, or unmet. `outcome` is the answer that the requester will read."""
     locked = lock_need(need)
-    service, outcome = fit(Need, "service", text.clean_line(service)), fit(Need, "outcome", text.clean_line(outcome))
+    service = fit(Need, "service", text.clean_line(service))
+    outcome = fit(Need, "outcome", text.clean_line(outcome))
     if locked.stage not in OPEN_STAGES:
         raise NotAllowedError(_("This request is already closed."))
     if locked.is_urgent and stage != Stage.REFERRED:

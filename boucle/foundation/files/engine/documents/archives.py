@@ -19,7 +19,8 @@ class Archive:
     """A zip archive reader that limits the total size and number of XML tags read."""
 
     def __init__(self, archive: zipfile.ZipFile) -> None:
-        self.archive, self.names = archive, set(archive.namelist())
+        self.archive = archive
+        self.names = set(archive.namelist())
         self.bytes_left, self.tags_left = MAX_XML_BYTES, MAX_TAGS
 
     def read(self, name: str) -> bytes:

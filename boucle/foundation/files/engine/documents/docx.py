@@ -140,7 +140,8 @@ class _Reader:
         sources = [run, *self.list_styles(get_value(run, "rPr/rStyle") or ""), *styles]
         own = {get_name(each): each for source in reversed(sources) for each in source.iterfind("{*}rPr/*")}
         values = {name: get_attribute(each, "val") for name, each in own.items()}
-        flags, size = {name for name, value in values.items() if value not in OFF}, values.get("sz", "")
+        flags = {name for name, value in values.items() if value not in OFF}
+        size = values.get("sz", "")
         return Run(
             text,
             is_bold="b" in flags,

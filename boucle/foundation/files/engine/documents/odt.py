@@ -22,7 +22,8 @@ CELLS = (f"{TABLE_NS}table-cell", f"{TABLE_NS}covered-table-cell")
 
 
 def read_odt(archive: Archive, is_flat: bool) -> Document:
-    content, styles = archive.parse("content.xml"), archive.parse("styles.xml")
+    content = archive.parse("content.xml")
+    styles = archive.parse("styles.xml")
     reader = _Reader([styles, content], is_flat)
     margins = [block for page in styles.iter(f"{STYLE_NS}master-page") for block in reader.read_blocks(page)]
     return Document(list(reader.read_blocks(content)), list(blocks.list_texts(margins)), left_out=reader.left_out)
@@ -65,7 +66,8 @@ class _Reader:
                 asides: list[Block] = []
                 runs = blocks.keep_valid(self.read_runs(element, Run(""), asides), self.left_out)
                 level = int(element.get(f"{TEXT_NS}outline-level", "1")) if element.tag == f"{TEXT_NS}h" else 0
-                name, is_index = element.get(f"{TEXT_NS}style-name", ""), parent.tag == f"{TEXT_NS}index-body"
+                name = element.get(f"{TEXT_NS}style-name", "")
+                is_index = parent.tag == f"{TEXT_NS}index-body"
                 style = self.style_names.get(name, name).lower()
                 paragraph = Paragraph(runs, level, depth, number is not None, is_index, style, number or 0)
                 yield from [paragraph, *asides] if paragraph.text or self.is_flat else asides

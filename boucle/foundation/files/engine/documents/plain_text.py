@@ -83,5 +83,6 @@ def _format_run(run: Run) -> str:
     bare = content.strip()
     if not stars or not bare:
         return content
-    before, after = content[: len(content) - len(content.lstrip())], content[len(content.rstrip()) :]
+    before = content[: len(content) - len(content.lstrip())]
+    after = content[len(content.rstrip()) :]
     return f"{before}{stars}{bare}{stars[::-1]}{after}"

@@ -107,7 +107,8 @@ def run_next_load() -> bool:
 
 
 def _run_load(load: DatasetLoad, progress: _ProgressRecorder) -> str:
-    dataset, is_download = Dataset(load.dataset), not load.upload
+    dataset = Dataset(load.dataset)
+    is_download = not load.upload
     communes = list(queries.select_communes())
     with (
         archive.temporary_folder(Path(settings.DATA)) as folder,

@@ -43,7 +43,8 @@ def _read_french_school(row: Row, communes: Communes, sites: Counter[str]) -> It
     is_closed = text.fold(get_text(row, "etat")) == "ferme"
     if commune is None or text.fold(get_text(row, "type etablissement")) in OFFICES:
         return
-    name, reference = get_text(row, "nom etablissement"), get_text(row, "identifiant de l etablissement").upper()[:40]
+    name = get_text(row, "nom etablissement")
+    reference = get_text(row, "identifiant de l etablissement").upper()[:40]
     is_vague = text.fold(get_text(row, "precision localisation")) in COMMUNE_CENTRE
     facts = build_facts(
         commune,
@@ -85,7 +86,8 @@ def iter_services(rows: Iterable[Row], communes: Communes) -> Iterator[tuple[Ter
 
 
 def _read_service(row: Row, communes: Communes) -> Iterator[tuple[Territory, Found]]:
-    name, key = get_text(row, "nom"), get_text(row, "id")[:80]
+    name = get_text(row, "nom")
+    key = get_text(row, "id")[:80]
     for pivot in parse_list(row.get("pivot")):
         kind = SERVICE_KINDS.get(pivot["type_service_local"])
         listed = (

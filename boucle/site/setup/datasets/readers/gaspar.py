@@ -15,7 +15,8 @@ from boucle.site.setup.datasets.readers.rows import Row, UnexpectedDataError, ge
 # The API's names, then those of the national file, which have changed over the years.
 COMMUNE, RISK_CODE, RISK_LABEL = (risk_import.GASPAR_HEADERS[name] for name in ("commune", "code", "label"))
 DISASTER = ("libelle risque jo", "lib risque jo")
-START, END = ("date debut evt", "date debut", "dat deb"), ("date fin evt", "date fin", "dat fin")
+START = ("date debut evt", "date debut", "dat deb")
+END = ("date fin evt", "date fin", "dat fin")
 PUBLICATION = ("date publication jo", "dat pub jo")
 
 
@@ -44,7 +45,8 @@ def iter_disasters(rows: Iterable[Row], communes: Communes) -> Iterator[Disaster
     for row in iter_checked(rows, COMMUNE, DISASTER, START):
         if (commune := communes.find_by_code(get_text(row, *COMMUNE))) is None:
             continue
-        started_on, label = _parse_day(get_text(row, *START)), get_text(row, *DISASTER)
+        started_on = _parse_day(get_text(row, *START))
+        label = get_text(row, *DISASTER)
         if started_on is None or not label:
             raise UnexpectedDataError
         yield Disaster(

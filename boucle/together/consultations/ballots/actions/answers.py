@@ -38,7 +38,8 @@ def get_or_create_participant(*, code: str, former: str = "") -> Participant:
     `code` is linked to the participant of `former`. Raise NotAllowedError for an invalid code, and AlreadyAnsweredError
     if the person already answered with another code.
     """
-    participant, panellist = lookups.find_participant_by_code(code), lookups.find_panellist_by_code(code)
+    participant = lookups.find_participant_by_code(code)
+    panellist = lookups.find_panellist_by_code(code)
     if panellist is not None and panellist.left_on is not None:
         raise NotAllowedError(_("This invitation has expired."))
     if participant is not None:

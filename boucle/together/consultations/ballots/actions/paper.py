@@ -48,7 +48,8 @@ def record_paper_ballot(
             _("This code has already been used. Tick “replaces” if the paper ballot is the one that counts.")
         )
     _save_and_submit_answers(participant, round, values, code)
-    participant.is_paper, participant.entered_by = True, user
+    participant.is_paper = True
+    participant.entered_by = user
     participant.save(update_fields=["is_paper", "entered_by"])
     return participant
 

@@ -89,7 +89,8 @@ def merge_codes(*, code: str, former: str) -> Participant:
 
     Raise NotAllowedError if the former code is someone else's or has never been used.
     """
-    panellist, earlier = lookups.find_panellist_by_code(code), lookups.find_participant_by_code(former)
+    panellist = lookups.find_panellist_by_code(code)
+    earlier = lookups.find_participant_by_code(former)
     if panellist is None or earlier is None or lookups.find_panellist_by_code(former) != panellist:
         raise NotAllowedError(_("This code does not match any of your answers here: check what you entered."))
     participant = lookups.find_participant_by_code(code)

@@ -141,7 +141,8 @@ def join_consultation(request: HttpRequest, reference: str) -> HttpResponseBase:
         return page_cache.mark_private(
             render(request, "consultations/participate/joined.html", {"row": consultation, "code": joined_code})
         )
-    groups, by_email = list(consultation.groups.all()), consultation.access == Access.MAIL
+    groups = list(consultation.groups.all())
+    by_email = consultation.access == Access.MAIL
     submitted = (
         request.POST if request.method == "POST" and ("drawn" in request.POST or not (groups or by_email)) else None
     )

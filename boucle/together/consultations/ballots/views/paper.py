@@ -86,7 +86,8 @@ class PaperBallotForm(forms.Form):
 
     def __init__(self, *args: Any, consultation: Consultation, items: list[Item], **options: Any) -> None:
         super().__init__(*args, **options)
-        self.consultation, self.items = consultation, items
+        self.consultation = consultation
+        self.items = items
         is_public = consultation.access != Access.PANEL
         self.fields["code"].required = not is_public
         self.fields["code"].help_text = _("Leave blank for an anonymous ballot.") if is_public else ""

@@ -95,7 +95,8 @@ class ProjectImporter(FileImporter):
         report = Report[None](notes=list(sheet.notes))
         rows = spreadsheets.select_rows(sheet.rows, report, keeps_withdrawn=self.options.get("keeps_withdrawn", False))
         projects = spreadsheets.parse_projects(rows, self.mapping, needs_cost=queries.needs_cost(self.consultation))
-        uploaded, names = self.options["images"], {each.image_name for each in projects if not each.rejection} - {""}
+        uploaded = self.options["images"]
+        names = {each.image_name for each in projects if not each.rejection} - {""}
         images = {name: uploaded[_get_stem(name)] for name in names if _get_stem(name) in uploaded}
         imported = actions.import_projects(
             consultation=self.consultation, user=self.user, projects=projects, images=images, is_dry_run=is_dry_run

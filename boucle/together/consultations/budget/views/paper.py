@@ -83,7 +83,8 @@ class BallotImporter(FileImporter):
     ballot_count: int = 0
     totals: list[tuple[Item, int]] = field(default_factory=list)
     uses_numbers: bool = False  # whether the file names projects by number
-    needs_go, upload_only = True, ("count",)
+    needs_go = True
+    upload_only = ("count",)
     slot = "consultations/facilitate/import_ballots.html"
 
     @cached_property
@@ -141,7 +142,8 @@ class BallotImporter(FileImporter):
     def run(self, sheet: sheets.Sheet, *, is_dry_run: bool) -> Report[None]:
         report = Report[None](notes=list(sheet.notes))
         rows = spreadsheets.select_rows(sheet.rows, report, keeps_withdrawn=self.options.get("keeps_withdrawn", False))
-        mode, name = self.options.get("mode", ""), self.options["name"]
+        mode = self.options.get("mode", "")
+        name = self.options["name"]
         replaces = int(mode) if mode.isdecimal() else None
         self.uses_numbers = ballot_files.uses_project_numbers(rows, self.mapping, self.items)
         ballots = self.parse_ballots(rows, report.notes)
@@ -187,7 +189,8 @@ class BallotImporter(FileImporter):
         ]
 
     def parse_ballots(self, rows: list[files.Row], warnings: list[str]) -> list[PaperBallot]:
-        mapping, count = self.mapping, self.options["count"]
+        mapping = self.mapping
+        count = self.options["count"]
         if "votes" in mapping.values():
             if not count:
                 raise NotAllowedError(_("This file gives totals: enter the number of valid ballots too."))

@@ -37,7 +37,8 @@ class BallotRow(NamedTuple):
 class BallotForm(forms.Form):
     def __init__(self, data: Any, *, progress: ballots_queries.BallotProgress, consultation: Consultation) -> None:
         super().__init__(data)
-        self.progress, self.rule = progress, consultation.rule
+        self.progress = progress
+        self.rule = consultation.rule
         self.kind = (
             SINGLE_CHOICE if consultation.method == Method.VOTE else str(self.rule.get("ballot", BallotType.DOTS))
         )

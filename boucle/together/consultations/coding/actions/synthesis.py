@@ -30,7 +30,8 @@ def save_synthesis(*, consultation: Consultation, user: User, text: str, quotes:
     Synthesis.objects.update_or_create(consultation=locked, defaults={"text": core_text.clean(text)})
     published = themes.load_quotes(locked)
     for coding in themes.select_codings(locked).filter(pk__in=quotes, answer__may_quote=True):
-        wanted, current = clean_quote(quotes[coding.pk]), published.get((coding.code_id, coding.answer_id))
+        wanted = clean_quote(quotes[coding.pk])
+        current = published.get((coding.code_id, coding.answer_id))
         if wanted != (current.text if current else ""):
             set_theme_quote(coding, wanted)
     territories_actions.bump_revision(territory_id=locked.contribution.territory_id)

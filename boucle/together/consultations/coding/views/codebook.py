@@ -243,7 +243,8 @@ def choose_quotes(request: MemberRequest, reference: str, number: int) -> HttpRe
 
 
 def _build_candidate_row(candidate: queries.QuoteCandidate, data: Any) -> dict[str, Any]:
-    key, quote = candidate.answer.pk.hex, candidate.quote
+    key = candidate.answer.pk.hex
+    quote = candidate.quote
     return {
         "key": key,
         "candidate": candidate,

@@ -33,7 +33,9 @@ def code_answers(request: MemberRequest, reference: str, number: int) -> HttpRes
     item = get_object_or_404(consultation.items, number=number)
     answers = queries.list_codable_answers(consultation).filter(item=item).order_by("id")
     page = Paginator(answers, PAGE_SIZE).get_page(request.GET.get("page"))
-    texts, data, error_message = queries.list_coded_texts(list(page.object_list), user), request.POST, ""
+    texts = queries.list_coded_texts(list(page.object_list), user)
+    data = request.POST
+    error_message = ""
     if request.method == "POST":
         try:
             count = _save_page(consultation, user, texts, data)

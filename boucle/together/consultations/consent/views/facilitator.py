@@ -40,7 +40,8 @@ def consent_dashboard(request: MemberRequest, reference: str) -> HttpResponseBas
     if request.method != "POST":
         return _render_dashboard(request, consultation, {})
     command = DeskCommandForm.parse(request)
-    name, key = command["do"], command["key"]
+    name = command["do"]
+    key = command["key"]
     form = _bind_form(consultation, name, request)
     if not form.is_valid():
         return _render_dashboard(request, consultation, {name + key: form}, status=422)

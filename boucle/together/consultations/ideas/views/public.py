@@ -28,7 +28,8 @@ PAGE_SIZE = 30
 class IdeaPages(ContributionPages):
     app_name = "consultations"
     templates = {"propose": "consultations/ideas/propose.html", "follow": "consultations/ideas/follow.html"}
-    my_label, your_label = gettext_lazy("my idea"), gettext_lazy("your idea")
+    my_label = gettext_lazy("my idea")
+    your_label = gettext_lazy("your idea")
     receipt_title = gettext_lazy("Thank you, we have received your idea")
     what_follows = gettext_lazy("After review, it is published and costed. If it is feasible, it is put to the vote.")
     verbs = (Verb.REVISE, Verb.WITHDRAW, Verb.RESTORE)

@@ -154,7 +154,8 @@ CHUNK_ROWS = 5_000
 def render_last_votes(lines: queries.VoteLog) -> Iterator[str]:
     ranks = lines.ranks()
     order = np.lexsort((-ranks, lines.statements, lines.participants))
-    who, what = lines.participants[order], lines.statements[order]
+    who = lines.participants[order]
+    what = lines.statements[order]
     is_last = np.ones(len(order), bool)
     is_last[1:] = (who[1:] != who[:-1]) | (what[1:] != what[:-1])
     return _render_vote_rows(lines, ranks, order[is_last])

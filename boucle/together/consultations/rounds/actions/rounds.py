@@ -165,7 +165,9 @@ def close_consultation(*, consultation: Consultation, by: lifecycle_rules.Princi
     current_round = lookups.find_open_round(locked)
     if current_round is not None:
         close_round(round=current_round, by=by)
-    locked.stage, locked.closed_at, locked.link_key = Stage.CLOSED, clock.now(), None
+    locked.stage = Stage.CLOSED
+    locked.closed_at = clock.now()
+    locked.link_key = None
     locked.electorate = electorate.count_electorate(locked)
     locked.save(update_fields=["stage", "closed_at", "link_key", "electorate"])
     territories_actions.bump_revision(territory_id=locked.contribution.territory_id)
@@ -174,7 +176,8 @@ def close_consultation(*, consultation: Consultation, by: lifecycle_rules.Princi
 
 def process_due_rounds() -> int:
     """Open and close the rounds that are due. Return how many. Safe with concurrent workers."""
-    now, count = clock.now(), 0
+    now = clock.now()
+    count = 0
     due_to_close = Round.objects.filter(opened_at__isnull=False, closed_at=None, closes_at__lte=now)
     due_to_open = Round.objects.filter(opened_at=None, opens_at__lte=now, consultation__closed_at=None)
     for consultation_rounds, action in ((due_to_close, close_round), (due_to_open, open_round)):

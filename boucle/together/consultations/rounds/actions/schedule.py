@@ -33,7 +33,9 @@ def update_round(
     if current.opened_at is not None:
         raise NotAllowedError(_("This round has opened: its questions can no longer change."))
     asked = rounds.validate_round(items, opens_at, closes_at)
-    current.introduction, current.opens_at, current.closes_at = text.clean(introduction), opens_at, closes_at
+    current.introduction = text.clean(introduction)
+    current.opens_at = opens_at
+    current.closes_at = closes_at
     current.save()
     current.asked.all().delete()
     rounds.add_round_items(current, asked)

@@ -36,7 +36,8 @@ def import_items(
     rules.check_facilitate(locked, user)
     rules.check_not_closed(locked)
     folded = {core_text.fold(text) for text in locked.items.values_list("text", flat=True)}
-    created, duplicates = [], []
+    created = []
+    duplicates = []
     for line in filter(None, map(core_text.clean_line, lines)):
         if core_text.fold(line) in folded:
             duplicates.append(line)
@@ -61,7 +62,8 @@ def move_item(*, item: Item, user: User, is_up: bool) -> Item:
     neighbour = others.filter(number__lt=item.number).last() if is_up else others.filter(number__gt=item.number).first()
     if neighbour is None:
         return item
-    old_number, new_number = item.number, neighbour.number
+    old_number = item.number
+    new_number = neighbour.number
     # Numbers must stay unique during the swap.
     spare_number = (consultation.items.order_by("number").last() or item).number + 1
     for moved, number in ((item, spare_number), (neighbour, old_number), (item, new_number)):

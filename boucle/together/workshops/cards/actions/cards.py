@@ -184,7 +184,8 @@ def group_cards(*, step: Step, user: rules.Leader, cards: Iterable[Card], name: 
     """
     step = base.lock_step(step, user)
     rules.check_step_type(step, StepType.GROUP)
-    board, ids = load_board(step.workshop, step), [card.pk for card in cards]
+    board = load_board(step.workshop, step)
+    ids = [card.pk for card in cards]
     # Replace each grouped card with its group, so that a repeated submission does not create a second group.
     chosen = [
         card for card in board.list_shown(step) if {card.pk, *(one.pk for one in board.list_members(card))} & set(ids)

@@ -52,11 +52,13 @@ def convert_card(*, card: Card, user: User, target: str) -> Contribution:
     rules.check_facilitate(card.step.workshop, user)
     if target not in TARGETS:
         raise NotAllowedError(_("Choose the type of listing to create."))
-    locked, chosen = lock_card(card), TARGETS[target]
+    locked = lock_card(card)
+    chosen = TARGETS[target]
     existing = locked.became.filter(kind=chosen.kind).first()
     if existing is not None:
         return existing
-    workshop, principal = locked.step.workshop.contribution, lifecycle_rules.Principal(user=user)
+    workshop = locked.step.workshop.contribution
+    principal = lifecycle_rules.Principal(user=user)
     title = locked.text if len(locked.text) <= MAX_TITLE_LENGTH else locked.text[: MAX_TITLE_LENGTH - 1] + "…"
     proposed = lifecycle_actions.propose(
         kind=chosen.kind,

@@ -41,7 +41,8 @@ def record_paper_ballot(*, step: Step, user: rules.Leader, nickname: str, answer
     rules.check_accepts_input(locked)
     if not answers:
         raise NotAllowedError(_("Enter at least one answer."))
-    voter, board = _get_or_create_voter(locked.workshop, nickname), load_board(locked.workshop, locked)
+    voter = _get_or_create_voter(locked.workshop, nickname)
+    board = load_board(locked.workshop, locked)
     for card_id, entry in answers.items():
         if locked.type == StepType.PLANE:
             if entry.x is None or entry.y is None:
@@ -57,7 +58,8 @@ def record_paper_ballot(*, step: Step, user: rules.Leader, nickname: str, answer
 
 
 def _get_or_create_voter(workshop: Workshop, nickname: str) -> Participant:
-    wanted, now = text.fold(text.clean_line(nickname)[:MAX_NICKNAME_LENGTH]), clock.now()
+    wanted = text.fold(text.clean_line(nickname)[:MAX_NICKNAME_LENGTH])
+    now = clock.now()
     for person in workshop.participants.all():
         if text.fold(person.nickname) == wanted:
             if not person.is_on_paper:

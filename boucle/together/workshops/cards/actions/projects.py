@@ -53,7 +53,8 @@ def confirm_project(*, step: Step, user: User, edit: SheetEdit, owner: User | No
     """Save a facilitator's edit, and create or update the project's task. `owner` is the account to remind."""
     locked = base.lock_step(step)
     rules.check_facilitate(locked.workshop, user)
-    card, workshop = _save_project_sheet(locked, edit, None), locked.workshop.contribution
+    card = _save_project_sheet(locked, edit, None)
+    workshop = locked.workshop.contribution
     due_on = card.project.get("due_on")
     lines = [f"**{line.label}** {card.project[line.name]}" for line in PROJECT_FIELDS if line.name in card.project]
     draft = tasks_actions.TaskDraft(
@@ -80,9 +81,11 @@ def _save_project_sheet(step: Step, edit: SheetEdit, author: Participant | None)
     if card is None:
         about = edit.card or (step.table.topic if step.table else None)
         card = cards.insert_card(step, edit.fields["title"], cards.Place(about=about), author, edit.form_key)
-    fields, replaced = projects.get_fields(card), ""
+    fields = projects.get_fields(card)
+    replaced = ""
     for name, value in edit.fields.items():
-        current, edited = fields.get(name, ""), text.clean(value)
+        current = fields.get(name, "")
+        edited = text.clean(value)
         seen = text.clean(edit.seen.get(name, current))
         if name == "due_on":
             fields[name] = current if edited == seen else edited

@@ -16,7 +16,9 @@ def reword(card: Card, text: str, project: dict[str, str] | None = None) -> None
     Naming a project's owner or deadline does not change the proposal.
     """
     before = Card.objects.select_for_update(no_key=True).get(pk=card.pk)
-    card.text, card.project, card.version = text, before.project if project is None else project, before.version
+    card.text = text
+    card.project = before.project if project is None else project
+    card.version = before.version
     if (text, projects.list_lines(card.project)) != (before.text, projects.list_lines(before.project)):
         workshop = card.step.workshop
         board = load_board(workshop)

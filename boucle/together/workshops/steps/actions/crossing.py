@@ -35,7 +35,8 @@ def prepare_futures(step: Step) -> None:
         if not all(line in "\n".join(future.sheet) for line in sheet):  # an axis was reworded
             wording.reword(future, name)
             future.sheet[: len(sheet)] = sheet
-        future.is_aside, future.reason = False, ""
+        future.is_aside = False
+        future.reason = ""
         future.save(update_fields=["sheet", "is_aside", "reason"])
     outdated = Card.objects.filter(pk__in=[card.pk for card in former.values()])
     outdated.update(is_aside=True, reason=_("The axes have changed."))

@@ -123,7 +123,8 @@ def update_step(*, step: Step, user: User, **fields: Any) -> Step:
         raise NotAllowedError(_("People have already voted: the number of dots cannot be lowered."))
     if fields.get("lanes", locked.lanes) != locked.lanes:
         _update_lanes(locked, fields["lanes"])
-    terms, sources = _list_terms(locked), _list_source_numbers(locked)
+    terms = _list_terms(locked)
+    sources = _list_source_numbers(locked)
     for name, value in (fields | {"settings": settings}).items():
         setattr(locked, name, value)
     if (terms != _list_terms(locked) or sources - _list_source_numbers(locked)) and locked.marks.exists():

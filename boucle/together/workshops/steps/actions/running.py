@@ -65,7 +65,8 @@ def update_timer(*, step: Step, user: rules.Leader, minutes: int = 0, is_paused:
     rules.check_accepts_input(locked)
     seconds = min(locked.get_remaining_seconds() + minutes * 60, MAX_TIMER_SECONDS)
     paused = locked.seconds_left is not None if is_paused is None else is_paused
-    locked.seconds_left, locked.ends_at = seconds if paused else None, clock.now() + timedelta(seconds=seconds)
+    locked.seconds_left = seconds if paused else None
+    locked.ends_at = clock.now() + timedelta(seconds=seconds)
     locked.save(update_fields=["seconds_left", "ends_at"])
     live_actions.broadcast(
         locked.workshop.channel, timer=locked.number, ends=int(locked.ends_at.timestamp()), left=locked.seconds_left

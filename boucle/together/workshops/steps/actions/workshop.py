@@ -133,7 +133,8 @@ def _open_workshop(workshop: Workshop) -> None:
             contribution=workshop.contribution, by=lifecycle_rules.SYSTEM
         )  # the caller checked permissions
         workshop.contribution.refresh_from_db()
-    workshop.stage, workshop.opened_at = Stage.OPEN, clock.now()
+    workshop.stage = Stage.OPEN
+    workshop.opened_at = clock.now()
     workshop.save(update_fields=["stage", "opened_at"])
 
 
@@ -144,7 +145,8 @@ def end_workshop(*, workshop: Workshop, user: User) -> Workshop:
     if not locked.is_open:
         raise NotAllowedError(_("The workshop has not begun."))
     running.close_votes(locked.steps.all())
-    locked.stage, locked.ended_at = Stage.ENDED, clock.now()
+    locked.stage = Stage.ENDED
+    locked.ended_at = clock.now()
     locked.reported_at = None  # unpublish the report, which may now have cards that nobody has previewed
     locked.save(update_fields=["stage", "ended_at", "reported_at"])
     _reload_and_invalidate_pages(locked)
@@ -173,7 +175,8 @@ def reopen_workshop(*, workshop: Workshop, user: User) -> Workshop:
     locked = Workshop.objects.select_for_update(of=("self",)).get(pk=workshop.pk)
     if locked.stage != Stage.ENDED:
         raise NotAllowedError(_("The workshop has not ended."))
-    locked.stage, locked.ended_at = Stage.OPEN, None
+    locked.stage = Stage.OPEN
+    locked.ended_at = None
     locked.save(update_fields=["stage", "ended_at"])
     _reload_and_invalidate_pages(locked)
     return locked
