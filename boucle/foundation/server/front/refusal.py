@@ -25,7 +25,7 @@ MIN_SHOWN_WORDS = 3  # shorter values are choices and tokens
 def render(environ: dict[str, Any], start: StartResponse, *, can_read_form: bool) -> bytes:
     request = WSGIRequest(environ)
     fields: list[tuple[str, Any]] = []
-    if can_read_form:
+    if can_read_form and "Outbox-Key" not in request.headers:  # the outbox keeps its form, and sends it again
         with suppress(BadRequest, SuspiciousOperation, MultiPartParserError):
             fields = [(name, each) for name, values in request.POST.lists() for each in values]
     if any("password" in name for name, _value in fields):
