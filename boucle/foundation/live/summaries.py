@@ -49,6 +49,10 @@ class _Summary:
     def age(self) -> float:
         return clock.now().timestamp() - self.started_at
 
+    def is_due(self, *, can_lag: bool) -> bool:
+        """Whether to renew it in the background. A full list can lag too, since nothing that arrives would show."""
+        return self.age >= (LAGGING_AGE_SECONDS if can_lag or self.is_full else MAX_AGE_SECONDS)
+
     def lacks_version(self, version: Hashable) -> bool:
         return self.version != version and not self.is_full
 
@@ -103,7 +107,7 @@ class Reader:
         if summary is None:
             with slot.lock:
                 summary = self._find_usable(slot, version, can_lag) or renew()
-        elif summary.age >= (LAGGING_AGE_SECONDS if can_lag else MAX_AGE_SECONDS) and not slot.is_queued:
+        elif summary.is_due(can_lag=can_lag) and not slot.is_queued:
             slot.is_queued = True
             refresher.submit(self._refresh, slot, summary, renew, language, zone)
         self.shown_event = min(self.shown_event, summary.event)

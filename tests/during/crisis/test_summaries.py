@@ -244,3 +244,13 @@ def test_a_new_emergency_shows_whether_or_not_the_overview_has_room(crew, read, 
     request.getfixturevalue("rush")
     rooms.signal(crew.room, "Une personne est coincée, elle ne respire plus")
     assert "elle ne respire plus" in read(part=1)
+
+
+def test_in_a_rush_a_full_queue_is_renewed_and_reloaded_less_often(crew, read, request, refreshes):
+    add_signals(crew, 60, urgency=2)
+    request.getfixturevalue("rush")
+    with later(summaries.MAX_AGE_SECONDS + 1):
+        assert " data-full>" in read("crisis:signals", part=1) and not refreshes
+    with later(summaries.LAGGING_AGE_SECONDS):
+        read("crisis:signals", part=1)
+        assert len(refreshes) == 1
