@@ -123,16 +123,16 @@ def _two_proportion_z(
 
 
 def interval(
-    count: NDArray[np.int64], seen: NDArray[np.int64], level: float = CONFIDENCE_LEVEL
+    said: NDArray[np.int64], seen: NDArray[np.int64], level: float = CONFIDENCE_LEVEL
 ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
-    """Return the (low, high) Wilson interval of a share: `count` matching votes out of `seen` votes.
+    """Return the (low, high) Wilson interval of a share: `said` matching votes out of `seen` votes.
 
     It is (0, 1) without votes. Source: Wilson, Journal of the American Statistical Association 22 (1927).
     """
     z = scipy.special.ndtri((1 + level) / 2)
-    share = count / np.maximum(seen, 1)
+    share = said / np.maximum(seen, 1)
     denominator = seen + z * z
-    middle = (count + z * z / 2) / denominator
+    middle = (said + z * z / 2) / denominator
     half_width = z / denominator * np.sqrt(seen * share * (1 - share) + z * z / 4)
     # At 0% or 100% the bound is exact: avoid rounding error.
-    return np.where(count == 0, 0.0, middle - half_width), np.where(count == seen, 1.0, middle + half_width)
+    return np.where(said == 0, 0.0, middle - half_width), np.where(said == seen, 1.0, middle + half_width)
