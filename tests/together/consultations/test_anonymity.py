@@ -130,7 +130,7 @@ def test_pages_are_the_same_whoever_of_the_panel_answered(route: str) -> None:
     """The same count, by other people: not one character of the page changes."""
     pages, now = [], clock.now()
     for chosen in (slice(0, 3), slice(3, 6)):
-        with transaction.atomic():
+        with transaction.atomic(), clock.freeze(now):  # pages show the current minute, and that of the opening
             row = consultations_factories.consultation(access=Access.PANEL)
             user = consultations_factories.facilitator(row)
             people = [
@@ -143,8 +143,7 @@ def test_pages_are_the_same_whoever_of_the_panel_answered(route: str) -> None:
             for one in people[chosen]:
                 answer(round_, one)
             panel_actions.opt_out(panellist=people[5 if chosen.start == 0 else 0].panellist)
-            with clock.freeze(now):  # the page displays the current minute
-                page = client_for(user).get(consultation_url(row, route)).content.decode()
+            page = client_for(user).get(consultation_url(row, route)).content.decode()
             pages.append(neutral(page, row, [one.panellist for one in people]))
     assert pages[0] == pages[1]
 
