@@ -20,7 +20,10 @@ def reconcile_crises() -> int:
 
 def join_twins(situation: Situation) -> int:
     """Link the rows that this crisis and an overlapping one each made from one record, and return their number."""
-    elsewhere = Case.objects.filter(situation__in=queries.select_overlapping(situation), key=OuterRef("key"))
+    other_ids = queries.list_overlapping_ids(situation)
+    if not other_ids:  # the ORM would drop the test on an empty subquery, and keep every row
+        return 0
+    elsewhere = Case.objects.filter(situation__in=other_ids, key=OuterRef("key"))
     same = elsewhere.filter(Q(territory=OuterRef("territory")) | ~Q(kind__in=(CaseKind.ADDRESS, CaseKind.SITE)))
     twins = situation.held_cases.annotate(twin_id=same.values("pk")[:1]).exclude(twin_id=None)
     pairs = list(twins.values_list("twin_id", "pk")[: status.CHUNK_SIZE])

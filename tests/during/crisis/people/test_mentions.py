@@ -5,7 +5,7 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.during.cases import queries
-from boucle.during.cases.actions import reports, status
+from boucle.during.cases.actions import crises, reports, status
 from boucle.during.cases.engine import mentions as rules
 from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case
@@ -29,7 +29,7 @@ from tests.during.crisis.people.mentions_helpers import answer, call_about, coun
 from tests.during.crisis.people.town import evacuate, find, tally, url
 from tests.during.mutual_aid.emergencies_helpers import ask
 from tests.factories import accounts, initiatives, situations
-from tests.factories.contributions import theme
+from tests.factories.contributions import commune, theme
 from tests.factories.lesson_pages import client_for
 from tests.factories.mutual_aid import staff_path
 from tests.foundation.sms.helpers import reply
@@ -325,3 +325,10 @@ def test_an_urgent_request_is_listed_before_those_that_wait(crew, monkeypatch):
     ask(place, text="Au secours, l’eau monte", name="Ana Roy", phone="0639980052", address="7 rue Haute")
     mentions.catch_up()
     assert list(Case.objects.values_list("name", "status")) == [("Ana Roy", "help")]
+
+
+def test_crises_of_two_communes_have_no_twins_to_join(crew):
+    evacuate(crew)
+    situations.situation(commune("Oullins"))
+    assert queries.list_overlapping_ids(crew.room.situation) == []
+    assert Case.objects.exists() and crises.reconcile_crises() == 0
