@@ -48,7 +48,7 @@ class LenientCsrfCheck(CsrfViewMiddleware):
     """Calls `on_failure` instead of refusing the request."""
 
     def on_failure(self, request: HttpRequest, reason: str) -> None:
-        raise NotImplementedError
+        """Override this to record the failure."""
 
     def _reject(self, request: HttpRequest, reason: str) -> None:
         self.on_failure(request, reason)
@@ -56,7 +56,7 @@ class LenientCsrfCheck(CsrfViewMiddleware):
 
 class OccasionalCull(FileBasedCache):
     def is_cull_due(self) -> bool:
-        raise NotImplementedError
+        return True
 
     def _cull(self) -> None:
         if self.is_cull_due():
@@ -74,7 +74,7 @@ class AfterFieldsForm(forms.Form):
     """Calls `after_fields` between the validation of the fields and `clean`."""
 
     def after_fields(self) -> None:
-        raise NotImplementedError
+        """Override this to correct `errors` and `cleaned_data`."""
 
     def _clean_fields(self) -> None:
         super()._clean_fields()  # type: ignore[misc]  # absent from the stubs
