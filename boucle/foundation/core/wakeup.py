@@ -15,6 +15,7 @@ from django.db.backends.base.base import BaseDatabaseWrapper
 
 CHANNEL = "boucle_work"
 POLL_INTERVAL_SECONDS = 0.2
+MAX_SYNC_SECONDS = 5.0  # SQLite writes the file, waits for the disk, and only then shows the commit
 
 _notified_at = -math.inf  # by this process, in monotonic time
 
@@ -62,6 +63,7 @@ class CommitListener:
                 cursor.execute(f"LISTEN {CHANNEL}")
             time.sleep(POLL_INTERVAL_SECONDS)  # after which no commit relies on a notification that was not heard
         self.last_stat = self.stat_wal()
+        self.written_at = -math.inf
         self.must_look_again = False  # for commits whose notification was skipped
 
     def stat_wal(self) -> tuple[int, int]:
@@ -71,15 +73,16 @@ class CommitListener:
         return 0, 0
 
     def wait(self, seconds: float) -> bool:
-        """Wait up to `seconds` and return whether a commit occurred. Raise DatabaseError if the server is down."""
+        """Wait up to `seconds` and return whether a commit may have occurred. Raise DatabaseError in an outage."""
         if self.listener is not None:
             return self.listen(self.listener, seconds)
         end = time.monotonic() + seconds
         while (now := self.stat_wal()) == self.last_stat:
             if time.monotonic() >= end:
-                return False
+                return time.monotonic() < self.written_at + MAX_SYNC_SECONDS
             time.sleep(POLL_INTERVAL_SECONDS)
         self.last_stat = now
+        self.written_at = time.monotonic()
         return True
 
     def listen(self, listener: BaseDatabaseWrapper, seconds: float) -> bool:
