@@ -76,7 +76,7 @@ def _guess_country(request: HttpRequest) -> str:
     if len(countries) == 1:
         return countries[0].lower()
     # The site serves both countries. A page of another app may concern either country, so it shows only 112.
-    return configured if navigation.get_view_module(request).startswith("boucle.site") else ""
+    return configured if navigation.get_namespace(request) in ("site", "catalogue") else ""
 
 
 NATIVE_NAMES = {"fr": "Français", "en": "English"}

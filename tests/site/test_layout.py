@@ -7,8 +7,10 @@ from django.template import engines
 from django.test import Client
 from django.utils import translation
 
+from boucle.during.crisis.workspace.menu import PAGE_BY_ROUTE
 from boucle.foundation.core import icons
 from boucle.foundation.situations.models import Theme
+from boucle.site.access.routes import iter_routes
 from boucle.site.registry import navigation
 from boucle.site.templatetags import boucle, components
 from config import translations
@@ -107,11 +109,18 @@ def test_the_main_menu_leads_to_the_pages_of_the_territory(db: None) -> None:
     assert navigation.build_links(navigation.MAIN_MENU, None) == []
 
 
+def test_the_menus_name_routes_that_exist() -> None:
+    names = {route.name for route in iter_routes()}
+    assert set(PAGE_BY_ROUTE) <= names
+    namespaces = {namespace for entry in navigation.MAIN_MENU for namespace in entry.namespaces}
+    assert namespaces <= {name.partition(":")[0] for name in names}
+
+
 def test_a_navigation_item_is_current_on_the_pages_of_its_package(db: None) -> None:
     place = contributions.commune("Bron")
-    rooms = navigation.build_links(navigation.MAIN_MENU, place, "boucle.during.initiatives.views.fiche")
+    rooms = navigation.build_links(navigation.MAIN_MENU, place, "initiatives")
     assert [room.is_current for room in rooms] == [False, True, False, False]
-    rooms = navigation.build_links(navigation.MAIN_MENU, place, "boucle.site.views.pages")
+    rooms = navigation.build_links(navigation.MAIN_MENU, place, "site")
     assert not any(room.is_current for room in rooms)
 
 

@@ -23,16 +23,16 @@ from boucle.site.registry.accessibility import MENTION
 class Entry:
     label: Any  # lazy translation
     route: str
-    package: str | tuple[str, ...] = ""  # dotted paths; the entry is current when its view is in one of them
+    namespaces: tuple[str, ...] = ()  # the entry is current on their routes
     in_territory: bool = True  # its route takes the territory's slug
     needs_email: bool = False
 
 
 MAIN_MENU = (
-    Entry(_("Prepare"), "plans:list", "boucle.before"),
-    Entry(_("Help one another"), "initiatives:list", ("boucle.during", "boucle.after.recovery")),
-    Entry(_("Learn"), "lessons:list", ("boucle.after.lessons", "boucle.after.library")),
-    Entry(_("Take part"), "consultations:list", "boucle.together"),
+    Entry(_("Prepare"), "plans:list", ("plans", "town", "dominos")),
+    Entry(_("Help one another"), "initiatives:list", ("initiatives", "mutual_aid", "crisis", "recovery")),
+    Entry(_("Learn"), "lessons:list", ("lessons", "library")),
+    Entry(_("Take part"), "consultations:list", ("consultations", "directory", "workshops")),
 )
 NOTEBOOK_LABELS: dict[str, Any] = {NotebookPreset.KIT: _("Emergency kit"), NotebookPreset.PARENTS: _("Parents")}
 OPEN_DATA_LINKS = (
@@ -71,27 +71,20 @@ def build_home_url(territory: Territory | None) -> str:
 
 
 def build_main_menu(
-    territory: Territory, package: str, path: str, *, has_plan: bool, notebooks: Mapping[str, str]
+    territory: Territory, namespace: str, path: str, *, has_plan: bool, notebooks: Mapping[str, str]
 ) -> list[NavLink]:
     """Build the residents' menu. `notebooks` has the slugs of the public kit and parents' space, by preset."""
     entries = [entry for entry in MAIN_MENU if has_plan or entry.route != "plans:list"]
     urls = {preset: reverse("library:notebook", args=[slug]) for preset, slug in notebooks.items()}
     extra = [NavLink(NOTEBOOK_LABELS[preset], urls[preset], path.startswith(urls[preset])) for preset in sorted(urls)]
     is_in_notebook = any(link.is_current for link in extra)
-    return [*build_links(entries, territory, "" if is_in_notebook else package), *extra]
+    return [*build_links(entries, territory, "" if is_in_notebook else namespace), *extra]
 
 
-def build_links(entries: Iterable[Entry], territory: Territory | None, package: str = "") -> list[NavLink]:
-    """Build a menu's links.
-
-    `package` is the current view's module. Mark a link as current if that module is inside the link's package.
-    """
+def build_links(entries: Iterable[Entry], territory: Territory | None, namespace: str = "") -> list[NavLink]:
+    """Build a menu's links. `namespace` is that of the current route."""
     found = [(entry, _build_entry_url(entry, territory)) for entry in entries]
-    return [
-        NavLink(entry.label, url, bool(entry.package) and package.startswith(entry.package))
-        for entry, url in found
-        if url
-    ]
+    return [NavLink(entry.label, url, namespace in entry.namespaces) for entry, url in found if url]
 
 
 def build_site_url(route: str, territory: Territory | None, *args: str) -> str:
@@ -111,6 +104,6 @@ def _build_entry_url(entry: Entry, territory: Territory | None) -> str:
     return reverse(entry.route, args=[territory.slug]) if territory else ""
 
 
-def get_view_module(request: HttpRequest) -> str:
+def get_namespace(request: HttpRequest) -> str:
     match = request.resolver_match
-    return getattr(getattr(match.func, "__self__", match.func), "__module__", "") if match else ""
+    return match.namespace if match else ""

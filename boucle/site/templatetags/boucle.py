@@ -48,14 +48,14 @@ def commune_query(context: Context) -> str:
 
 @register.simple_tag(takes_context=True)
 def main_menu_links(context: Context) -> list[NavLink]:
-    """Return the main menu's links. A view may set `menu_package` in its context to choose the current link."""
+    """Return the main menu's links. A view may set `menu_namespace` in its context to choose the current link."""
     request = context.get("request")
-    package = context.get("menu_package") or (navigation.get_view_module(request) if request else "")
+    namespace = context.get("menu_namespace") or (navigation.get_namespace(request) if request else "")
     if not (territory := context.get("home_territory")):
         return []
     has_plan, notebooks = queries.get_public_content(territory)
     path = request.path if request else ""
-    return navigation.build_main_menu(territory, package, path, has_plan=has_plan, notebooks=notebooks)
+    return navigation.build_main_menu(territory, namespace, path, has_plan=has_plan, notebooks=notebooks)
 
 
 @register.simple_tag(takes_context=True)

@@ -22,7 +22,7 @@ def situation_detail(request: HttpRequest, slug: str, name: str) -> HttpResponse
     if situation.merged_into_id:  # it is not over
         return redirect("moderation:situation_public", slug, Situation.objects.get(pk=situation.merged_into_id).slug)
     layout.set_page_context(request, territory, situation)
-    context = {"situation": situation, "formats": archive.FORMATS, "menu_package": "boucle.during"}
+    context = {"situation": situation, "formats": archive.FORMATS, "menu_namespace": "crisis"}
     if situation.is_closed:
         summary = situation_public.build_closing_summary(situation)
         response = render(request, "moderation/situation_closed.html", context | {"closing": summary})

@@ -29,8 +29,6 @@ from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.queries import match_granting
 
-CRISIS, MUTUAL_AID = "boucle.during.crisis", "boucle.during.mutual_aid"
-ACTIVATION_VIEWS = "boucle.before.plans.activation.views"
 # Mutual aid is in both menus. Its pages keep the one that led to them: a parameter names it, a cookie remembers it.
 MENU_CHOICE, MAIN_MENU, CRISIS_MENU = "menu", "main", "crisis"
 KEEP_MAIN_MENU = f"?{MENU_CHOICE}={MAIN_MENU}"
@@ -41,7 +39,6 @@ KEEP_CRISIS_MENU = f"?{MENU_CHOICE}={CRISIS_MENU}"
 class Page:
     label: Any  # lazy
     route: str
-    views: tuple[str, ...]  # this page is highlighted for the views whose dotted path starts with one of these
     arguments: tuple[str, ...] = ("situation",)  # the route's arguments, as keys of `_build_route_arguments`
     is_for_coordinators: bool = False
     is_real_only: bool = False  # hidden in an exercise, because the page shows real people
@@ -65,106 +62,104 @@ SECTIONS = (
         _("Overview"),
         "layout-dashboard",
         (
-            Page(_("Overview"), "crisis:board", (f"{CRISIS}.board.views", f"{CRISIS}.open_items")),
-            Page(_("Handover"), "crisis:handover", (f"{CRISIS}.handover",)),
-            Page(
-                _("End of the crisis"),
-                "moderation:situation_close",
-                (f"{CRISIS}.closure",),
-                ("territory", "slug"),
-                is_for_coordinators=True,
-            ),
-            Page(_("Debrief"), "crisis:debrief", ("boucle.after.lessons.debrief",)),
+            Page(_("Overview"), "crisis:board"),
+            Page(_("Handover"), "crisis:handover"),
+            Page(_("End of the crisis"), "moderation:situation_close", ("territory", "slug"), is_for_coordinators=True),
+            Page(_("Debrief"), "crisis:debrief"),
         ),
         short_label=pgettext_lazy("tab bar", "Overview"),
     ),
-    Section(
-        _("Communes"),
-        "landmark",
-        (Page(_("Communes"), "crisis:group_board", (f"{CRISIS}.group.views.group_board",), is_for_groups=True),),
-    ),
-    Section(
-        _("Signals"),
-        "inbox",
-        (
-            Page(
-                _("Signals"),
-                "crisis:signals",
-                (f"{CRISIS}.signals.views", f"{CRISIS}.classification", f"{CRISIS}.verification.views"),
-            ),
-        ),
-    ),
-    Section(
-        _("Tasks"),
-        "list-checks",
-        (
-            Page(
-                _("Tasks"),
-                "crisis:tasks",
-                (
-                    f"{CRISIS}.team.views.tasks",
-                    "boucle.foundation.tasks.views.task_detail",
-                    "boucle.foundation.tasks.views.update_task",
-                    f"{ACTIVATION_VIEWS}.activations",
-                    f"{ACTIVATION_VIEWS}.control",
-                ),
-            ),
-            Page(_("Teams"), "crisis:field_staff", (f"{CRISIS}.people.views.teams.team_",)),
-        ),
-    ),
-    Section(_("Map"), "map", (Page(_("Map"), "crisis:map", (f"{CRISIS}.zones", f"{CRISIS}.alerts.orders")),)),
+    Section(_("Communes"), "landmark", (Page(_("Communes"), "crisis:group_board", is_for_groups=True),)),
+    Section(_("Signals"), "inbox", (Page(_("Signals"), "crisis:signals"),)),
+    Section(_("Tasks"), "list-checks", (Page(_("Tasks"), "crisis:tasks"), Page(_("Teams"), "crisis:field_staff"))),
+    Section(_("Map"), "map", (Page(_("Map"), "crisis:map"),)),
     Section(
         pgettext_lazy("workspace", "People"),
         "users",
         (
-            Page(_("Who is where"), "crisis:people", (f"{CRISIS}.people",)),
-            Page(
-                _("Emergency shelters"),
-                "crisis:shelters",
-                (f"{CRISIS}.shelters.views.shelters", f"{CRISIS}.shelters.views.register.shelter_register"),
-            ),
-            Page(
-                _("Requests for help"),
-                "mutual_aid:board",
-                (f"{MUTUAL_AID}.board", f"{MUTUAL_AID}.volunteers"),
-                ("territory",),
-                is_real_only=True,
-            ),
-            Page(
-                _("Welfare calls"),
-                "mutual_aid:campaigns",
-                (f"{MUTUAL_AID}.calls", f"{MUTUAL_AID}.register"),
-                ("territory",),
-                is_real_only=True,
-            ),
+            Page(_("Who is where"), "crisis:people"),
+            Page(_("Emergency shelters"), "crisis:shelters"),
+            Page(_("Requests for help"), "mutual_aid:board", ("territory",), is_real_only=True),
+            Page(_("Welfare calls"), "mutual_aid:campaigns", ("territory",), is_real_only=True),
         ),
     ),
     Section(
         pgettext_lazy("workspace", "Resources"),
         "truck",
         (
-            Page(pgettext_lazy("workspace", "Resources"), "crisis:resources", (f"{CRISIS}.resources",)),
-            Page(_("Loans and neighbours"), "crisis:room_neighbour_sites", (f"{CRISIS}.neighbour_sites",)),
+            Page(pgettext_lazy("workspace", "Resources"), "crisis:resources"),
+            Page(_("Loans and neighbours"), "crisis:room_neighbour_sites"),
         ),
     ),
     Section(
         _("Communication"),
         "megaphone",
         (
-            Page(_("Alerts"), "crisis:alerts", (f"{CRISIS}.alerts.views.staff",)),
-            Page(_("Municipal orders"), "crisis:orders", (f"{CRISIS}.orders",)),
-            Page(_("Situation reports"), "crisis:reports", (f"{CRISIS}.reports.views",)),
-            Page(
-                _("Public instructions"),
-                "moderation:situation",
-                ("boucle.commons.moderation.views.situation.edit_situation",),
-                ("territory", "slug"),
-                is_for_coordinators=True,
-            ),
+            Page(_("Alerts"), "crisis:alerts"),
+            Page(_("Municipal orders"), "crisis:orders"),
+            Page(_("Situation reports"), "crisis:reports"),
+            Page(_("Public instructions"), "moderation:situation", ("territory", "slug"), is_for_coordinators=True),
         ),
     ),
-    Section(_("Log"), "scroll-text", (Page(_("Log"), "crisis:log", (f"{CRISIS}.log",)),)),
+    Section(_("Log"), "scroll-text", (Page(_("Log"), "crisis:log"),)),
 )
+# The other routes that show each page as current, by namespace. A route that is not here keeps the staff menu.
+SUBPAGES = {
+    "crisis:board": {"crisis": "open_items"},
+    "crisis:handover": {"crisis": "role"},
+    "moderation:situation_close": {"moderation": "situation_merge situation_reopen"},
+    "crisis:debrief": {"crisis": "after_action_report debrief_lesson debrief_publish"},
+    "crisis:signals": {
+        "crisis": (
+            "act_on_signal call confirm_signal deny_signal end_notice photo reading_quality release_signal "
+            "retract_decision signal sort_signal take_signal write_notice"
+        )
+    },
+    "crisis:tasks": {
+        "tasks": "move task",
+        "plans": "board conduct debrief debrief_empty debrief_write end play play_alone reached seen",
+    },
+    "crisis:field_staff": {"crisis": "door_streets team_sheet"},
+    "crisis:map": {"crisis": "act_on_zone change_order end_order give_order street_lines zone"},
+    "crisis:people": {
+        "crisis": (
+            "add_party alert_calls declare door doors hosted_shelter_offers next_call offers party party_claim "
+            "party_correct party_link party_outside party_request party_same party_split party_team "
+            "party_unlink people_accesses round shelter_offers unaccounted"
+        )
+    },
+    "crisis:shelters": {"crisis": "hosted_shelter_settings shelter shelter_settings"},
+    "mutual_aid:board": {"mutual_aid": "call callbacks dispatch need_command volunteer volunteers"},
+    "mutual_aid:campaigns": {
+        "mutual_aid": (
+            "add_registered_person campaign end_campaign next_call one_call register register_log registered_person"
+        )
+    },
+    "crisis:room_neighbour_sites": {
+        "crisis": "assign_request neighbour_inbox neighbour_site neighbour_sites new_neighbour_site new_request"
+    },
+    "crisis:alerts": {"crisis": "alert change_alert decide_alert download_alert write_alert"},
+    "crisis:orders": {"crisis": "order write_order"},
+    "crisis:reports": {
+        "crisis": (
+            "begin_report read_report read_report_file readers report report_fiches report_file report_tasks "
+            "send_report sign_report unsubscribe_reports write_report"
+        )
+    },
+    "crisis:log": {
+        "crisis": (
+            "acknowledge_entry add_line_files follow_line import_entries line line_file reader redact_line "
+            "rule_out_danger sync_entries"
+        )
+    },
+}
+PAGES = {page.route: page for section in SECTIONS for page in section.pages}
+PAGE_BY_ROUTE = PAGES | {
+    f"{namespace}:{name}": PAGES[route]
+    for route, namespaces in SUBPAGES.items()
+    for namespace, names in namespaces.items()
+    for name in names.split()
+}
 
 
 @dataclass(frozen=True)
@@ -211,11 +206,7 @@ def build_workspace(request: HttpRequest) -> Workspace | None:
 
 
 def _find_current_page(request: HttpRequest) -> Page | None:
-    view = request.resolver_match.func if request.resolver_match else None
-    path = f"{view.__module__}.{view.__name__}" if view else ""
-    pages = [page for section in SECTIONS for page in section.pages]
-    matches = {prefix: page for page in pages for prefix in page.views if path.startswith(prefix)}
-    return matches[max(matches, key=len)] if matches else None
+    return PAGE_BY_ROUTE.get(request.resolver_match.view_name) if request.resolver_match else None
 
 
 def _list_allowed_pages(situation: Situation, user: accounts_queries.AnyUser) -> set[str]:
@@ -223,8 +214,7 @@ def _list_allowed_pages(situation: Situation, user: accounts_queries.AnyUser) ->
     is_real = situation.nature in PUBLIC_NATURES
     return {
         page.route
-        for section in SECTIONS
-        for page in section.pages
+        for page in PAGES.values()
         if (can_run or not page.is_for_coordinators) and (is_real or not page.is_real_only)
         if is_group(situation.territory) or not page.is_for_groups
     }
