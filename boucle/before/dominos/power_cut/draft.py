@@ -11,12 +11,13 @@ from django.utils.translation import gettext as _
 from boucle.before.dominos.engine.reading import KIND_SYNONYMS
 from boucle.before.dominos.enums import VITAL_KINDS, Kind, Vulnerability
 from boucle.before.dominos.inventory import library
-from boucle.before.dominos.models.nodes import MAX_MINUTES
+from boucle.before.dominos.models.nodes import MAX_MINUTES, Service
 from boucle.before.plans.models import Plan
 from boucle.before.town.enums import StakeType
 from boucle.before.town.models import Refuge, Stake
 from boucle.before.town.records.queries import select_records
 from boucle.foundation.core import text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.files.cells import kinds
 from boucle.foundation.lifecycle.enums import State
 
@@ -50,7 +51,7 @@ class Site:
     def fields(self) -> dict[str, Any]:
         typical = library.get_typical_values(self.kind)
         return {
-            "name": self.name[:120].strip(),
+            "name": fit(Service, "name", self.name).strip(),
             "kind": self.kind,
             "people": self.people or 0,
             "lat": self.point[0],

@@ -49,12 +49,11 @@ def detach_run(*, attachment: Attachment, user: User) -> None:
 @transaction.atomic
 def copy_measure_to_plan(*, section: Section, measure: Measure, user: User, role: str) -> PlanMeasure:
     rules.check_write(section, user)
-    existing = section.measures.filter(title=measure.name[:160]).first()
+    existing = section.measures.filter(title=fit(PlanMeasure, "title", measure.name)).first()
     if existing is not None:
         return existing
-    return sections_actions.add_measure(
-        section=section, user=user, title=measure.name, role=role, moment=wording.format_availability(measure)[:60]
-    )
+    moment = fit(PlanMeasure, "moment", wording.format_availability(measure))
+    return sections_actions.add_measure(section=section, user=user, title=measure.name, role=role, moment=moment)
 
 
 @transaction.atomic

@@ -50,7 +50,7 @@ def build_deputy(principal: Entry, cell: str, contacts: Contacts) -> EntryDraft:
 
 
 def _format_deputy_function(principal: Entry) -> str:
-    return (_("Deputy: %(function)s") % {"function": principal})[:120]
+    return fit(Person, "function", _("Deputy: %(function)s") % {"function": principal})
 
 
 def split_deputy(cell: str) -> tuple[str, str]:

@@ -22,6 +22,7 @@ from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import LineField, TextField, UncheckedPhoneField, textarea
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.guard.forms import HelpRequestForm
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.forms import offer_communes
@@ -233,7 +234,7 @@ class DeclarationForm(HelpRequestForm):
             kind=CaseKind.HOUSEHOLD,
             name=data["name"],
             size=self._read_size() or 1,
-            phone=data["phone"][:60],
+            phone=fit(Contact, "phone", data["phone"]),
             address=data["address"][:MAX_STREET_LENGTH],
         )
 

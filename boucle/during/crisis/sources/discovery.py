@@ -6,10 +6,12 @@ from datetime import datetime
 from urllib.parse import urlsplit
 
 from boucle.during.crisis.enums import SourceType
+from boucle.during.crisis.models import Source
 from boucle.during.crisis.sources.engine import cap, feeds, mastodon
 from boucle.during.crisis.sources.engine.feeds import Entry
 from boucle.during.crisis.sources.fetchers import FetchError, fetch_url, parse_alerts, parse_feed
 from boucle.foundation.core import http_client
+from boucle.foundation.core.columns import fit
 
 TIMEOUT_SECONDS = 8.0  # per response: a user is waiting
 MAX_SAMPLES = 5
@@ -82,14 +84,19 @@ def _detect_source(response: http_client.Response) -> DiscoveredSource | None:
     if alerts:
         sender = next((info.sender_name for alert in alerts for info in alert.infos if info.sender_name), host)
         return DiscoveredSource(
-            SourceType.ALERTS, sender[:120], response.url, samples=list(map(_build_alert_sample, alerts[:MAX_SAMPLES]))
+            SourceType.ALERTS,
+            fit(Source, "name", sender),
+            response.url,
+            samples=list(map(_build_alert_sample, alerts[:MAX_SAMPLES])),
         )
     feed = parse_feed(response)
     if feed is None:
         return None
     is_alerts = feed.is_alerts or _links_to_alerts(feed.entries)
     type_ = SourceType.ALERTS if is_alerts else SourceType.FEED
-    return DiscoveredSource(type_, feed.title[:120] or host, response.url, samples=_build_samples(feed.entries))
+    return DiscoveredSource(
+        type_, fit(Source, "name", feed.title) or host, response.url, samples=_build_samples(feed.entries)
+    )
 
 
 def _links_to_alerts(entries: Sequence[Entry]) -> bool:

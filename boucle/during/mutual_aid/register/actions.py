@@ -22,6 +22,7 @@ from boucle.during.mutual_aid.register import matching, names, remarks
 from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -253,7 +254,7 @@ def _save_person_and_callees(person: RegisteredPerson, listed: ListedPerson) -> 
     )
     contact.name = listed.name
     contact.street = listed.address
-    contact.phone = "".join(listed.phones[:1])[:30]
+    contact.phone = fit(Contact, "phone", "".join(listed.phones[:1]))
     contact.save()
     person.contact = contact
     person.phones = list(listed.phones)

@@ -12,6 +12,7 @@ from boucle.during.mutual_aid.matching.actions import notifications, workflow
 from boucle.during.mutual_aid.models import Match, Notification, Offer, SuspendedContact
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
@@ -60,7 +61,7 @@ def suspend_pending_review(*, offer: Offer) -> None:
 @transaction.atomic
 def suspend(*, offer: Offer, user: User | None, reason: str) -> None:
     """Suspend the volunteer until a dispatcher reinstates them, and end their running matches."""
-    reason = text.clean_line(reason)[:300]
+    reason = fit(Offer, "suspension_reason", text.clean_line(reason))
     if not reason:
         raise NotAllowedError(_("Give the reason for the suspension."))
     offers = select_offers_by_same_author(offer)

@@ -10,9 +10,12 @@ from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters import queries
 from boucle.during.initiatives.enums import InitiativeType, Side
+from boucle.during.initiatives.models import Initiative
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.actions import managed
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.actions.situation import invalidate_pages
 from boucle.foundation.situations.queries import list_themes_by_slug
 
@@ -47,7 +50,7 @@ def _build_content(shelter: Shelter) -> dict[str, Any]:
         _("Bring your identity papers and your medicines if you can."),
     ]
     return {
-        "title": (title % {"name": shelter.name})[:120],
+        "title": fit(Contribution, "title", title % {"name": shelter.name}),
         "text": " ".join(filter(None, sentences)),
         "language": settings.LANGUAGE_CODE[:2],
         "theme": next((slug for slug in THEMES if slug in known), ""),
@@ -59,6 +62,6 @@ def _build_content(shelter: Shelter) -> dict[str, Any]:
         "side": Side.NEED.value,
         "hours": "24/7",  # always open until staff close it, so that the “open now” filter finds it
         "access": shelter.access,
-        "organisation": shelter.territory.name[:120],
+        "organisation": fit(Initiative, "organisation", shelter.territory.name),
         "public_phone": shelter.phone,
     }

@@ -163,7 +163,9 @@ def report_unsaved_danger(*, shelter: Shelter, drafts: Sequence[HouseholdDraft])
 def _send_emergency(shelter: Shelter, draft: HouseholdDraft, key: UUID, user: User | None = None) -> None:
     """Send a check-in note to the crisis room as an urgent message, with the household's contact details."""
     details = lifecycle_actions.ContactDetails(
-        name=fit(Contact, "name", draft.name), phone=draft.phone[:30], street=fit(Contact, "street", draft.address)
+        name=fit(Contact, "name", draft.name),
+        phone=fit(Contact, "phone", draft.phone),
+        street=fit(Contact, "street", draft.address),
     )
     contact = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
     if contact is not None:

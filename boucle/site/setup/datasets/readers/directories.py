@@ -7,6 +7,7 @@ from typing import Any
 
 from boucle.before.town.enums import FindingKind
 from boucle.before.town.findings.engine import Found
+from boucle.before.town.models import Finding
 from boucle.foundation.core import text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.models import Contact
@@ -23,6 +24,8 @@ SERVING_KINDS = {
     "sous_pref": FindingKind.PREFECTURE,
 }
 SERVICE_KINDS = {"mairie": FindingKind.TOWN_HALL, **SERVING_KINDS}
+NAME_KEY_LENGTH = 70  # stored keys were cut here, and must still match
+KEY_STEM_LENGTH = 30  # leaves room in a reference for a prefix or a site's number
 BELGIAN_KEY = ("ndeg fase de l implantation", "n fase de l implantation")
 BELGIAN_NAME = ("nom d etablissement", "nom de l etablissement")
 OFFICES = ("service administratif", "information et orientation")  # listed among schools, but without pupils
@@ -44,7 +47,7 @@ def _read_french_school(row: Row, communes: Communes, sites: Counter[str]) -> It
     if commune is None or text.fold(get_text(row, "type etablissement")) in OFFICES:
         return
     name = get_text(row, "nom etablissement")
-    reference = get_text(row, "identifiant de l etablissement").upper()[:40]
+    reference = fit(Finding, "reference", get_text(row, "identifiant de l etablissement").upper())
     is_vague = text.fold(get_text(row, "precision localisation")) in COMMUNE_CENTRE
     facts = build_facts(
         commune,
@@ -54,10 +57,10 @@ def _read_french_school(row: Row, communes: Communes, sites: Counter[str]) -> It
         point=None if is_vague else parse_point(row.get("latitude"), row.get("longitude")),
         people=get_text(row, "nombre d eleves"),
     )
-    key = reference or name[:70]
+    key = reference or name[:NAME_KEY_LENGTH]
     sites[key] += 1
     if sites[key] > 1:  # a school on several sites has a row for each
-        key = reference = f"{key[:30]}/{sites[key]}"
+        key = reference = f"{key[:KEY_STEM_LENGTH]}/{sites[key]}"
     yield commune, Found(key, FindingKind.SCHOOL, facts, publishers.FRENCH_SCHOOLS, reference, is_gone=is_closed)
 
 
@@ -68,7 +71,7 @@ def _read_belgian_school(row: Row, communes: Communes) -> Iterator[tuple[Territo
     commune = commune or (communes.find_at(point[0], point[1]) if point else None)
     if commune is None:
         return
-    key = "FASE " + get_text(row, *BELGIAN_KEY).removesuffix(".0")[:30]
+    key = "FASE " + get_text(row, *BELGIAN_KEY).removesuffix(".0")[:KEY_STEM_LENGTH]
     name = get_text(row, *BELGIAN_NAME)
     facts = build_facts(commune, name=name, address=get_text(row, "adresse de l implantation"), point=point)
     yield commune, Found(key, FindingKind.SCHOOL, facts, publishers.BELGIAN_SCHOOLS, key)
@@ -87,7 +90,8 @@ def iter_services(rows: Iterable[Row], communes: Communes) -> Iterator[tuple[Ter
 
 def _read_service(row: Row, communes: Communes) -> Iterator[tuple[Territory, Found]]:
     name = get_text(row, "nom")
-    key = get_text(row, "id")[:80]
+    key = fit(Finding, "key", get_text(row, "id") or name)
+    reference = fit(Finding, "reference", get_text(row, "id"))
     for pivot in parse_list(row.get("pivot")):
         kind = SERVICE_KINDS.get(pivot["type_service_local"])
         listed = (
@@ -100,4 +104,4 @@ def _read_service(row: Row, communes: Communes) -> Iterator[tuple[Territory, Fou
             if kind == FindingKind.TOWN_HALL and "@" in email:  # some give the URL of a contact form instead
                 facts["email"] = fit(Contact, "email", email)
             if name and "phone" in facts:
-                yield commune, Found(key or name[:80], str(kind), facts, publishers.SERVICES, key[:40])
+                yield commune, Found(key, str(kind), facts, publishers.SERVICES, reference)

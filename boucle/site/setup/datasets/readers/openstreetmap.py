@@ -9,7 +9,9 @@ import osmium
 
 from boucle.before.town.enums import FindingKind
 from boucle.before.town.findings.engine import SERVICES, Found
+from boucle.before.town.models import Finding
 from boucle.foundation.core import text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.files.engine import geojson
 from boucle.foundation.territories.basemap import extract
 from boucle.foundation.territories.models import Territory
@@ -61,13 +63,13 @@ def iter_places(path: Path, communes: Communes) -> Iterator[tuple[Territory, Fou
         if kind not in SERVICES or "phone" in facts:  # a service without a number is of no use in a directory
             yield (
                 commune,
-                Found(key[:80], kind, facts, publishers.OPENSTREETMAP, _get_reference(tags)),
+                Found(fit(Finding, "key", key), kind, facts, publishers.OPENSTREETMAP, _get_reference(tags)),
             )
 
 
 def _get_reference(tags: Mapping[str, Any]) -> str:
     """A school group lists the codes of its schools. It then joins the first one."""
-    return _get_tag(tags, "ref:UAI").partition(";")[0].strip().upper()[:40]
+    return fit(Finding, "reference", _get_tag(tags, "ref:UAI").partition(";")[0].strip().upper())
 
 
 def _classify(tags: Mapping[str, Any]) -> FindingKind | None:
