@@ -251,7 +251,7 @@ def test_a_workbook_is_imported_and_the_default_kind_can_be_chosen(db: None) -> 
     address = reverse("plans:entries_import", args=[section.contribution.reference])
     rows = [["Matériel", "Quantité"], ["Groupe électrogène", 2], ["Bidule", None]]
     tried = client.post(address, {"file": SimpleUploadedFile("moyens.xlsx", write_xlsx({"Moyens": rows}))})
-    assert (tried.context["report"].saved_count, tried.context["report"].variety) == (2, "other")
+    assert (tried.context["report"].saved_count, tried.context["report"].default_type) == (2, "other")
     sent = {**tried.context["carried"], "go": "1", "column_0": "name", "column_1": "quantity", "variety": "people"}
     assert client.post(address, sent).status_code == 200
     assert list(Means.objects.order_by("position").values_list("name", "variety", "quantity")) == [

@@ -108,7 +108,7 @@ def _build_draft(model: type[Target], line: Suggestion, facts: Facts) -> editing
     fields = _build_fields(model, facts) | {"source": fit(Stake, "source", line.source), "is_open": model is Refuge}
     fields["is_distinct"] = any(each.reference for each in line.findings)  # a school's sites share its name
     if model is Stake:
-        fields["variety"] = queries.VARIETIES[line.kind]
+        fields["variety"] = queries.STAKE_TYPES[line.kind]
     return editing.EntryDraft(fields, _build_contact(model, facts))
 
 

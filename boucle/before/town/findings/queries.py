@@ -16,7 +16,7 @@ from boucle.foundation.territories.models import Territory
 
 Target = Stake | Refuge | Person | HazardZone
 LINKS = {Stake: "stake", Refuge: "refuge", Person: "person", HazardZone: "zone"}
-VARIETIES: dict[str, str] = {
+STAKE_TYPES: dict[str, str] = {
     FindingKind.SCHOOL: StakeType.SCHOOL,
     FindingKind.NURSERY: StakeType.SCHOOL,
     FindingKind.CARE: StakeType.CARE,
@@ -115,7 +115,7 @@ def _get_record(finding: Finding) -> Target | None:
 def _describe(finding: Finding) -> Thing:
     record = _get_record(finding)
     owner = f"{LINKS[type(record)]} {record.pk}" if record else ""
-    return Thing(VARIETIES.get(finding.kind, finding.kind), finding.facts, finding.reference, owner)
+    return Thing(STAKE_TYPES.get(finding.kind, finding.kind), finding.facts, finding.reference, owner)
 
 
 def list_suggestions(town: Territory) -> list[Suggestion]:
@@ -123,7 +123,7 @@ def list_suggestions(town: Territory) -> list[Suggestion]:
     rows = Finding.objects.filter(town=town).select_related("stake__contact", "refuge__contact", "person", "zone")
     by_family: defaultdict[str, list[Finding]] = defaultdict(list)
     for finding in rows.defer("geometry", "zone__geometry"):
-        by_family[VARIETIES.get(finding.kind, finding.kind)].append(finding)
+        by_family[STAKE_TYPES.get(finding.kind, finding.kind)].append(finding)
     lines = []
     for findings in by_family.values():
         for indexes in engine.group([_describe(each) for each in findings]):
@@ -158,7 +158,7 @@ def _build_line(findings: list[Finding]) -> Suggestion | None:
 
 def _find_twins(town: Territory, lines: Sequence[Suggestion], linked: set[Target | None]) -> None:
     """Give each typed record the new line that is most like it. That line then only fills the record's blanks."""
-    free = {number: Thing(VARIETIES.get(line.kind, line.kind), line.facts) for number, line in enumerate(lines)}
+    free = {number: Thing(STAKE_TYPES.get(line.kind, line.kind), line.facts) for number, line in enumerate(lines)}
     index = engine.Index()
     for position, thing in free.items():
         index.add(position, thing)

@@ -22,7 +22,7 @@ MAX_LINES = 150  # the next ones appear once these are answered
 HEADINGS = {
     FindingKind.FLOOD_ZONE: gettext_lazy("Flood zones"),
     **dict.fromkeys(engine.SERVICES, gettext_lazy("Town hall and emergency services")),
-    **dict.fromkeys(queries.VARIETIES, gettext_lazy("Sensitive sites")),
+    **dict.fromkeys(queries.STAKE_TYPES, gettext_lazy("Sensitive sites")),
     FindingKind.HALL: gettext_lazy("Halls that could be shelters"),
 }
 

@@ -36,13 +36,13 @@ def import_sheet(
     user: User,
     sheet: sheets.Sheet,
     columns: Mapping[str, str] | None = None,
-    variety: str = "",
+    default_type: str = "",
     public: Container[str] = (),
     is_dry_run: bool,
 ) -> EntryReport:
     """Import the rows of a file as entries of the set. With `is_dry_run`, save nothing.
 
-    `columns` maps the file's columns to fields, and `variety` is the type of the rows that have none. Both are guessed
+    `columns` maps the file's columns to fields, and `default_type` is for the rows that have no type. Both are guessed
     if omitted. The preview shows a checkbox beside each row that may be published. `public` holds the values of the
     ticked checkboxes (`publication.Offer.token`); all other rows stay private.
     """
@@ -52,9 +52,9 @@ def import_sheet(
     if problem := _format_missing_column(type_, mapping):
         raise NotAllowedError(problem)
     report = EntryReport(notes=list(sheet.notes), unused_columns=[each for each in mapping if not mapping[each]])
-    row_importer = RowImporter(entry_set, mapping, rows, variety, public)
+    row_importer = RowImporter(entry_set, mapping, rows, default_type, public)
     row_importer.is_staff = bool(row_importer.existing) and entry_set.can_read_contacts(user)
-    report.variety = row_importer.parser.variety
+    report.default_type = row_importer.parser.default_type
     report.offers = row_importer.offers
     drafts = [draft for row in rows if (draft := row_importer.build_draft(row, report)) is not None]
     report.notes += row_importer.move_unlisted(drafts)

@@ -42,7 +42,7 @@ CHOICE_LANGUAGES = ("fr", "en")  # files may label choices in either language
 
 @dataclass
 class EntryReport(Report[None]):
-    variety: str = ""  # the default type, for rows that state none
+    default_type: str = ""  # for rows that state none
     is_ranked_by_row: bool = False  # the call order was taken from the order of the rows
     has_altered_cell: bool = False  # a cell was changed or left out
     offers: list[publication.Offer] = field(default_factory=list)
@@ -54,7 +54,7 @@ class RowImporter:
         entry_set: EntrySet,
         columns: Mapping[str, str],
         rows: Sequence[files.Row],
-        variety: str,
+        default_type: str,
         public: Container[str],
     ) -> None:
         type_ = entry_set.type
@@ -70,7 +70,7 @@ class RowImporter:
             for name, base_field in self.form_class.base_fields.items()
             if _has_choices(base_field)
         }
-        self.parser = RowParser(type_.content, columns, rows, choices, variety, entry_set.town.name)
+        self.parser = RowParser(type_.content, columns, rows, choices, default_type, entry_set.town.name)
         self.principals: list[str] = []  # for each new row, the job title or name of the person it stands in for
         self.deputy_cells: list[list[str]] = []  # for each new row, the cells that name its deputies
         self.new_deputies: list[editing.EntryDraft] = []  # new deputies of people who are already in the plan

@@ -71,7 +71,7 @@ class ParsedRow:
 class RowParser:
     """Convert imported rows into form data.
 
-    `choices` gives the accepted labels of each value of each field. `variety` is the default type of a row.
+    `choices` gives the accepted labels of each value of each field.
     """
 
     def __init__(
@@ -80,7 +80,7 @@ class RowParser:
         columns: Mapping[str, str],
         rows: Sequence[files.Row],
         choices: Mapping[str, Mapping[str, Sequence[str]]],
-        variety: str,
+        default_type: str,
         territory_name: str = "",
     ) -> None:
         self.territory_words = " ".join(text.tokenize(territory_name))
@@ -105,7 +105,9 @@ class RowParser:
         self.has_mixed_phones = self.is_directory and any(
             name == "contact_phone" and engine.is_plain_phone_header(column) for column, name in columns.items()
         )
-        self.variety = variety or (MeansType.OTHER.value if content == Content.MEANS else self.guess_default_type(rows))
+        self.default_type = default_type or (
+            MeansType.OTHER.value if content == Content.MEANS else self.guess_default_type(rows)
+        )
 
     def guess_default_type(self, rows: Sequence[files.Row]) -> str:
         column = next((column for column, name in self.columns.items() if name == "name"), "")
@@ -239,7 +241,7 @@ class RowParser:
             guessed = guessed or (
                 "vulnerable" if "vulnerable" in self.type_keywords and privacy.is_person_name(name) else ""
             )
-            if found := guessed or self.variety:
+            if found := guessed or self.default_type:
                 note = (
                     _("Kind: “%(kind)s” is a guess from the row’s words, to be checked.")
                     if guessed

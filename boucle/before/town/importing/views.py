@@ -104,7 +104,7 @@ class EntryImporter(FileImporter):
         return self.entry_set.type
 
     @property
-    def varieties(self) -> list[tuple[str, Any]]:
+    def type_choices(self) -> list[tuple[str, Any]]:
         fields: dict[str, Any] = {each.name: each for each in self.type.model._meta.get_fields()}
         return list(fields["variety"].flatchoices) if "variety" in self.type.labels else []
 
@@ -125,14 +125,14 @@ class EntryImporter(FileImporter):
 
     def run(self, sheet: sheets.Sheet, *, is_dry_run: bool) -> Report[None]:
         dropped = {row.line: row for row in sheet.rows if row.is_withdrawn and not self.options["keeps_withdrawn"]}
-        variety = self.choices["variety"]
+        chosen_type = self.choices["variety"]
         public = set(self.choices["public"])
         report = importer.import_sheet(
             entry_set=self.entry_set,
             user=self.user,
             sheet=replace(sheet, rows=[row for row in sheet.rows if row.line not in dropped]),
             columns=self.mapping,
-            variety=variety if variety in dict(self.varieties) else "",
+            default_type=chosen_type if chosen_type in dict(self.type_choices) else "",
             public=public,
             is_dry_run=is_dry_run,
         )

@@ -13,7 +13,7 @@ from boucle.during.crisis.models.sources import Source
 from boucle.foundation.territories.models import Territory
 
 PLACES = "places"
-REQUEST_VARIETIES = [(PLACES, _("places in a shelter")), *MeansType.choices]
+REQUEST_TYPES = [(PLACES, _("places in a shelter")), *MeansType.choices]
 
 
 class NeighbourSite(models.Model):
@@ -52,7 +52,7 @@ class ResourceRequest(models.Model):
     neighbour = models.ForeignKey(NeighbourSite, models.PROTECT, null=True, blank=True, related_name="requests")
     partner = models.ForeignKey(Territory, models.PROTECT, null=True, blank=True, related_name="+")
     # What is asked of a partner. A request to the group has only a variety, until the group chooses a record.
-    variety = models.CharField(max_length=9, choices=REQUEST_VARIETIES, blank=True, default="")
+    variety = models.CharField(max_length=9, choices=REQUEST_TYPES, blank=True, default="")
     means = models.ForeignKey(Means, models.SET_NULL, null=True, blank=True, related_name="+")
     refuge = models.ForeignKey(Refuge, models.SET_NULL, null=True, blank=True, related_name="+")
     shelter = models.ForeignKey(Shelter, models.SET_NULL, null=True, blank=True, related_name="requests")

@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 from boucle.during.crisis.enums import RequestStepKind
 from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.models import NeighbourSite
-from boucle.during.crisis.models.neighbour_sites import REQUEST_VARIETIES
+from boucle.during.crisis.models.neighbour_sites import REQUEST_TYPES
 from boucle.during.crisis.neighbour_sites import engine
 from boucle.during.crisis.resources.forms import MAX_QUANTITY
 from boucle.foundation.core import http_client
@@ -53,7 +53,7 @@ class RequestForm(KeyedForm):
 
 
 class GroupRequestForm(RequestForm):
-    variety = forms.ChoiceField(label=_("Kind of need"), choices=[("", "—"), *REQUEST_VARIETIES])
+    variety = forms.ChoiceField(label=_("Kind of need"), choices=[("", "—"), *REQUEST_TYPES])
     name = LineField(label=_("What you need"), help_text=_("Such as: a motor pump."), max_length=160)
 
     field_order = ["variety", "name"]

@@ -91,7 +91,7 @@ def preview_source(request: HttpRequest, slug: str) -> HttpResponseBase:
     context: dict[str, Any] = {"place": territory, "form": form, "found": found}
     if found is not None:
         initial = {name: getattr(found, name) for name in ("name", "address", "query")} | {"variety": found.type}
-        context |= {"source_form": SourceForm(initial=initial), "variety": found.type.label}
+        context |= {"source_form": SourceForm(initial=initial), "type_label": found.type.label}
         context["is_unclear"] = found.type == SourceType.FEED and not found.samples
     return render(
         request, "crisis/sources/preview.html", context, status=200 if found else form_actions.get_form_status(form)

@@ -3,16 +3,16 @@
   'use strict';
   var place = document.getElementById('position');
   if (!place || !navigator.geolocation || !window.isSecureContext) return; // browsers refuse it over plain HTTP
-  var said = place.querySelector('[role=status]');
+  var statusLine = place.querySelector('[role=status]');
   var form = place.closest('form');
   place.hidden = false;
   place.querySelector('button').addEventListener('click', function () {
-    said.textContent = said.dataset.wait;
+    statusLine.textContent = statusLine.dataset.wait;
     navigator.geolocation.getCurrentPosition(function (position) {
       form.elements.lat.value = position.coords.latitude.toFixed(5);
       form.elements.lon.value = position.coords.longitude.toFixed(5);
       form.elements.point.value = '';
-      said.textContent = said.dataset.found;
-    }, function () { said.textContent = said.dataset.refused; }, { enableHighAccuracy: true, timeout: 15000, maximumAge: 60000 });
+      statusLine.textContent = statusLine.dataset.found;
+    }, function () { statusLine.textContent = statusLine.dataset.refused; }, { enableHighAccuracy: true, timeout: 15000, maximumAge: 60000 });
   });
 })();

@@ -29,10 +29,10 @@
     if (found && found.text !== text.value) {
       text.value = found.text;
       base.value = found.base; // of the text that these words were typed over
-      var said = document.createElement('p');
-      said.className = 'notice is-warning';
-      said.textContent = form.dataset.found;
-      text.after(said);
+      var warning = document.createElement('p');
+      warning.className = 'notice is-warning';
+      warning.textContent = form.dataset.found;
+      text.after(warning);
     }
     text.addEventListener('input', function () {
       window.localStorage.setItem(prefix + text.name, JSON.stringify({ text: text.value, base: base.value }));
