@@ -1,6 +1,5 @@
 from django.apps import AppConfig
 
-PURGE_INTERVAL_SECONDS = 24 * 60 * 60
 LINK_CHECK_INTERVAL_SECONDS = 10 * 60
 
 

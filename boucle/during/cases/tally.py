@@ -58,10 +58,6 @@ class Tally:
     def safe(self) -> int:
         return sum(self.people[status] for status in engine.SAFE) - self.in_doubt
 
-    @property
-    def done_addresses(self) -> int:
-        return self.addresses - self.open_addresses
-
     def count(self, *statuses: str) -> int:
         """Count the people with these statuses. An address with a grave status stands for at least one person."""
         return sum(self.people[status] + self.grave_addresses[status] for status in statuses)
