@@ -132,8 +132,12 @@ DECLARED = {
         ),
     },
     Access.ROOM: {
-        "mutual_aid": ("board callbacks campaign campaigns dispatch interest_calls interest_grid register volunteers"),
+        "mutual_aid": "board callbacks campaigns dispatch interest_calls interest_grid volunteers",
         "crisis": "reader sync_entries",
+    },
+    Access.NAMES: {
+        "mutual_aid": "campaign register",
+        "crisis": "hosted_shelter party people shelter",
     },
     Access.OPERATE: {
         "recovery": (

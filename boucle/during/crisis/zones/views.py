@@ -120,7 +120,8 @@ def zone_detail(request: HttpRequest, number: int, zone_id: int) -> HttpResponse
 
 
 def _build_impact_context(ctx: RoomContext, impact: Impact) -> dict[str, Any]:
-    if not queries.is_exercise(ctx.room):
+    shows_names = not (queries.is_exercise(ctx.room) or ctx.user.is_observer)
+    if shows_names:
         actions.log_register_access(impact=impact)
     drafts = follow_up.list_task_drafts(impact, "")
     existing_keys = set(
@@ -128,6 +129,7 @@ def _build_impact_context(ctx: RoomContext, impact: Impact) -> dict[str, Any]:
     )
     return {
         "impact": impact,
+        "lists_people": shows_names and bool(impact.people.inside or impact.people.unlocated),
         "is_outage": impact.zone.kind == ZoneKind.OUTAGE,
         "address_count": impact.addresses.total() if impact.addresses is not None else None,
         "failures": impact.cascade.failures[:MAX_FAILURES],
