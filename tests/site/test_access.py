@@ -93,9 +93,7 @@ def test_an_observer_reads_and_writes_nowhere(town: Town, works_elsewhere: bool,
     written = {found[1] for each in statements if (found := WRITE.match(each["sql"]))}
     assert {table for table in written if not READING_TRACES.search(table)} == set()
     assert {url.split("/")[-2] for url in accepted} == (VALIDATE_FIRST if works_elsewhere else set())
-    private = {Access.EXPORT, Access.DOCUMENT, Access.OPERATE}
-    if not works_elsewhere:
-        private.add(Access.NAMES)
+    private = (Access.EXPORT, Access.DOCUMENT, Access.OPERATE)
     assert [url for access, url in urls if access in private and not is_refused(client.get(url))] == []
 
 
@@ -110,7 +108,7 @@ def test_an_observer_is_offered_nothing_that_is_refused(town: Town, plain_refusa
             assert town.room.join_key not in page, url
             links |= set(re.findall(r'<a [^>]*href="([^"?#]+)', page))
             forms |= {(url, tag) for tag in re.findall(r'<form[^>]*method="post"[^>]*>', page)}
-    assert {statuses[f"/room/{town.room.pk}/{page}"] for page in ("", "log/", "map/", "signals/", "shelters/")} == {200}
+    assert {statuses[f"/room/{town.room.pk}/{page}"] for page in ("", "log/", "map/", "signals/", "people/")} == {200}
     assert {link for link in links if statuses.get(link) == 403} == set()
     assert {form for form in forms if not re.search("logout|contacts", str(form))} == set()
 

@@ -33,7 +33,6 @@ class Access(StrEnum):
     MEMBER = "see; manage to post"
     MANAGE = "manage"  # a coordinator, a moderator or the owner
     ROOM = "see; operate to post"
-    NAMES = "see, except observers; operate to post"  # a list of residents
     OPERATE = "operate"
     EXPORT = "export"
     DOCUMENT = "operate or export"

@@ -132,12 +132,8 @@ DECLARED = {
         ),
     },
     Access.ROOM: {
-        "mutual_aid": "board callbacks campaigns dispatch interest_calls interest_grid volunteers",
+        "mutual_aid": ("board callbacks campaign campaigns dispatch interest_calls interest_grid register volunteers"),
         "crisis": "reader sync_entries",
-    },
-    Access.NAMES: {
-        "mutual_aid": "campaign register",
-        "crisis": "hosted_shelter party people shelter",
     },
     Access.OPERATE: {
         "recovery": (

@@ -43,7 +43,6 @@ class Page:
     is_for_coordinators: bool = False
     is_real_only: bool = False  # hidden in an exercise, because the page shows real people
     is_for_groups: bool = False
-    lists_names: bool = False  # closed to observers, whose section must lead to its next page
 
     @property
     def is_in_both_menus(self) -> bool:
@@ -78,7 +77,7 @@ SECTIONS = (
         pgettext_lazy("workspace", "People"),
         "users",
         (
-            Page(_("Who is where"), "crisis:people", lists_names=True),
+            Page(_("Who is where"), "crisis:people"),
             Page(_("Emergency shelters"), "crisis:shelters"),
             Page(_("Requests for help"), "mutual_aid:board", ("territory",), is_real_only=True),
             Page(_("Welfare calls"), "mutual_aid:campaigns", ("territory",), is_real_only=True),
@@ -212,14 +211,12 @@ def _find_current_page(request: HttpRequest) -> Page | None:
 
 def _list_allowed_pages(situation: Situation, user: accounts_queries.AnyUser) -> set[str]:
     can_run = not situation.is_closed and accounts_rules.can_coordinate(user, situation.territory_id)
-    is_observer = getattr(user, "is_observer", False)
     is_real = situation.nature in PUBLIC_NATURES
     return {
         page.route
         for page in PAGES.values()
         if (can_run or not page.is_for_coordinators) and (is_real or not page.is_real_only)
         if is_group(situation.territory) or not page.is_for_groups
-        if not (is_observer and page.lists_names)
     }
 
 

@@ -120,8 +120,7 @@ def zone_detail(request: HttpRequest, number: int, zone_id: int) -> HttpResponse
 
 
 def _build_impact_context(ctx: RoomContext, impact: Impact) -> dict[str, Any]:
-    shows_names = not (queries.is_exercise(ctx.room) or ctx.user.is_observer)
-    if shows_names:
+    if not queries.is_exercise(ctx.room):
         actions.log_register_access(impact=impact)
     drafts = follow_up.list_task_drafts(impact, "")
     existing_keys = set(
@@ -129,7 +128,6 @@ def _build_impact_context(ctx: RoomContext, impact: Impact) -> dict[str, Any]:
     )
     return {
         "impact": impact,
-        "lists_people": shows_names and bool(impact.people.inside or impact.people.unlocated),
         "is_outage": impact.zone.kind == ZoneKind.OUTAGE,
         "address_count": impact.addresses.total() if impact.addresses is not None else None,
         "failures": impact.cascade.failures[:MAX_FAILURES],

@@ -132,28 +132,7 @@ def test_an_observer_and_a_stranger_are_offered_nothing(crew):
     observer = client_for(accounts.observer(crew.room.situation.territory))
     for client in (observer, client_for(crew.outsider)):
         assert (client.get(at).status_code, client.post(at, {"typed": "Awa"}).status_code) == (403, 403)
-
-
-def test_an_observer_gets_figures_and_no_list_of_residents(crew, mayor):
-    town.check_in(crew, "Ndiaye")
-    place = crew.room.situation.territory
-    observer = client_for(accounts.observer(place))
-    lists = [
-        reverse("crisis:people", args=[crew.room.pk]),
-        reverse("crisis:party", args=[crew.room.pk, find(crew, "Félix").pk]),
-        reverse("mutual_aid:register", args=[place.slug]),
-        desk(),
-    ]
-    assert {(mayor.get(path).status_code, observer.get(path).status_code) for path in lists} == {(200, 403)}
-    zone = reverse("crisis:zone", args=[crew.room.pk, crew.room.zones.get().pk])
-    assert "Daumas" in mayor.get(zone).text
-    pages = ("shelters", "board", "handover", "unaccounted", "resources")
-    shelters, *others = (reverse(f"crisis:{name}", args=[crew.room.pk]) for name in pages)
-    hidden = ["Daumas", "Ndiaye", *(f'href="{path}"' for path in lists)]
-    for path in (zone, shelters, *others):
-        page = observer.get(path).text
-        assert f'href="{shelters}"' in page, path
-        assert [each for each in hidden if each in page] == [], path
+    assert "Awa" not in observer.get(desk()).text
 
 
 def test_the_link_gets_the_least_that_lets_a_volunteer_pick(crew, client):
