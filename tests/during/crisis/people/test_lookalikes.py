@@ -2,8 +2,8 @@
 
 import pytest
 
-from boucle.during.cases.engine import doubts, lookalikes
-from boucle.during.cases.engine.matching import build_name_key
+from boucle.during.cases.engine import arrivals, doubts, lookalikes, mentions
+from boucle.during.cases.engine.matching import Query, build_name_key
 
 HOME = "3 rue du Pont"
 
@@ -23,6 +23,10 @@ def entry(pk, name="", address="", phones="", origin="self", is_site=False):
         (entry(1, "Roux", "rue du Pont"), entry(2, address="rue du Pont"), False),
         (entry(1, "Roux", origin="register"), entry(2, "Roux", origin="register"), False),
         (entry(1, "Camping des Pins", is_site=True), entry(2, "Roux", "camping des pins"), True),
+        (entry(1, "Camping des Pins", is_site=True), entry(2, address="camping pins"), True),
+        (entry(1, "Camping des Pins", is_site=True), entry(2, "Roux", "camping des lacs"), False),
+        (entry(1, "Camping des Pins", is_site=True), entry(2, "Roux", "camping des pins", origin="register"), False),
+        (entry(1, "Roux", "3b rue du Pont"), entry(2, address="3B rue du Pont"), True),
     ],
 )
 def test_who_is_a_lookalike(listed, new, is_asked):
@@ -48,3 +52,69 @@ def test_of_two_namesakes_the_one_at_the_same_address_comes_first():
 )
 def test_the_lower_reading(entries, in_doubt):
     assert doubts.count_doubtfully_safe([doubts.Entry(*each, evacuated=0) for each in entries]) == in_doubt
+
+
+def test_the_smaller_of_two_lookalikes_was_evacuated_twice():
+    entries = [doubts.Entry(1, None, False, False, 0, 3), doubts.Entry(2, 1, False, False, 0, 2)]
+    assert doubts.count_evacuated_twice(entries) == 2
+
+
+def test_a_whole_name_beats_a_phone_which_beats_part_of_a_name_and_the_oldest_wins_a_tie():
+    phone = "+33639980001"
+    index = lookalikes.Index([entry(1, "Roux"), entry(2, "Roux"), entry(3, "Fabre", phones=phone), entry(4, "Jo Roux")])
+    new = entry(5, "Jo Roux", phones=phone)
+    assert [index.find(new, distinct=each, new={5}) for each in ((), {4}, {3, 4})] == [4, 3, 1]
+
+
+def test_of_two_new_entries_only_the_later_asks():
+    entries = [entry(1, "Roux"), entry(2, "Roux")]
+    assert [lookalikes.Index(entries).find(each, distinct=(), new={1, 2}) for each in entries] == [None, 1]
+
+
+def test_the_sieve_drops_a_stranger():
+    assert not lookalikes.Sieve([entry(1, "Roux", HOME)]).may_resemble("fabre", "", "9 rue Haute")
+
+
+def test_an_arrival_repeats_only_the_last_one_like_it():
+    lines = [("Jo Roux", 2), ("Jo Roux", 2), ("Roux", 2), ("Jo Roux", 1)]
+    earlier = [arrivals.Arrival(pk, *line) for pk, line in enumerate(lines)]
+    new = arrivals.Arrival(9, "Jo Roux", 2)
+    assert arrivals.find_twin(new, earlier) == [earlier[1]]
+    assert arrivals.find_excess(new, earlier, expected=8) == [earlier[2]]
+
+
+def test_a_name_key_ignores_titles_accents_and_order():
+    assert build_name_key("Mme MARTIN Léa") == "lea martin"
+
+
+def test_a_search_finds_six_digits_of_a_phone_or_a_whole_house_number():
+    assert [Query(each).finds("Roux", HOME, "+33639981234") for each in ("981234", "81234")] == [True, False]
+    assert [Query("3").finds("", each, "") for each in ("3", "13 rue Haute")] == [True, False]
+
+
+def test_a_search_for_a_street_ignores_the_suffix_of_a_house_number():
+    assert all(Query(each).may_be_in("rue du Pont") for each in ("3 bis pont", "3b pont", "3 b pont"))
+    assert not Query("3 rue du Pô Li").may_be_in("rue du Pont")
+
+
+@pytest.mark.parametrize(
+    ("address", "other", "is_same"),
+    [
+        ("3b Grand-Rue", "3b Grand-Rue, Bron", True),
+        ("3 Kerkstraat", "3 kerkstraat", True),
+        (HOME, "5 rue du Pont", False),
+        ("rue du Pont", "rue du Pont", False),
+        ("3", HOME, False),
+    ],
+)
+def test_the_same_address_needs_a_number_and_a_street(address, other, is_same):
+    assert mentions.has_same_address(address, other) is is_same
+
+
+def test_unchecked_news_joins_a_case_only_if_either_is_grave():
+    pairs = (("help", "to_warn"), ("well", "missing"), ("well", "to_warn"))
+    assert [mentions.may_join_unchecked(*each) for each in pairs] == [True, True, False]
+
+
+def test_a_message_about_public_works_names_nobody():
+    assert [mentions.may_be_about_a_person(each) for each in ("Un arbre est tombé", "Il est tombé")] == [False, True]
