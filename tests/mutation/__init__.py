@@ -1,0 +1,1 @@
+"""Mutation testing, run by hand: see CONTRIBUTING.md."""
