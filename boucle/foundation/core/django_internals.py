@@ -1,10 +1,12 @@
 """What Boucle uses of Django's private API. `test_django_internals.py` fails when Django changes one of them."""
 
+import functools
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
 
 from django import forms
+from django.apps import apps
 from django.contrib.messages.storage.base import BaseStorage
 from django.core.cache.backends.filebased import FileBasedCache
 from django.http import HttpRequest
@@ -26,6 +28,19 @@ def get_cache_table(cache: Any) -> str:
 
 def load_applied_state(executor: Any) -> Any:
     return executor._create_project_state(with_applied_migrations=True)
+
+
+@contextmanager
+def caching_swappable_names() -> Iterator[None]:
+    """Give the site's registry its own cache of swappable models.
+
+    Django shares one among all registries, and empties it each time that a migration renders a model.
+    """
+    vars(apps)["get_swappable_settings_name"] = functools.cache(apps.get_swappable_settings_name)
+    try:
+        yield
+    finally:
+        vars(apps).pop("get_swappable_settings_name", None)
 
 
 class _UnsavedMessages(BaseStorage):

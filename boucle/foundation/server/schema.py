@@ -42,7 +42,6 @@ class IncrementalState(ProjectState):
         if self._relations is not None:  # type: ignore[attr-defined]  # missing from the stubs
             self.resolve_model_relations(key)
         self.apps.render_multiple([model_state])
-        self.apps.clear_cache()
 
     def add_field(self, *args: Any, **kwargs: Any) -> None:
         with self._reloading_alone():
@@ -173,7 +172,8 @@ def run_migrations(
     state = IncrementalState(applied.models, applied.real_apps)
     if applied.models:  # Django renames the content types of renamed models from this signal
         emit_pre_migrate_signal(verbosity=0, interactive=False, db=connection.alias, apps=state.apps, plan=plan)
-    executor.migrate(leaves, plan=plan, state=state)
+    with django_internals.caching_swappable_names():
+        executor.migrate(leaves, plan=plan, state=state)
 
 
 def check_foreign_keys() -> None:

@@ -3,11 +3,12 @@
 import inspect
 
 from django import forms
+from django.apps import apps
 from django.contrib import messages
 from django.contrib.auth.middleware import AuthenticationMiddleware
 from django.contrib.messages.middleware import MessageMiddleware
 from django.core.cache.backends.db import DatabaseCache
-from django.db import connection, transaction
+from django.db import connection, models, transaction
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.state import ProjectState
 from django.http import HttpResponse
@@ -78,6 +79,15 @@ def test_a_step_runs_after_the_fields():
             del self.errors["name"]
 
     assert Form({}).is_valid()
+
+
+def test_swappable_names_stay_cached_while_migrations_render_models():
+    field = models.ForeignKey("accounts.User", models.CASCADE)
+    with django_internals.caching_swappable_names():
+        for _ in range(2):
+            ProjectState().apps.clear_cache()
+            assert field.swappable_setting == "AUTH_USER_MODEL"
+        assert apps.get_swappable_settings_name.cache_info().hits == 1
 
 
 def test_migration_states_have_the_methods_that_are_overridden():
