@@ -12,7 +12,7 @@ import copy
 import inspect
 from collections.abc import Callable
 from itertools import groupby
-from typing import Any, TypeVar
+from typing import Any, NamedTuple, TypeVar
 
 import pytest
 from django.conf import settings
@@ -41,10 +41,20 @@ def as_keywords(signature: inspect.Signature) -> list[inspect.Parameter]:
 
 
 def get_scene_builders(test: pytest.Item) -> dict[str, Callable[..., Any]]:
-    """Return the builder of each scene that a test uses, by name."""
+    """Return the builder of each scene that a test uses, by name, each after those that it takes."""
     fixtures: dict[str, Any] = test._fixtureinfo.name2fixturedefs
     makers = {name: getattr(found[-1].func, MAKER, None) for name, found in sorted(fixtures.items())}
-    return {name: make for name, make in makers.items() if make is not None}
+    ordered: dict[str, Callable[..., Any]] = {}
+
+    def add(name: str) -> None:
+        if make := makers[name]:
+            for other in inspect.signature(make).parameters:
+                add(other)
+            ordered.setdefault(name, make)
+
+    for name in makers:
+        add(name)
+    return ordered
 
 
 def sort_by_scene(tests: list[pytest.Item]) -> list[pytest.Item]:
@@ -53,50 +63,63 @@ def sort_by_scene(tests: list[pytest.Item]) -> list[pytest.Item]:
     return [test for _, group in modules for test in sorted(group, key=lambda test: tuple(get_scene_builders(test)))]
 
 
-def build_scenes(makers: dict[str, Callable[..., Any]]) -> dict[str, Any]:
-    made: dict[str, Any] = {}
+def build_scene(make: Callable[..., Any], made: dict[str, Any]) -> Any:
+    with translation.override(settings.LANGUAGE_CODE):
+        return make(**{other: made[other] for other in inspect.signature(make).parameters})
 
-    def make(name: str) -> Any:
-        if name not in made:
-            made[name] = makers[name](**{other: make(other) for other in inspect.signature(makers[name]).parameters})
-        return made[name]
 
-    for name in makers:
-        make(name)
-    return made
+class Layer(NamedTuple):
+    make: Callable[..., Any]
+    made: dict[str, Any]  # by this scene and those under it
+    savepoint: str  # taken once it was built
 
 
 class Stage:
-    """Holds the rows of one set of scenes at a time, in an open transaction around the tests that want them."""
+    """Holds a stack of scenes in an open transaction, around the tests that want them."""
 
     def __init__(self) -> None:
-        self.makers: dict[str, Callable[..., Any]] = {}
-        self.made: dict[str, Any] = {}
+        self.layers: list[Layer] = []
         self.around: transaction.Atomic | None = None
         self.connection = transaction.get_connection()
 
     def show(self, makers: dict[str, Callable[..., Any]], *, is_kept: bool) -> dict[str, Any]:
-        """Gives what the scenes made, by name: again what stands already, or anew.
+        """Return what the scenes made, by name, building only those that are missing.
 
-        Where it is not kept, everybody sees the rows, and the test itself deletes them."""
-        if makers != self.makers or not is_kept:
+        Unless `is_kept`, the rows are committed, and the test deletes them.
+        """
+        self._keep_only(list(makers.values()) if is_kept else [])
+        made = self.layers[-1].made if self.layers else {}
+        if makers and is_kept and self.around is None:
+            self.connection = transaction.get_connection()
+            self.around = transaction.atomic()
+            self.around.__enter__()
+        try:
+            for name, make in list(makers.items())[len(self.layers) :]:
+                made = copy.deepcopy(made)  # a scene may change the objects that it takes
+                made[name] = build_scene(make, made)
+                if is_kept:
+                    self.layers.append(Layer(make, made, transaction.savepoint()))
+        except BaseException:
             self.clear()
-        if makers and self.around is None:
-            if is_kept:
-                self.connection = transaction.get_connection()
-                self.around = transaction.atomic()
-                self.around.__enter__()
-                self.makers = makers
-            with translation.override(settings.LANGUAGE_CODE):
-                self.made = build_scenes(makers)
-        return self.made
+            raise
+        return made
+
+    def _keep_only(self, wanted: list[Callable[..., Any]]) -> None:
+        kept = list(self.layers)
+        while [layer.make for layer in kept] != wanted[: len(kept)]:
+            kept.pop()
+        if not kept or transaction.get_connection() is not self.connection:
+            self.clear()
+        elif len(kept) < len(self.layers):
+            transaction.savepoint_rollback(kept[-1].savepoint)
+            self.layers = kept
 
     def clear(self) -> None:
         if self.around is not None and transaction.get_connection() is self.connection:
             transaction.set_rollback(True)
             self.around.__exit__(None, None, None)
-        elif (
-            self.around is not None
-        ):  # the browser has started since: its event loop gives this thread another connection
+        elif self.around is not None:
+            # The browser has started since: its event loop gives this thread another connection.
             self.connection.connection.close()
-        self.makers, self.made, self.around = {}, {}, None
+        self.layers = []
+        self.around = None
