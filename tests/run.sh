@@ -8,12 +8,25 @@ unset DATABASE_URL
 export OPENBLAS_NUM_THREADS=1
 # A failure in CI must be reproducible, so only `make test-all` draws a new order of tests.
 [ -n "${ALL:-}" ] || export PYTEST_ADDOPTS="--randomly-seed=1 ${PYTEST_ADDOPTS:-}"
-pytest="$BIN/python -m pytest --dist worksteal -q --durations=20"
+# PYTEST_ADDOPTS=--durations=0 lists the time of every test.
+export PYTEST_ADDOPTS="--durations=20 ${PYTEST_ADDOPTS:-}"
+pytest="$BIN/python -m pytest --dist worksteal -q"
 
 if [ "$tier" = quick ]; then
     sh tests/browser.sh
     # shellcheck disable=SC2046  # split into one argument per path
     exec $pytest -n auto -m "not slow and not exhaustive" $([ -z "${CHANGED:-}" ] || "$BIN/python" -m tests.changed)
+fi
+
+on_sqlite="slow and not exhaustive"
+on_postgresql="engine and not browser"
+postgresql_files=$("$BIN/python" -m tests.engines)
+postgresql_processes=1
+if [ "$tier" = all ]; then
+    on_sqlite=""
+    on_postgresql="database and not browser"
+    postgresql_files=tests
+    postgresql_processes=2
 fi
 
 sh tests/browser.sh &
@@ -27,15 +40,21 @@ $seed_demo >/dev/null &
 # shellcheck disable=SC2086  # split into arguments
 "$BIN/python" -m tests.postgresql $seed_demo >/dev/null &
 wait
-on_sqlite="slow and not exhaustive" on_postgresql="engine and not browser" files=$("$BIN/python" -m tests.engines)
-if [ "$tier" = all ]; then
-    on_sqlite="" on_postgresql="database and not browser" files=tests
-fi
+
+results=$(mktemp -d)
+trap 'rm -rf "$results"' EXIT
+
+test_postgresql() {
+    # shellcheck disable=SC2086  # split into one argument per path
+    "$BIN/python" -m tests.postgresql $pytest -n $postgresql_processes -m "$on_postgresql" $postgresql_files \
+        >"$results/log" 2>&1 && touch "$results/passed"
+}
+
 failed=0
 echo "== SQLite"
-# Three processes for two processors: these tests often wait for a server or a browser.
-$pytest -n 3 -m "$on_sqlite" || failed=1
+# Both engines at once, as these tests often wait for a server or a browser. Ctrl-C stops a pipeline, unlike `&`.
+test_postgresql | $pytest -n 2 -m "$on_sqlite" || failed=1
 echo "== PostgreSQL"
-# shellcheck disable=SC2086  # split into one argument per path
-"$BIN/python" -m tests.postgresql $pytest -n 2 -m "$on_postgresql" $files || failed=1
+cat "$results/log"
+[ -e "$results/passed" ] || failed=1
 exit $failed
