@@ -24,6 +24,7 @@ from pytest_django import DjangoDbBlocker
 from pytest_django.live_server_helper import LiveServer
 
 from boucle.foundation.core import call_stack
+from config import translations
 from tests import engines, scenes, statements, tiers, whitespace
 from tests.front import front  # noqa: F401  # fixture
 from tests.outages import page_with_worker, proxy  # noqa: F401  # fixtures
@@ -47,6 +48,8 @@ CHROMIUM = [
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-sync",
+    # Optimising axe costs more than it saves. Only a long loop, such as the proof of work, reaches this count.
+    "--js-flags=--no-maglev --invocation-count-for-turbofan=30000",
     "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
 ]
 
@@ -64,6 +67,7 @@ STAGE = scenes.Stage()
 
 
 def pytest_sessionstart() -> None:
+    translations.compile_all()
     gc.set_threshold(50_000, 20, 50)  # by default, collecting garbage takes a third of the time to load the tests
     for function in (pytest.Function.setup, pytest.Function.runtest, threading.Thread.run):
         call_stack.reserve_under(function)

@@ -182,14 +182,12 @@ def run_postgresql_tool(program: str, *arguments: str) -> None:
 
 
 def seed_demo_database(name: str) -> None:
-    from config import translations
     from tests.factories import demo as demo_factories
 
     original, wrappers = connection.settings_dict["NAME"], connection.execute_wrappers
     switch_database(name)
     connection.execute_wrappers = []  # seeding does not count towards a test's query limit
     try:
-        translations.compile_all()
         with translation.override("fr"):
             demo_factories.seed_full_demo()
     finally:

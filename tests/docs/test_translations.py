@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
 import polib
@@ -14,11 +15,12 @@ from config.environment import ROOT
 
 FRENCH = translations.list_catalogues("fr")
 PLACEHOLDER = re.compile(r"%\(\w+\)[sd]|%[sd]|\{\w*\}")
+read_catalogue = cache(polib.pofile)
 
 
 def entries() -> Iterator[tuple[Path, polib.POEntry]]:
     for path in FRENCH:
-        for entry in polib.pofile(str(path)):
+        for entry in read_catalogue(str(path)):
             if not entry.obsolete:
                 yield path.relative_to(ROOT), entry
 
@@ -47,6 +49,7 @@ def test_no_message_has_two_different_french_texts() -> None:
     assert {key: texts for key, texts in found.items() if len(texts) > 1} == {}
 
 
+@cache
 def get_package(path: Path) -> str:
     """The package that a file belongs to: the folder that holds its catalogue."""
     folder = next((each for each in (path, *path.parents) if (each / "locale").is_dir()), path.parent)
@@ -85,7 +88,7 @@ def test_every_french_text_keeps_its_placeholders() -> None:
 
 def test_every_catalogue_uses_french_plural_rules() -> None:
     """French says "0 fiche": the plural begins at two."""
-    rules = {path.relative_to(ROOT): polib.pofile(str(path)).metadata.get("Plural-Forms", "") for path in FRENCH}
+    rules = {path.relative_to(ROOT): read_catalogue(str(path)).metadata.get("Plural-Forms", "") for path in FRENCH}
     assert {path: rule for path, rule in rules.items() if "n > 1" not in rule.replace("n>1", "n > 1")} == {}
 
 
@@ -139,7 +142,6 @@ def test_catalogues_are_compiled_without_gettext_programs(tmp_path: Path, monkey
 
 
 def test_the_interface_is_displayed_in_french() -> None:
-    translations.compile_all()
     with translation.override("fr"):
         assert translation.gettext("Go to the content") == "Aller au contenu"
 

@@ -88,7 +88,7 @@ def serve(tls: ssl.SSLContext | None = None) -> Iterator[Web]:
     if tls:
         made.socket = tls.wrap_socket(made.socket, server_side=True)
     web.port = made.server_port
-    thread = threading.Thread(target=made.serve_forever, kwargs={"poll_interval": 0.05}, daemon=True)
+    thread = threading.Thread(target=made.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True)
     thread.start()
     try:
         yield web

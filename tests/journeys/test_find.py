@@ -14,7 +14,6 @@ from pytest_django import Settings
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.territories.basemap import loader, tilefile
 from boucle.foundation.territories.models import Territory
-from config import translations
 from tests.factories import initiatives as initiatives_factories
 from tests.factories import streets
 from tests.site import axe
@@ -30,7 +29,6 @@ LONG = (
 
 @pytest.fixture(autouse=True)
 def lyon() -> Territory:
-    translations.compile_all()
     cache.clear()
     return initiatives_factories.metropole()
 

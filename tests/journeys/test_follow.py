@@ -12,7 +12,6 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.messages import jobs
 from boucle.foundation.messages.models import Subscription
 from boucle.foundation.territories.models import Territory
-from config import translations
 from tests.factories import contributions, library, search
 from tests.site import axe
 
@@ -21,7 +20,6 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 @pytest.fixture(autouse=True)
 def place() -> Territory:
-    translations.compile_all()
     cache.clear()
     here = library.place()
     library.article(territory=here, title="Une fontaine à clé")

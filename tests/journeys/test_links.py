@@ -232,7 +232,8 @@ def test_every_link_of_every_crisis_room_email_works(page: Page, live_server: Li
     settings.ORIGIN = live_server.url
     written = list(emails.send_room_emails())
     assert {one.kind for one in written} >= ROOM_EMAILS
-    assert [problem for one in written for link in one.links for problem in follow(page, one.kind, link)] == []
+    kinds = {link: one.kind for one in written for link in one.links}  # many recipients get the same link
+    assert [problem for link, kind in kinds.items() for problem in follow(page, kind, link)] == []
 
 
 @pytest.mark.usefixtures("demo", "db")

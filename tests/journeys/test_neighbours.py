@@ -10,7 +10,6 @@ from boucle.during.mutual_aid.models import Application, InterestCall, Need
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
-from config import translations
 from tests.factories import accounts
 from tests.factories import mutual_aid as mutual_aid_factories
 from tests.site import axe
@@ -21,7 +20,6 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 @pytest.fixture
 def place() -> Territory:
-    translations.compile_all()
     return mutual_aid_factories.place()
 
 

@@ -14,7 +14,6 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.models import Territory
-from config import translations
 from tests.factories import accounts
 from tests.factories import initiatives as initiatives_factories
 from tests.site import axe
@@ -26,7 +25,6 @@ PROPOSE = "/t/metropole-de-lyon/propose/"
 
 @pytest.fixture(autouse=True)
 def lyon() -> Territory:
-    translations.compile_all()
     cache.clear()
     return initiatives_factories.metropole()
 

@@ -21,7 +21,6 @@ from boucle.foundation.core import counters
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.server.queries import diagnostics
 from boucle.site.views import errors
-from config import translations
 from tests.site import axe, places
 
 RAISED: dict[str, Exception] = {
@@ -52,7 +51,6 @@ handler404, handler500 = errors.not_found, errors.server_error
 
 @pytest.fixture(autouse=True)
 def failing_pages(settings: Settings) -> None:
-    translations.compile_all()
     settings.ROOT_URLCONF = __name__
 
 

@@ -9,14 +9,12 @@ from django.utils import translation
 
 from boucle.foundation.core import clock, formatting
 from boucle.site.templatetags import formatting as filters
-from config import translations
 
 NOW = datetime(2027, 1, 19, 9, 40, tzinfo=UTC)  # a Tuesday, 10:40 in Paris
 
 
 @pytest.fixture(autouse=True)
 def stopped_clock(monkeypatch: pytest.MonkeyPatch) -> None:
-    translations.compile_all()
     monkeypatch.setattr(clock, "now", lambda: NOW)
     monkeypatch.setattr(clock, "today", lambda: date(2027, 1, 19))
 

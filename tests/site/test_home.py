@@ -2,7 +2,6 @@
 
 import gzip
 import re
-from collections.abc import Iterator
 from pathlib import Path
 
 import lxml.html
@@ -16,18 +15,11 @@ from pytest_django import DjangoAssertNumQueries
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
-from config import translations
 from tests.factories import contributions
 from tests.roles import read_main
 from tests.site import axe, places
 
 FIRST_VIEW_BYTES = 50_000
-
-
-@pytest.fixture(autouse=True)
-def french() -> Iterator[None]:
-    translations.compile_all()
-    yield
 
 
 def body(client: Client, address: str, language: str = "fr") -> str:

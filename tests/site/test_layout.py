@@ -13,7 +13,6 @@ from boucle.foundation.situations.models import Theme
 from boucle.site.access.routes import iter_routes
 from boucle.site.registry import navigation
 from boucle.site.templatetags import boucle, components
-from config import translations
 from tests import whitespace
 from tests.factories import contributions, library
 
@@ -27,7 +26,6 @@ class Soup(forms.Form):
 
 
 def rendered(source: str, **known: object) -> str:
-    translations.compile_all()
     with translation.override("fr"):
         return whitespace.normalize(engines["django"].from_string(source).render(known).encode()).decode()
 

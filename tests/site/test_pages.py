@@ -9,7 +9,6 @@ from playwright.sync_api import Page
 from pytest_django import Settings
 
 from boucle.foundation.lifecycle.enums import Reason
-from config import translations
 from config.environment import ROOT
 from tests.site import axe, places
 
@@ -19,11 +18,6 @@ ADDRESSES = [
     "/guide/resident/", "/guide/referent/", "/guide/coordinator/",
     "/guide/plans/", "/guide/crisis/", "/guide/administrator/",
 ]  # fmt: skip
-
-
-@pytest.fixture(autouse=True)
-def compiled() -> None:
-    translations.compile_all()
 
 
 @pytest.mark.parametrize("address", ADDRESSES)

@@ -168,7 +168,7 @@ def running() -> Iterator[Agency]:
     agency = Agency()
     server = make_server("127.0.0.1", 0, agency.app, threaded=True)
     agency.issuer = f"http://127.0.0.1:{server.server_port}"
-    thread = threading.Thread(target=server.serve_forever, daemon=True)
+    thread = threading.Thread(target=server.serve_forever, args=[0.01], daemon=True)
     thread.start()
     yield agency
     server.shutdown()

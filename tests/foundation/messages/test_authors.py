@@ -14,7 +14,6 @@ from boucle.foundation.lifecycle.enums import Reason, State
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.messages import actions, jobs
 from boucle.foundation.messages.models import OutgoingEmail
-from config import translations
 from tests.factories import accounts, contributions
 
 AWA = lifecycle_actions.ContactDetails(email="awa@bron.example")
@@ -133,7 +132,6 @@ def test_a_question_comes_with_the_link_by_which_its_author_answers(
 def test_the_publication_email_carries_a_new_link_in_case_the_receipt_is_lost(
     fiche: lifecycle_actions.ProposalResult, client: Client
 ) -> None:
-    translations.compile_all()
     actions.send_receipt(contribution=fiche.contribution, path=f"/follow/{fiche.secret}/")
     jobs.send_due()
     assert "Si vous perdez ce courriel, le prochain contiendra un nouveau lien." in str(mail.outbox[0].body)
@@ -160,7 +158,6 @@ def test_an_email_link_opens_its_own_fiche_until_ownership_changes(
 def test_an_archiving_email_offers_restoration_only_where_it_is_possible(
     fiche: lifecycle_actions.ProposalResult,
 ) -> None:
-    translations.compile_all()
     row = fiche.contribution
     lifecycle_actions.publish(contribution=row, by=decider(row))
     lifecycle_actions.archive(contribution=row, by=decider(row), reason=Reason.OUTDATED)

@@ -57,7 +57,7 @@ def test_the_lines_of_the_page_work_on_another_site(flood, page, live_server, se
             self.wfile.write(lines.encode())
 
     with HTTPServer(("127.0.0.1", 0), TownSite) as server:
-        threading.Thread(target=server.serve_forever, daemon=True).start()
+        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
         try:
             page.goto(f"http://127.0.0.1:{server.server_port}/")
         finally:

@@ -14,7 +14,6 @@ from boucle.foundation.accounts.models import User
 from boucle.together.consultations.consent import actions as consent_actions
 from boucle.together.consultations.enums import ConsentStep, Method, ObjectionOutcome
 from boucle.together.consultations.models import Consultation, Objection, Remark
-from config import translations
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.site import axe
@@ -247,11 +246,6 @@ def test_history_query_count_does_not_grow_with_participants() -> None:
     assert counts[0] == counts[1]
 
 
-@pytest.fixture
-def in_french(transactional_db: None) -> None:
-    translations.compile_all()
-
-
 def walk(page: Page, row: Consultation, code: str, look: Callable[[Page], None]) -> None:
     page.goto(participant_url(code))
     page.get_by_label("Votre question").fill("Qui ouvre la salle ?")
@@ -282,13 +276,13 @@ def walk(page: Page, row: Consultation, code: str, look: Callable[[Page], None])
 
 
 def test_somebody_completes_a_consent_process_without_scripts_and_reads_the_end(
-    page_without_scripts: Page, in_french: None
+    page_without_scripts: Page, transactional_db: None
 ) -> None:
     row = consent_factory.begun()
     walk(page_without_scripts, row, consultations_factories.participant(row)[1], axe.assert_accessible)
 
 
-def test_everybody_reads_the_end_in_a_browser(page: Page, in_french: None) -> None:
+def test_everybody_reads_the_end_in_a_browser(page: Page, transactional_db: None) -> None:
     row, objection, participant = consent_factory.advance_to_integration()
     consent_actions.lift_objection(objection=objection, participant=participant, resolution="On m’a montré la liste.")
     row = consent_factory.decided_by(row, 1, 1, 1, 1, 0)

@@ -10,7 +10,6 @@ from boucle.foundation.core import clock
 from boucle.foundation.messages import jobs
 from boucle.together.consultations.decisions import actions as decisions_actions
 from boucle.together.consultations.enums import Access, ItemType, Method
-from config import translations
 from tests.factories import consultations as consultations_factories
 from tests.site import axe
 from tests.together.consultations.participants import link
@@ -33,7 +32,6 @@ def press_on_first_screen(found: Locator) -> None:
 
 
 def test_a_vote_from_its_invitation_to_its_decision(page: Page) -> None:
-    translations.compile_all()
     row = consultations_factories.consultation(Method.VOTE, access=Access.PANEL)
     somebody = consultations_factories.invited(row, 2)[0].panellist.contact
     assert somebody is not None
@@ -70,7 +68,6 @@ def test_a_vote_from_its_invitation_to_its_decision(page: Page) -> None:
 
 def test_one_browser_joins_an_open_vote_once(page: Page) -> None:
     """Its cookies go back to the pages that read them, and to no other."""
-    translations.compile_all()
     row = consultations_factories.consultation(Method.VOTE)
     consultations_factories.open_round(
         row, [consultations_factories.item(row, ItemType.PROPOSAL, "Ouvrir la salle le dimanche ?")]

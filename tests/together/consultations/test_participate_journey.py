@@ -11,7 +11,6 @@ from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Answer, Ballot, Consultation, Item, Vote
 from boucle.together.consultations.opinions import queries as opinions_queries
 from boucle.together.consultations.setup.actions import consultation
-from config import translations
 from tests.factories import consultations as consultations_factories
 from tests.site import axe
 
@@ -21,7 +20,6 @@ PHONE: ViewportSize = {"width": 375, "height": 800}
 
 @pytest.fixture(autouse=True)
 def fresh() -> None:
-    translations.compile_all()
     cache.clear()
     opinions_queries.tally_cache.clear()
 

@@ -26,7 +26,6 @@ from boucle.together.consultations.rounds.actions import rounds
 from boucle.together.consultations.setup import rule_text
 from boucle.together.consultations.setup.actions import consultation
 from boucle.together.consultations.setup.decision_rule import DEFAULT_RULES
-from config import translations
 from tests.factories import consultations as consultations_factories
 from tests.factories import contributions
 from tests.site import axe
@@ -260,7 +259,6 @@ def test_each_usual_rule_is_described_in_sentences(method: Method) -> None:
     ],
 )
 def test_other_rules_are_described_too(method: Method, rule: dict[str, object], expected: str) -> None:
-    translations.compile_all()
     row = Consultation(method=method, rule=rule)
     assert expected in " ".join(rule_text.describe_rule(row))
 
@@ -283,11 +281,6 @@ def test_the_page_is_for_everybody_and_names_nobody_who_holds_it() -> None:
     assert consultations_factories.facilitator(row).email not in shown(row)
 
 
-@pytest.fixture
-def in_french(transactional_db: None) -> None:
-    translations.compile_all()
-
-
 def read_all(page: Page, look: Look) -> None:
     row = opened()
     place = open_commune()
@@ -304,7 +297,7 @@ def read_all(page: Page, look: Look) -> None:
     look(page)
 
 
-def test_everybody_reads_without_scripts(page_without_scripts: Page, in_french: None) -> None:
+def test_everybody_reads_without_scripts(page_without_scripts: Page, transactional_db: None) -> None:
     read_all(page_without_scripts, axe.assert_accessible)
 
 

@@ -1,14 +1,7 @@
-"""Directory test setup: throttling reset, French translations compiled."""
+"""Directory test setup: throttling reset."""
 
 import pytest
 from django.core.cache import cache
-
-from config import translations
-
-
-@pytest.fixture(scope="session", autouse=True)
-def compiled() -> None:
-    translations.compile_all()
 
 
 @pytest.fixture(autouse=True)
