@@ -158,7 +158,7 @@ def _connect_mentions() -> None:
     cases_events.linked.connect(mentions.apply_sms_answer)
     cases_events.reported.connect(outcomes.follow_report)
     finish_posted.connect(teams.save_task_news)
-    register_periodic(PeriodicTask("people in messages", 3, mentions.catch_up, rest_factor=20))
+    register_periodic(PeriodicTask("people in messages", 3, mentions.catch_up, threads=1, rest_factor=20))
     register_periodic(PeriodicTask("people in erased messages", MINUTE_SECONDS, mentions.forget_erased))
 
 
@@ -210,7 +210,7 @@ def _register_background_tasks() -> None:
     register_job(
         Job("reports of residents", actions.sync_after_transition, withdrawal_verbs, frozenset({"observation"}))
     )
-    register_periodic(PeriodicTask("ungrouped reports", 1, backlog.group_next_batch, rest_factor=20))
+    register_periodic(PeriodicTask("ungrouped reports", 1, backlog.group_next_batch, threads=1, rest_factor=20))
     register_periodic(PeriodicTask("reports to merged crises", 5, merge.move_late_reports))
     register_periodic(PeriodicTask("withdrawn reports", MINUTE_SECONDS, actions.finish_withdrawals))
     register_periodic(PeriodicTask("contacts of reports", DAY_SECONDS, retention.update_retention_holds))

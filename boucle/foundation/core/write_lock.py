@@ -4,10 +4,14 @@ SQLite allows one writer at a time and has no queue. By default, a blocked conne
 up to 0.1 s, so newer connections get the lock first. A worker that never paused would also block all other writers.
 """
 
+import os
+import sqlite3
 import sys
+import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager
+from functools import cache
 from typing import Any
 
 from django.db import OperationalError, transaction
@@ -17,8 +21,11 @@ from django.db.backends.signals import connection_created
 from boucle.foundation.core import django_internals
 
 BEGIN = "BEGIN IMMEDIATE"
-MAX_BURST_SECONDS = 0.2
+MAX_BURST_SECONDS = 0.1
+FAIR_SHARE = 0.25  # a thread that holds the lock for less than this part of its time away never pauses
 PAUSE_SECONDS = 0.12  # long enough for every blocked writer to retry once
+LOOKS_PER_PAUSE = 6
+MAX_PAUSES = 16  # in a row, so that a rush slows the worker without stopping it
 ATTEMPT_MILLISECONDS = 3
 DEFAULT_TIMEOUT_SECONDS = 5  # the default of the sqlite3 module
 
@@ -33,6 +40,8 @@ def retry_begin_immediate(
     timeout = connection.settings_dict["OPTIONS"].get("timeout", DEFAULT_TIMEOUT_SECONDS)
     deadline = time.monotonic() + timeout
     connection.connection.execute(f"PRAGMA busy_timeout={ATTEMPT_MILLISECONDS}")
+    queue = _get_queue(connection.settings_dict["NAME"], os.getpid())
+    is_first = queue.acquire(timeout=timeout)
     try:
         while True:
             try:
@@ -41,7 +50,15 @@ def retry_begin_immediate(
                 if "database is locked" not in str(error) or time.monotonic() > deadline:
                     raise
     finally:
+        if is_first:
+            queue.release()
         connection.connection.execute(f"PRAGMA busy_timeout={int(timeout * 1000)}")
+
+
+@cache
+def _get_queue(database: object, pid: int) -> threading.Lock:
+    """One thread of a process retries at a time. Otherwise the worker, which has the most, would win most often."""
+    return threading.Lock()
 
 
 @contextmanager
@@ -81,26 +98,41 @@ def _needs_lock(sql: str, connection: Any) -> bool:
 
 
 class WritePauses:
-    """A database execute wrapper. After a burst of writes, it sleeps before the next transaction begins."""
+    """A database execute wrapper. After a burst of writes, it lets others write before its next transaction."""
 
     def __init__(self) -> None:
-        self.began = self.last = 0.0
+        self.held_seconds = 0.0  # since the last pause, less the time for which the lock was left to others
+        self.last_at = time.monotonic()  # the end of the last statement made under the lock
 
     def __call__(self, execute: Callable[..., Any], sql: str, params: Any, many: bool, context: dict[str, Any]) -> Any:
+        database = context["connection"].connection
         if sql.startswith("BEGIN"):
-            self.pause_when_due()
-        try:
-            return execute(sql, params, many, context)
-        finally:
-            self.last = time.monotonic()
+            self._pause_when_due(database)
+        had_lock = database.in_transaction
+        result = execute(sql, params, many, context)
+        if had_lock:
+            self.held_seconds += time.monotonic() - self.last_at
+        if database.in_transaction:
+            self.last_at = time.monotonic()
+        return result
 
-    def pause_when_due(self) -> None:
-        now = time.monotonic()
-        if now - self.last > PAUSE_SECONDS:
-            self.began = now
-        elif now - self.began > MAX_BURST_SECONDS:
-            time.sleep(PAUSE_SECONDS)
-            self.began = time.monotonic()
+    def _pause_when_due(self, database: sqlite3.Connection) -> None:
+        self.held_seconds = max(0.0, self.held_seconds - FAIR_SHARE * (time.monotonic() - self.last_at))
+        if self.held_seconds < MAX_BURST_SECONDS:
+            return
+        self.held_seconds = 0.0
+        for _pause in range(MAX_PAUSES):
+            if not _pause_and_see_rush(database):
+                return
+
+
+def _pause_and_see_rush(database: sqlite3.Connection) -> bool:
+    """Sleep, and return whether others committed several times meanwhile."""
+    versions = {database.execute("PRAGMA data_version").fetchone()}
+    for _look in range(LOOKS_PER_PAUSE):
+        time.sleep(PAUSE_SECONDS / LOOKS_PER_PAUSE)
+        versions.add(database.execute("PRAGMA data_version").fetchone())
+    return len(versions) > 2
 
 
 def enable_write_pauses() -> None:

@@ -106,7 +106,7 @@ class PeriodicTask:
     name: str
     seconds: int
     run: Callable[[], object]
-    threads: int = 0  # dedicated threads, so that network waits block nothing else
+    threads: int = 0  # dedicated threads, so that its waits and rests delay nothing else
     next_in: Callable[[], float] = lambda: inf  # seconds until it has work, for dedicated threads
     is_urgent: bool = False  # it runs before the other tasks, or its dedicated threads rest less on a busy site
     # True if it deletes, archives or closes by date; it is then skipped after a clock jump.

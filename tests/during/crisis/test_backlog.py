@@ -50,7 +50,7 @@ def test_reports_are_listed_without_a_worker_with_their_number_and_age(crew: Cre
     with clock.freeze(clock.now() + timedelta(seconds=summaries.MAX_AGE_SECONDS)):  # no event announces a delay
         assert "3 signalements figurent dans la liste sans être encore regroupés" in client.get(url).text
         scheduler.not_before.clear()
-        scheduler.run_main_cycle()
+        scheduler.run_cycle()
         assert "encore regroupé" not in client.get(url).text
 
 

@@ -4,11 +4,13 @@ import sqlite3
 import threading
 import time
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 from django.db import OperationalError
 from django.db.utils import ConnectionHandler
 
+from boucle.foundation.core import write_lock
 from boucle.foundation.core.write_lock import WritePauses
 
 TRANSACTIONS = 200
@@ -18,10 +20,41 @@ EACH = 0.015  # seconds
 def write_a_lot(path: Path) -> None:
     own, pauses = sqlite3.connect(path, timeout=20, isolation_level=None), WritePauses()
     for _ in range(TRANSACTIONS):
-        pauses(lambda sql, *_rest: own.execute(sql), "BEGIN IMMEDIATE", None, False, {})
-        time.sleep(EACH)
-        own.execute("COMMIT")
+        hold_lock(own, pauses, lambda: time.sleep(EACH))
     own.close()
+
+
+def hold_lock(own, pauses, work):
+    context = {"connection": SimpleNamespace(connection=own)}
+    pauses(lambda sql, *_rest: own.execute(sql), "BEGIN IMMEDIATE", None, False, context)
+    pauses(lambda *_rest: work(), "UPDATE", None, False, context)
+    own.execute("COMMIT")
+
+
+@pytest.mark.parametrize(
+    ("held", "away", "is_rush", "count"),
+    [(0.01, 0, True, 0), (0.3, 5, True, 0), (0.3, 0, False, 1), (0.3, 0, True, write_lock.MAX_PAUSES)],
+)
+def test_after_a_burst_the_worker_waits_while_visitors_write_but_not_for_ever(
+    tmp_path, monkeypatch, held, away, is_rush, count
+):
+    own, visitor = (sqlite3.connect(tmp_path / "db", isolation_level=None) for _ in range(2))
+    visitor.executescript("PRAGMA journal_mode=WAL; PRAGMA synchronous=OFF; CREATE TABLE written (id INTEGER)")
+    spent, slept = [], []
+
+    def sleep(seconds):
+        slept.append(seconds)
+        if is_rush:
+            visitor.execute("INSERT INTO written VALUES (1)")
+
+    monkeypatch.setattr(write_lock, "time", SimpleNamespace(monotonic=lambda: sum(spent), sleep=sleep))
+    pauses = WritePauses()
+    hold_lock(own, pauses, lambda: spent.append(held))
+    spent.append(away)
+    hold_lock(own, pauses, list)
+    own.close()
+    visitor.close()
+    assert len(slept) == count * write_lock.LOOKS_PER_PAUSE
 
 
 def test_a_visitor_writes_between_two_transactions_of_a_worker(tmp_path: Path) -> None:
