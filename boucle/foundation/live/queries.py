@@ -2,6 +2,7 @@
 
 import threading
 import time
+from bisect import bisect_right
 from collections import OrderedDict, deque
 from dataclasses import dataclass, field
 from functools import lru_cache
@@ -78,7 +79,8 @@ def render_events(channel: str, after: int, *, can_read: bool = True) -> bytes:
     first = events[0][0] if events else after + 1
     if first > after + 1:
         return STALE_EVENT
-    return b"retry: %d\n\n" % RETRY_MS + b"".join(text for number, text in events if number > after)
+    unseen = events[bisect_right(events, after, key=lambda event: event[0]) :]
+    return b"retry: %d\n\n" % RETRY_MS + b"".join(text for _number, text in unseen)
 
 
 def _get_buffer(channel: str) -> EventBuffer:

@@ -10,6 +10,8 @@ from django.core.wsgi import get_wsgi_application
 from django.db import connections
 from django.urls import get_resolver, reverse
 
+from boucle.foundation.danger import detector
+
 # Allocations between two collections. With Python's default of 700, a page spends up to a tenth of its time collecting.
 GC_THRESHOLD = 20_000
 
@@ -23,6 +25,7 @@ def warm_up() -> None:
     """Load views, templates and catalogues by requesting a page per language, then close connections."""
     gc.disable()  # nothing loaded here becomes garbage, so collecting would only slow down start-up
     application = get_wsgi_application()
+    detector.may_be_in_danger("De l’eau dans la cave")  # or the first call for help would wait for the model to load
     logging.getLogger("boucle.requests").disabled = True  # do not log the warm-up requests
     for code, _name in settings.LANGUAGES:
         environ = {"PATH_INFO": reverse("account_login"), "HTTP_ACCEPT_LANGUAGE": code}

@@ -31,13 +31,13 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
-from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.basemap import tile_source
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_granting, select_granting_ids
+from boucle.foundation.territories.queries.revision_cache import get_across_revisions
 
 WIDTH, HEIGHT = 480, 400
 MAX_HELP_POINTS, MAX_ZONE_POINTS = 300, 5_000
@@ -370,7 +370,7 @@ def _draw_map(territory: Territory, box: tiles.Box, places: list[Place], help_po
     view = ground.view
     traced = ""
     if has_addresses and not ground.tiles:
-        traced, names = _trace_streets(territory, box)
+        traced, names = get_across_revisions(territory, (_trace_streets, box), lambda: _trace_streets(territory, box))
         ground = replace(ground, names=names)
     return Map(
         ground,
@@ -389,7 +389,6 @@ def _format_zone(geometry: dict[str, Any], view: outlines.Viewport) -> str:
     return maps_shapes.format_path(shapely.transform(maps_shapes.load_shape(geometry), view.project))
 
 
-@territories_queries.cache_by_revision
 def _trace_streets(territory: Territory, box: tiles.Box) -> tuple[str, list[streets.Name]]:
     ground = background.build_background(territory, box, WIDTH, HEIGHT)
     reach = background.measure_span(box) / 2

@@ -23,7 +23,7 @@ from boucle.foundation.core import text
 from boucle.foundation.territories.addresses import coverage, geocoder
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory, Within
-from boucle.foundation.territories.queries import select_granting_ids
+from boucle.foundation.territories.queries import cache_by_revision, select_granting_ids
 
 T = TypeVar("T")
 DOUBT_METRES = 300  # a located place that names no street may be in one that passes this near
@@ -252,8 +252,13 @@ class Impact:
     @cached_property
     def _named_houses(self) -> tuple[shapes.Shape | None, bool]:
         """The houses of the named streets, and whether the address base knows all those streets."""
-        houses, unknown = address_base.locate_streets(self.territory, self.zone.streets)
-        return houses, not unknown
+        return _locate_streets(self.territory, *self.zone.streets)
+
+
+@cache_by_revision  # each new case is compared with them, under the write lock
+def _locate_streets(territory: Territory, *names: str) -> tuple[shapes.Shape | None, bool]:
+    houses, unknown = address_base.locate_streets(territory, list(names))
+    return houses, not unknown
 
 
 def _select_inside(places: list[Territory]) -> QuerySet[Within, int]:
