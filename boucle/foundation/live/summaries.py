@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from datetime import tzinfo
 from functools import lru_cache, partial
-from typing import Any, TypeVar, cast
+from typing import Any, NamedTuple, TypeVar, cast
 
 from django.conf import settings
 from django.db import connection
@@ -26,14 +26,25 @@ T = TypeVar("T")
 MAX_AGE_SECONDS = 5  # deadlines pass, and some changes publish no event
 MIN_INTERVAL_SECONDS = 1  # between two computations caused by events
 RUSH_EVENTS_PER_SECOND = 3
+OVERLOAD_EVENTS = 75  # missed by one summary
 LAGGING_AGE_SECONDS = 10  # in a rush, for what can lag
 MAX_RUSH_AGE_SECONDS = 15
 MAX_SUMMARIES = 512  # a room has about ten
 SAVED_COOKIE = "saved_at"  # Unix milliseconds; a cookie, because the next page may come from another process
+OVERLOADED = "boucle.overloaded"  # in `request.META`: the request waited long for its turn
 KEEPS_SUMMARIES = "boucle.keeps_summaries"  # in `request.META`: the form changed nothing but what a `version` covers
 
 logger = logging.getLogger(__name__)
 refresher = ThreadPoolExecutor(1, thread_name_prefix="summaries")
+
+
+class _Ages(NamedTuple):
+    due: float  # seconds, after which a summary is renewed in the background
+    usable: float
+
+
+OVERLOAD_AGES = _Ages(LAGGING_AGE_SECONDS, MAX_RUSH_AGE_SECONDS)
+LAGGING_OVERLOAD_AGES = _Ages(20, 30)
 
 
 @dataclass(frozen=True)
@@ -48,10 +59,6 @@ class _Summary:
     @property
     def age(self) -> float:
         return clock.now().timestamp() - self.started_at
-
-    def is_due(self, *, can_lag: bool) -> bool:
-        """Whether to renew it in the background. A full list can lag too, since nothing that arrives would show."""
-        return self.age >= (LAGGING_AGE_SECONDS if can_lag or self.is_full else MAX_AGE_SECONDS)
 
     def lacks_version(self, version: Hashable) -> bool:
         return self.version != version and not self.is_full
@@ -80,6 +87,7 @@ class Reader:
         self.request = request
         self.channel = channel
         self.event = event
+        self.is_overloaded = bool(request.META.get(OVERLOADED))
         self.shown_event = event  # lowered by each older summary, so that the page knows to ask again
         self.saved_at = parse_int(request.COOKIES.get(SAVED_COOKIE), 0, max_digits=14) / 1000
 
@@ -107,7 +115,7 @@ class Reader:
         if summary is None:
             with slot.lock:
                 summary = self._find_usable(slot, version, can_lag) or renew()
-        elif summary.is_due(can_lag=can_lag) and not slot.is_queued:
+        elif summary.age >= self._get_ages(summary, can_lag).due and not slot.is_queued:
             slot.is_queued = True
             refresher.submit(self._refresh, slot, summary, renew, language, zone)
         self.shown_event = min(self.shown_event, summary.event)
@@ -117,10 +125,20 @@ class Reader:
         summary = slot.summary
         if summary is None or summary.lacks_version(version) or self._lacks_own_form(summary, can_lag):
             return None
-        return summary if 0 <= summary.age < summary.compute_max_age(self.event) else None
+        return summary if 0 <= summary.age < self._get_ages(summary, can_lag).usable else None
+
+    def _get_ages(self, summary: _Summary, can_lag: bool) -> _Ages:
+        """Under overload, a summary could expire while it is computed, and every reader would start it again.
+
+        A full list can lag too, since nothing that arrives would show.
+        """
+        if self.is_overloaded or self.event - summary.event >= OVERLOAD_EVENTS:
+            return LAGGING_OVERLOAD_AGES if can_lag else OVERLOAD_AGES
+        due = LAGGING_AGE_SECONDS if can_lag or summary.is_full else MAX_AGE_SECONDS
+        return _Ages(due, summary.compute_max_age(self.event))
 
     def _lacks_own_form(self, summary: _Summary, can_lag: bool) -> bool:
-        is_rush = self.event - summary.event >= RUSH_EVENTS_PER_SECOND * MAX_AGE_SECONDS
+        is_rush = self.is_overloaded or self.event - summary.event >= RUSH_EVENTS_PER_SECOND * MAX_AGE_SECONDS
         return summary.started_at < self.saved_at and not (can_lag and is_rush)
 
     def _compute(

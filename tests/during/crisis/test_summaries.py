@@ -7,8 +7,9 @@ from functools import partial
 import pytest
 from django.test import Client
 from django.urls import reverse
+from playwright.sync_api import expect
 
-from boucle.during.crisis.board.views import MAX_MAP_SIGNALS
+from boucle.during.crisis.board.views import MAX_MAP_SIGNALS, RUSH_EMERGENCIES
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import Signal
@@ -19,6 +20,7 @@ from boucle.foundation.live import queries as live_queries
 from boucle.foundation.live import summaries
 from tests import scenes
 from tests.factories import accounts, mutual_aid, rooms
+from tests.journeys.links_helpers import sign_in
 
 PAGES = ["crisis:board", "crisis:signals"]
 
@@ -222,6 +224,44 @@ def test_the_latest_urgent_request_shows_behind_older_emergencies(crew, read, re
     request.getfixturevalue("rush")
     mutual_aid.need(crew.room.situation.territory, "Ma mère est inconsciente, elle ne respire plus")
     assert "elle ne respire plus" in read().partition("Dernières urgences")[2]
+
+
+def test_in_a_rush_the_latest_emergencies_reload_alone_for_those_who_may_read_them(
+    crew, client, read, django_assert_max_num_queries
+):
+    add_signals(crew, RUSH_EMERGENCIES - 2, urgency=2)
+    mutual_aid.need(crew.room.situation.territory, "Mon père est inconscient, il ne respire plus")
+    assert "data-rush" not in read()
+    mutual_aid.need(crew.room.situation.territory, "Ma mère est inconsciente, elle ne respire plus")
+    url = re.search(r'data-url="([^"]+)" data-rush', read())[1]
+    with django_assert_max_num_queries(10):
+        assert "elle ne respire plus" in client.get(url).text
+    client.force_login(crew.outsider)
+    assert client.get(url).status_code == 403
+
+
+def test_an_overloaded_server_renews_a_summary_in_the_background_but_shows_a_new_version(rf, refreshes):
+    def get(value, version=0):
+        request = rf.get("/", **{summaries.OVERLOADED: True})
+        return summaries.Reader(request, "room", 1).get("figure", lambda: value, version=version)
+
+    get("first")
+    with later(summaries.OVERLOAD_AGES.due):
+        assert get("second") == "first"
+        refreshes.pop()()
+        assert [get("third"), get("fourth", version=1)] == ["second", "fourth"]
+        with later(summaries.MAX_RUSH_AGE_SECONDS):
+            assert get("fifth", version=1) == "fifth"
+
+
+def test_an_overview_that_cannot_reload_still_shows_a_new_emergency(crew, page, live_server):
+    sign_in(page, live_server, crew.mayor)
+    page.route(re.compile("part=1"), lambda route: route.abort())
+    page.goto(reverse("crisis:board", args=[crew.room.pk]))
+    expect(page.locator("#oublis")).to_contain_text("Aucun")
+    mutual_aid.need(crew.room.situation.territory, "Ma mère est inconsciente, elle ne respire plus")
+    expect(page.locator("#oublis")).to_contain_text("elle ne respire plus", timeout=20_000)
+    expect(page.locator("#oublis")).not_to_contain_text("Aucun")
 
 
 @pytest.mark.parametrize("route", PAGES)

@@ -62,8 +62,9 @@ class Site:
 
         size = str(sum(map(len, parts))).encode()
         headers = [(b"content-length", size), (b"content-type", b"application/x-www-form-urlencoded"), *headers]
+        path, _mark, query = path.partition("?")
         scope = {"type": "http", "method": "POST" if parts else "GET", "raw_path": path.encode(), "headers": headers}
-        scope |= {"query_string": b"", "http_version": "1.1", "scheme": "http"}
+        scope |= {"query_string": query.encode(), "http_version": "1.1", "scheme": "http"}
         await asyncio.wait_for(self.router(scope, incoming.get, send), TIMEOUT)
         return sent[0]["status"], b"".join(each["body"] for each in sent[1:])
 
@@ -209,6 +210,21 @@ def test_a_blank_form_is_served_when_other_pages_are_refused_until_it_is_withdra
         site.release.set()
         await asyncio.gather(*forms, *site.router.checking.values())
         assert not site.cache.pages
+
+    run(night())
+
+
+@pytest.mark.parametrize(("header", "url"), [(b"live-sections", "/room/"), (b"accept", "/room/?part=arrivals")])
+def test_a_click_passes_waiting_reloads_and_the_latest_emergencies_pass_waiting_clicks(site, header, url):
+    cookie = (b"cookie", b"sessionid=1")
+
+    async def night():
+        stuck = asyncio.create_task(site.request("/form/", headers=[cookie, (header, b"none")]))
+        while not site.seen:
+            await asyncio.sleep(0)
+        assert await site.request(url, headers=[cookie]) == (200, b"first") and not stuck.done()
+        site.release.set()
+        await stuck
 
     run(night())
 

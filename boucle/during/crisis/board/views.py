@@ -11,7 +11,7 @@ from boucle.during.crisis.board import key_figures, overview
 from boucle.during.crisis.group import queries as group_queries
 from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.open_items import summary
+from boucle.during.crisis.open_items import arrivals, summary
 from boucle.during.crisis.open_items.queries import count_emergencies
 from boucle.during.crisis.open_items.scope import ScopedCount
 from boucle.during.crisis.sources import coverage
@@ -23,7 +23,8 @@ from boucle.foundation.core import clock, ids
 from boucle.foundation.live.summaries import Reader
 from boucle.foundation.situations.models import Situation
 
-MAX_MAP_SIGNALS = 100  # more would cover the small map, which every screen reloads each second in a rush
+MAX_MAP_SIGNALS = 100  # more would cover the small map
+RUSH_EMERGENCIES = 12  # open at once: a new one then shows among the latest, so the rest can be reloaded less often
 
 
 @require_safe
@@ -36,6 +37,13 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
         if rules.find_following_commune(Situation.objects.get(pk=number), request.user):
             return redirect("crisis:group_board", number)
         raise
+    if request.GET.get("part") == "arrivals":
+        latest = arrivals.list_reports(number) + arrivals.list_requests(number)
+        return render(request, "crisis/board/arrivals.html", {"latest_emergencies": latest})
+    return _render_overview(request, ctx)
+
+
+def _render_overview(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
     room = ctx.room
     reader = Reader(request, ctx.room.channel, ctx.last_event_id)
     groups, rows, rows_version, latest = summary.load_summary(reader, room.situation)
@@ -49,6 +57,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
         "rows": rows,
         "rows_version": rows_version,
         "latest_emergencies": latest,
+        "is_rush": sum(group.urgent_count for group in groups) >= RUSH_EMERGENCIES,
         "picture": reader.get("picture", lambda: _render_picture(ctx), can_lag=True),
         "state": reader.get("state", lambda: _render_state(room, changes), version=(room.last_line, *changes)),
         "shown_event": reader.shown_event,

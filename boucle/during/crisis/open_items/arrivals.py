@@ -10,7 +10,7 @@ from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.core import fast_select
 from boucle.foundation.lifecycle.models import Contribution
 
-MAX_ARRIVALS = 3  # of each kind
+MAX_ARRIVALS = 5  # of each kind
 
 
 class Arrival(NamedTuple):

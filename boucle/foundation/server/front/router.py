@@ -19,6 +19,7 @@ from boucle.foundation.server.front.pools import Pool, Scheduler
 
 MAX_WAIT_SECONDS = 15.0  # expected, in one queue; a phone gives up at about this point
 MAX_WAITING = 1000
+COLD_PAGES_SECONDS = 2.0  # to render once the pages and blank forms that a crowd asks for after an alert
 BUSY_RECHECK_SECONDS = 1.0  # so that a page that changes all the time is not rendered all the time
 BUSY_READS_PER_SECOND = 20
 # Past these ages, a reader waits rather than get a page that may lack an alert: with no check under way, and with one.
@@ -27,6 +28,8 @@ MAX_UNCHECKED_SECONDS, MAX_CHECKING_SECONDS = 2.0, 10.0
 DECLARES_DANGER = re.compile(rb'(?:^|&)in_danger=yes|name="in_danger"\r\n\r\nyes')
 MAX_SEARCHED_BYTES = 64 * 1024
 ADDRESS_CHECK = "/alerts/address/"  # the end of the path of `crisis:check_address`
+ARRIVALS_QUERY = "part=arrivals"  # of `crisis:board`
+RELOAD_HEADER = "HTTP_LIVE_SECTIONS"  # sent by live.js
 SAFE_METHODS = ("GET", "HEAD")
 
 
@@ -34,13 +37,17 @@ class Router:
     def __init__(self, application: Application, cache: PageCache, threads: int) -> None:
         self.cache = cache
         self.scheduler = scheduler = Scheduler()
-        self.emergencies = Pool("emergencies", application, scheduler, 1, share=4)
-        self.checks = Pool("checks", application, scheduler, 2, share=2)
-        self.staff = Pool("staff", application, scheduler, threads, share=4)
-        self.forms = Pool("forms", application, scheduler, threads, share=3)
-        self.pages = Pool("pages", application, scheduler, threads)
+        self.emergencies = Pool("emergencies", application, scheduler, 1, share=16)
+        self.checks = Pool("checks", application, scheduler, 2, share=8)
+        self.staff = Pool("staff", application, scheduler, threads, share=6)
+        # Open pages reload themselves. Only the latest emergencies go before what somebody asked for.
+        self.arrivals = Pool("arrivals", application, scheduler, 1, share=8)
+        self.reloads = Pool("reloads", application, scheduler, 2, share=3)
+        self.forms = Pool("forms", application, scheduler, threads, share=16)
+        self.pages = Pool("pages", application, scheduler, threads, share=8)
+        self.pages.credit_seconds = COLD_PAGES_SECONDS
         # A whole neighbourhood checks its addresses at once. It must delay neither a page nor a call for help.
-        self.addresses = Pool("addresses", application, scheduler, 1)
+        self.addresses = Pool("addresses", application, scheduler, 1, share=6)
         self.polls = Pool("polls", application, Scheduler(), 1)  # one short query each
         self.checking: dict[CacheKey, asyncio.Task[None]] = {}
         self.loading: dict[CacheKey, asyncio.Future[None]] = {}
@@ -104,8 +111,13 @@ class Router:
         if environ["PATH_INFO"].endswith(ADDRESS_CHECK):
             return self.addresses
         if f"{settings.SESSION_COOKIE_NAME}=" in environ.get("HTTP_COOKIE", ""):
-            return self.staff
+            return self._choose_members_pool(environ)
         return self.pages if environ["REQUEST_METHOD"] in SAFE_METHODS else self.forms
+
+    def _choose_members_pool(self, environ: dict[str, Any]) -> Pool:
+        if environ["QUERY_STRING"] == ARRIVALS_QUERY:
+            return self.arrivals
+        return self.reloads if RELOAD_HEADER in environ else self.staff
 
     async def _serve_in_pool(self, environ: dict[str, Any], receive: Receive, response: Response) -> None:
         pool = self._choose_pool(environ)

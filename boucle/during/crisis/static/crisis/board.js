@@ -3,16 +3,37 @@
 (() => {
   const board = document.querySelector("#board");
   const PAUSE = 1000; // milliseconds between reloads while events keep coming
+  const RUSH_PAUSE = 5000; // in a rush, for all but the latest emergencies
   const MOST = 6, LONGEST = 160;
   const isClosed = () => Boolean(board.querySelector("[data-closed]")), wasClosed = isClosed();
+  const findArrivals = () => board.querySelector("#arrivals");
+  const isRush = () => findArrivals().hasAttribute("data-rush");
+  const isLoading = () => board.hasAttribute("data-loading");
+  const isBehind = () => isRush() || isLoading();
   let heard = []; // lines that the next answer may not have yet
   let timer = setTimeout(catchUp, PAUSE);
+  let reloadedAt = -Infinity;
+
+  // The server answers this request first, so emergencies show even while the rest of the wall waits.
+  const arrivals = livePage.createPoller(async () => {
+    if (!isBehind()) return;
+    const html = await livePage.fetchPart(findArrivals().dataset.url);
+    const isInUse = findArrivals().matches(":active, :focus-within");
+    if (html.includes("<li") && isBehind() && !isInUse) findArrivals().innerHTML = html;
+  });
+
+  function reload() {
+    const isTooSoon = isRush() && performance.now() - reloadedAt < RUSH_PAUSE;
+    if (isTooSoon || isLoading()) return arrivals.runIn(0);
+    reloadedAt = performance.now();
+    livePage.refresh();
+  }
 
   // The server caches the wall, so a response may predate the last event.
   function catchUp() {
     timer = 0;
     if (Number(board.querySelector("[data-event]")?.dataset.event) >= Number(board.dataset.after)) return;
-    livePage.refresh();
+    reload();
     timer = setTimeout(catchUp, PAUSE * (1 + Math.random() / 2));
   }
 

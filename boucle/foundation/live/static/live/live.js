@@ -60,6 +60,12 @@ window.livePage = (() => {
     return page;
   }
 
+  async function fetchPart(url, headers) {
+    const html = await get(url, { headers });
+    if (!html.trim() || /<(!doctype|html|body|meta)\b/i.test(html)) throw new Problem("network"); // a captive portal
+    return html;
+  }
+
   const pollers = [];
 
   // Creates a poller that runs `task`, and retries it after a failure. Runs never overlap. `task` may return the delay
@@ -152,7 +158,9 @@ window.livePage = (() => {
     for (const name of ["pointerdown", "pointermove", "keydown"]) element.addEventListener(name, () => { touchedAt = performance.now(); });
     element.addEventListener("submit", () => { touchedAt = -Infinity; });
     const poller = createPoller(async onResponse => {
+      element.setAttribute("data-loading", "");
       const html = await fetchFragment(element, sections);
+      element.removeAttribute("data-loading"); // not after a failure, which is retried
       onResponse();
       const content = html.replace(/name="csrfmiddlewaretoken" value="\w*"/g, ""); // the token differs in each response
       if (content === previous) return REFRESH;
@@ -188,8 +196,7 @@ window.livePage = (() => {
     }
     const headers = { "HX-Request": "true", "Live-Sections": [...sections.keys()].join(" ") || "none" };
     if (performance.now() - menuAskedAt > MENU_REFRESH) [headers["Live-Menu"], menuAskedAt] = ["1", performance.now()];
-    const html = await get(element.dataset.refresh, { headers });
-    if (!html.trim() || /<(!doctype|html|body|meta)\b/i.test(html)) throw new Problem("network"); // a captive portal
+    const html = await fetchPart(element.dataset.refresh, headers);
     return fillSections(html, sections).replace(/<template data-menu>([^]*?)<\/template>/, (_all, links) => {
       parse(links).querySelectorAll("a").forEach(copyCount);
       return "";
@@ -240,5 +247,5 @@ window.livePage = (() => {
     document.querySelectorAll("[data-refresh]").forEach(followFragment);
   });
 
-  return { createPoller, fetchPage, refresh, reload };
+  return { createPoller, fetchPage, fetchPart, refresh, reload };
 })();
