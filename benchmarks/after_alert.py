@@ -22,10 +22,12 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
+import urllib3
 import uvloop
 
 from benchmarks import figures, ground, profiles, sms, zones
 from benchmarks.cluster import list_descendants
+from benchmarks.gateway import serve as serve_gateway
 from benchmarks.night import PROFILED, TIMEOUT_SECONDS, Night
 
 READERS = 5000
@@ -50,7 +52,8 @@ def _measure_cpu(pid: int) -> dict[str, float]:
     if (file := Path(os.environ.get("DATABASE_URL", "").partition("?host=")[2], "data/postmaster.pid")).exists():
         postmaster = int(file.read_text().split()[0])
         groups["PostgreSQL"] = [postmaster, *list_descendants(postmaster)]
-    return {name: sum(map(_read_cpu_seconds, pids)) for name, pids in groups.items()}
+    stolen = int(Path("/proc/stat").read_text().split()[8]) / os.sysconf("SC_CLK_TCK")
+    return {name: sum(map(_read_cpu_seconds, pids)) for name, pids in groups.items()} | {"taken by the host": stolen}
 
 
 def _read_cpu_seconds(pid: int) -> float:
@@ -81,6 +84,7 @@ async def _run(night: Night, readers: int, rate: int, pid: int) -> None:
     visitors = (*(night.read() for _ in range(readers)), *map(night.work, night.sessions))
     if night.runs_scripts:
         visitors += tuple(night.poll() for _ in night.sessions)
+        visitors += tuple(map(night.reload_arrivals, night.sessions))
         visitors += tuple(map(night.reload, night.sessions, itertools.cycle(["", "signals/"])))
     tasks, before, started = [asyncio.create_task(each) for each in visitors], _measure_cpu(pid), time.monotonic()
     for number in range(round(night.end - started) * rate):
@@ -99,6 +103,12 @@ def _open_session(user: Any) -> str:
     client = Client()
     client.force_login(user)
     return str(client.session.session_key)
+
+
+def _enter_room(url: str, sessions: list[str]) -> None:
+    """Staff are in the room before they send the alert. No public page has been opened yet."""
+    for session, page in zip(sessions, itertools.cycle(["", "signals/"])):
+        urllib3.request("GET", url + page, headers={"Cookie": f"sessionid={session}", "Connection": "close"})
 
 
 def _renew_keys(request: bytes) -> bytes:
@@ -164,7 +174,6 @@ def _simulate(options: argparse.Namespace) -> Night:
     os.environ["BOUCLE_BEHIND_PROXY"] = "1"
     ground.setup_database("after_alert", fresh=True)
     from boucle.foundation.situations.actions import load_themes
-    from tests import gateways
     from tests.factories import rooms
     from tests.journeys import servers
 
@@ -173,15 +182,15 @@ def _simulate(options: argparse.Namespace) -> Night:
     addresses = _evacuate_district(crew, options.addresses)
     sms.seed_subscribers(crew, options.subscribers)
     sessions = [_open_session(crew.mayor) for _ in range(options.staff)]
-    with gateways.serve("brevo") as gateway:
-        gateway.rate, gateway.latency = sms.RATE, sms.LATENCY_SECONDS
+    with serve_gateway() as gateway:
         settings = gateway.settings | {"SMS_RATE": sms.RATE * 60}
         settings |= {"MAIL_BACKEND": "django.core.mail.backends.dummy.EmailBackend"}
         environment = os.environ | {f"BOUCLE_{name}": str(value) for name, value in settings.items()}
         server = servers.start(environment, "--workers", "2")
         try:
-            if not options.counts:  # a new site first makes its nightly backup
-                sms.wait_until_idle(list_descendants(server.process.pid)[0])
+            if not options.counts:
+                _enter_room(f"{server.address}/room/{crew.room.pk}/", sessions)
+                sms.wait_until_idle(list_descendants(server.process.pid)[0])  # a new site first makes a backup
             sms.publish_alert(crew)
             port, town = int(server.address.rpartition(":")[2]), crew.room.situation.territory
             end = time.monotonic() + options.seconds

@@ -28,7 +28,7 @@ RATE_SECONDS = 3
 
 async def _get(stream: night.Stream, url: str, *, decodes: bool = True) -> str:
     stream[1].write(f"GET {url} HTTP/1.1\r\nHost: localhost\r\nAccept: text/html\r\n\r\n".encode())
-    head, page = await night.read_response(stream[0], decodes=decodes)
+    head, page = await night.read_message(stream[0], decodes=decodes)
     assert head[9:12] == "200", url
     return page
 

@@ -19,9 +19,10 @@ STAFF_PAUSE_SECONDS = 5
 READ_PAUSE_SECONDS = (20, 28)  # the server closes a connection that is idle for 30 s
 CHECK_SHARE = 0.04  # of a reader's pages: one address check in ten minutes
 EMERGENCY_EVERY = 50  # forms
-WATCHED_EVERY, WATCH_PAUSE_SECONDS = 300, 0.5  # one emergency in that many forms is awaited on a staff screen
+WATCHED_EVERY, WATCH_PAUSE_SECONDS = 150, 0.5  # one emergency in that many forms is awaited on a staff screen
 POLL_SECONDS, RELOAD_SECONDS = 0.5, (1, 1.5)  # as in live.js and board.js
-FULL_RELOAD_SECONDS = MENU_SECONDS = 5  # as in signals.js and live.js
+FULL_RELOAD_SECONDS = MENU_SECONDS = 5  # as in signals.js, board.js and live.js
+IN_RUSH = " data-rush>"
 SECTION = re.compile(r"<!--section (\w+)-->")
 SPREAD_DEGREES = 0.005  # of positions, around the town's centre
 TIMEOUT_SECONDS = 60
@@ -46,6 +47,7 @@ class Night:
     errors: Counter[str] = field(default_factory=Counter)
     samples: dict[str, list[bytes]] = field(default_factory=lambda: defaultdict(list))  # requests, to profile
     acknowledged: set[str] = field(default_factory=set)  # form keys
+    rushed: set[str] = field(default_factory=set)  # the sessions whose overview reloads its emergencies alone
     saved_at: dict[Stream, str] = field(default_factory=dict)  # the cookie of that name
     memory: float = 0  # at its peak, in MiB
     cpu: dict[str, float] = field(default_factory=dict)  # seconds, by process
@@ -74,7 +76,7 @@ class Night:
         try:
             stream[1].write(raw)
             async with asyncio.timeout(TIMEOUT_SECONDS):
-                answer, page = await read_response(stream[0], decodes=who in ("blank form", "poll") or "?part" in url)
+                answer, page = await read_message(stream[0], decodes=who in ("blank form", "poll") or "?part" in url)
             status = int(answer[9:12])
             if who == "staff" and (cookie := re.search(r"saved_at=\d+", answer)):
                 self.saved_at[stream] = cookie[0]
@@ -93,14 +95,14 @@ class Night:
             return
         await asyncio.sleep(arrival)
         stream = await self.connect()
-        while (left := self.end - time.monotonic()) > 0:
+        while time.monotonic() < self.end:
             url = f"/t/{self.slug}/" + self.rng.choice(["", "", "alerts/", "checked/"])
             if await self.request("reader", stream, url) is None:
                 stream = await self.connect()
             elif self.rng.random() < CHECK_SHARE:
                 form = {"address": self.rng.choice(self.addresses)}
                 await self.request("address check", stream, f"/t/{self.slug}/alerts/address/", form)
-            await asyncio.sleep(min(left, self.rng.uniform(*READ_PAUSE_SECONDS)))
+            await asyncio.sleep(min(self.end - time.monotonic(), self.rng.uniform(*READ_PAUSE_SECONDS)))
         stream[1].close()
 
     async def send_form(self, number: int) -> None:
@@ -130,12 +132,15 @@ class Night:
         stream[1].close()
 
     async def wait_on_screen(self, stream: Stream, word: str, sent_at: float) -> None:
-        """Reload the urgent signals until one shows `word`. It is searched for, since nobody clears the first page."""
+        """Look for `word` at the overview's next reload. If it is not there, search the urgent signals for it."""
         from boucle.during.crisis.enums import Urgency
 
-        url = f"/room/{self.room}/signals/?part&urgency={Urgency.HIGH}&q={word}"
+        await asyncio.sleep(self.rng.uniform(0, sum(RELOAD_SECONDS) / 2))
+        url = f"/room/{self.room}/?part=arrivals"
         cookie = f"sessionid={self.sessions[0]}"
         while f"Porte {word}" not in (await self.request("staff search", stream, url, Cookie=cookie) or ""):
+            url = f"/room/{self.room}/signals/?part&urgency={Urgency.HIGH}&q={word}"
+
             if time.monotonic() - sent_at > TIMEOUT_SECONDS:
                 self.errors["emergency never on screen"] += 1
                 break
@@ -156,16 +161,31 @@ class Night:
     async def reload(self, session: str, page: str) -> None:
         stream = await self.connect()
         html = ""
-        sections: list[str] = []
         menu_asked_at = 0.0
         while time.monotonic() < self.end:
-            await asyncio.sleep(FULL_RELOAD_SECONDS if " data-full>" in html else self.rng.uniform(*RELOAD_SECONDS))
-            headers = {"Cookie": f"sessionid={session}", "Live-Sections": " ".join(sections) or "none"}
+            if IN_RUSH in html:
+                self.rushed.add(session)
+            is_slowed = IN_RUSH in html or " data-full>" in html
+            await asyncio.sleep(FULL_RELOAD_SECONDS if is_slowed else self.rng.uniform(*RELOAD_SECONDS))
+            headers = {"Cookie": f"sessionid={session}", "Live-Sections": " ".join(SECTION.findall(html)) or "none"}
             if time.monotonic() - menu_asked_at > MENU_SECONDS:
                 menu_asked_at = time.monotonic()
                 headers["Live-Menu"] = "1"
-            html = await self.request("staff", stream, f"/room/{self.room}/{page}?part=1", None, **headers) or ""
-            sections = SECTION.findall(html)
+            url = f"/room/{self.room}/{page}?part=1"
+            answer = asyncio.create_task(self.request("staff", stream, url, None, **headers))
+            await asyncio.wait([answer], timeout=RELOAD_SECONDS[0])
+            if not page and not answer.done():
+                self.rushed.add(session)
+            html = await answer or html
+        stream[1].close()
+
+    async def reload_arrivals(self, session: str) -> None:
+        while session not in self.rushed and time.monotonic() < self.end:
+            await asyncio.sleep(POLL_SECONDS)
+        stream = await self.connect()
+        while time.monotonic() < self.end:
+            await self.request("staff", stream, f"/room/{self.room}/?part=arrivals", Cookie=f"sessionid={session}")
+            await asyncio.sleep(self.rng.uniform(*RELOAD_SECONDS))
         stream[1].close()
 
     async def work(self, session: str) -> None:
@@ -188,7 +208,7 @@ class Night:
         stream[1].close()
 
 
-async def read_response(reader: asyncio.StreamReader, *, decodes: bool) -> tuple[str, str]:
+async def read_message(reader: asyncio.StreamReader, *, decodes: bool) -> tuple[str, str]:
     head, body = (await reader.readuntil(b"\r\n\r\n")).decode().lower(), b""
     if length := re.search(r"content-length: (\d+)", head):
         body = await reader.readexactly(int(length[1]))
