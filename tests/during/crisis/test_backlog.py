@@ -12,6 +12,7 @@ from django.urls import reverse
 
 from boucle.during.crisis.enums import Urgency
 from boucle.during.crisis.models import Message, Signal, SimilarityKey
+from boucle.during.crisis.people.actions import mentions
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions import backlog, ingest, source_counts, triage
 from boucle.foundation.core import clock
@@ -187,3 +188,20 @@ def test_in_a_rush_an_emergency_still_overturns_a_denial_without_the_worker(crew
         send(crew, text=OTHER)
     send(crew, in_danger="yes")
     assert Signal.objects.get(queue.OPEN, queue.URGENT) == denied
+
+
+def test_a_report_keeps_the_person_who_was_listed_while_it_was_compared(crew, monkeypatch):
+    for _witness in range(2):
+        send(crew, text=BRIDGE)
+    find_matches = backlog._find_matches
+
+    def list_meanwhile(room, signal_ids):
+        reports = find_matches(room, signal_ids)
+        for message in Message.objects.all():
+            mentions.list_call(message=message, choice=mentions.NEW)
+        return reports
+
+    monkeypatch.setattr(backlog, "_find_matches", list_meanwhile)
+    backlog.group_next_batch()
+    first, second = Message.objects.all()
+    assert first.signal == second.signal and first.case and second.case

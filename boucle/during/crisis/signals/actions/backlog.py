@@ -139,6 +139,8 @@ def _move_messages(moves: list[tuple[_Report, Signal]]) -> None:
     emptied = [Signal(pk=report.message.signal_id, merged_into=target) for report, target in moves]
     core_actions.bulk_update(emptied, ["merged_into", "title", "place", "lat", "lon", "messages_count", "source_count"])
     moved = {report.message.pk: report.message for report, _target in moves}
+    for pk, case_id in Message.objects.filter(pk__in=moved).values_list("pk", "case"):
+        moved[pk].case_id = case_id  # its person may have been listed since the message was read
     Message.objects.filter(pk__in=moved).delete()
     for report, target in moves:
         message = report.message
