@@ -24,7 +24,7 @@ from boucle.foundation.live.summaries import Reader
 from boucle.foundation.situations.models import Situation
 
 MAX_MAP_SIGNALS = 100  # more would cover the small map
-RUSH_EMERGENCIES = 12  # open at once: a new one then shows among the latest, so the rest can be reloaded less often
+RUSH_EMERGENCIES = 12  # open in this crisis: only residents' latest ones are then reloaded each second
 
 
 @require_safe
@@ -38,7 +38,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
             return redirect("crisis:group_board", number)
         raise
     if request.GET.get("part") == "arrivals":
-        latest = arrivals.list_reports(number) + arrivals.list_requests(number)
+        latest = arrivals.list_reports(ctx.room.pk) + arrivals.list_requests(ctx.room.pk)
         return render(request, "crisis/board/arrivals.html", {"latest_emergencies": latest})
     return _render_overview(request, ctx)
 
@@ -57,7 +57,7 @@ def _render_overview(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase
         "rows": rows,
         "rows_version": rows_version,
         "latest_emergencies": latest,
-        "is_rush": sum(group.urgent_count for group in groups) >= RUSH_EMERGENCIES,
+        "is_rush": count_emergencies(groups).own >= RUSH_EMERGENCIES,
         "picture": reader.get("picture", lambda: _render_picture(ctx), can_lag=True),
         "state": reader.get("state", lambda: _render_state(room, changes), version=(room.last_line, *changes)),
         "shown_event": reader.shown_event,

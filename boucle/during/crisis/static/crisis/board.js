@@ -7,9 +7,9 @@
   const MOST = 6, LONGEST = 160;
   const isClosed = () => Boolean(board.querySelector("[data-closed]")), wasClosed = isClosed();
   const findArrivals = () => board.querySelector("#arrivals");
-  const isRush = () => findArrivals().hasAttribute("data-rush");
+  const isRush = () => findArrivals()?.hasAttribute("data-rush");
   const isLoading = () => board.hasAttribute("data-loading");
-  const isBehind = () => isRush() || isLoading();
+  const isBehind = () => findArrivals() && (isRush() || isLoading());
   let heard = []; // lines that the next answer may not have yet
   let timer = setTimeout(catchUp, PAUSE);
   let reloadedAt = -Infinity;
@@ -18,9 +18,15 @@
   const arrivals = livePage.createPoller(async () => {
     if (!isBehind()) return;
     const html = await livePage.fetchPart(findArrivals().dataset.url);
-    const isInUse = findArrivals().matches(":active, :focus-within");
-    if (html.includes("<li") && isBehind() && !isInUse) findArrivals().innerHTML = html;
+    if (isBehind() && !findArrivals().matches(":active")) showArrivals(html);
   });
+
+  function showArrivals(html) {
+    const fresh = Object.assign(document.createElement("div"), { innerHTML: html });
+    const inRows = [...board.querySelectorAll("#oublis a:not(#arrivals a)")].map(link => link.href);
+    for (const link of fresh.querySelectorAll("a")) if (inRows.includes(link.href)) link.closest("li").remove();
+    if (fresh.querySelector("a")) livePage.replaceContent(findArrivals(), fresh.innerHTML);
+  }
 
   function reload() {
     const isTooSoon = isRush() && performance.now() - reloadedAt < RUSH_PAUSE;

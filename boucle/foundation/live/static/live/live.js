@@ -247,5 +247,5 @@ window.livePage = (() => {
     document.querySelectorAll("[data-refresh]").forEach(followFragment);
   });
 
-  return { createPoller, fetchPage, fetchPart, refresh, reload };
+  return { createPoller, fetchPage, fetchPart, refresh, reload, replaceContent };
 })();
