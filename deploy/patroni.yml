@@ -14,7 +14,7 @@ bootstrap:
       use_pg_rewind: true
       parameters:
         jit: "off"
-        max_connections: 200
+        max_connections: 300
         wal_keep_size: 2GB # a former leader replays from its last checkpoint, up to max_wal_size (1GB) back
   initdb:
     - encoding: UTF8

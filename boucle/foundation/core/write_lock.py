@@ -25,7 +25,7 @@ MAX_BURST_SECONDS = 0.1
 FAIR_SHARE = 0.25  # a thread that holds the lock for less than this part of its time away never pauses
 PAUSE_SECONDS = 0.12  # long enough for every blocked writer to retry once
 LOOKS_PER_PAUSE = 6
-MAX_PAUSES = 16  # in a row, so that a rush slows the worker without stopping it
+MAX_PAUSES = 5  # in a row: the next transaction may be the notice of an emergency
 ATTEMPT_MILLISECONDS = 3
 DEFAULT_TIMEOUT_SECONDS = 5  # the default of the sqlite3 module
 

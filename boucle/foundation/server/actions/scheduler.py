@@ -24,7 +24,7 @@ POLL_THRESHOLD_SECONDS = 30
 # Polls that run at least this often do work that a user is waiting for, so the worker wakes up on time for them.
 INTERACTIVE_SECONDS = 5
 RETRY_DELAY_SECONDS = 600
-MAX_TASK_REST_SECONDS = 8.0
+MAX_TASK_REST_SECONDS = 6.0  # less than a stopping worker waits for its threads
 
 not_before: dict[str, float] = {}  # poll name → next allowed run, in monotonic time
 pending_polls: set[str] = set()  # polls that found work or were woken too early by a change
