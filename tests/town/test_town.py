@@ -1,10 +1,14 @@
 """Play the model town, and show that its checks can fail."""
 
+import time
+from types import SimpleNamespace
+
 import pytest
 from django.db.models import F
 
 from boucle.during.crisis.signals import routing
 from boucle.foundation.core import clock
+from boucle.foundation.core.page_cache import middleware
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
@@ -53,6 +57,8 @@ def test_the_fourth_check_fails_if_a_change_does_not_reach_the_communes_inside(t
     def bump_only(*, territory_ids):
         Territory.objects.filter(pk__in=territory_ids).update(revision=F("revision") + 1)
 
+    # Cached pages expire at each full minute, which would hide the planted fault.
+    monkeypatch.setattr(middleware, "time", SimpleNamespace(time=lambda: 0, monotonic=time.monotonic))
     staff.start_crisis(town, town.group)
     checks.check_pages_match_their_uncached_version(town)
     monkeypatch.setattr(territories_actions, "bump_revisions", bump_only)
