@@ -8,6 +8,8 @@ from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories.models import Territory
+from boucle.foundation.accounts import queries
+from boucle.foundation.territories.enums import GroupAccess
 
 PASSWORD = "soupe chaude à midi"
 EVERY_RIGHT = frozenset(Right)
@@ -54,3 +56,8 @@ def stranger() -> User:
 
 def observer(territory: Territory) -> User:
     return referent(territory, rights=frozenset({Right.SEE}))
+
+
+def sees_figures(user: User, territory_id: int) -> bool:
+    covered = queries.list_covered_territories(queries.list_scopes(user), GroupAccess.FIGURES)
+    return covered.filter(pk=territory_id).exists()

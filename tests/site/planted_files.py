@@ -18,6 +18,7 @@ from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.panel import imports
 from tests.before.plans.entries_leaks_helpers import SECRET
 from tests.factories import accounts, consultations, plan_entries, plans
+from tests.factories import panels
 
 PHONE = "06 99 99 99 99"
 PRIVATE = f"Née le;Mesure\n{{}};{SECRET} 1931;{SECRET} sous tutelle\n"
@@ -79,7 +80,7 @@ def import_means(plan: Plan) -> str:
 def import_people(row: Consultation) -> None:
     """Import a list of invitees and a sortition pool."""
     keeper = consultations.facilitator(row)
-    invited = imports.invite_many(consultation=row, user=keeper, people=imports.parse_people(file(PANEL)))
+    invited = imports.invite_many(consultation=row, user=keeper, people=panels.parse_people(file(PANEL)))
     assert [one.is_new for one in invited] == [True]
     draw = draw_actions.queue_draw(
         consultation=row, user=keeper, files=files.parse_draw_files(file(POOL), file(QUOTAS), size=1), seed=2031

@@ -51,6 +51,7 @@ from tests.factories import (
 )
 from tests.site import access_helpers
 from tests.site.access_helpers import READING_TRACES, WRITE, is_refused, iter_staff_urls, signed_in
+from tests.factories import accounts
 
 town, plain_refusals = access_helpers.town, access_helpers.plain_refusals
 MARK = "Zzprivé"
@@ -219,7 +220,7 @@ def test_a_village_joins_with_figures_only_and_is_shown_it_until_it_confirms(db)
     invitation = actions.invite(by=lead, email="mairie@bron.example", offer=offer)
     assert rules.can_coordinate(lead, bron.pk), "a commune without staff is in its group's hands"
     client = signed_in(actions.sign_up_with_invitation(invitation_id=invitation.pk, name="Mairie", password=None))
-    assert rules.can_see_figures(lead, bron.pk)
+    assert accounts.sees_figures(lead, bron.pk)
     assert not rules.can(lead, Right.SEE, territory_id=bron.pk, theme_id=None)
     home, url = reverse("moderation:queue"), reverse("site:group_access", args=[bron.slug])
     assert "voir les chiffres" in client.get(home).text

@@ -24,6 +24,7 @@ from tests import import_pages
 from tests.before.plans import entries_import_helpers
 from tests.commons.opendata import import_helpers
 from tests.factories import accounts, consultations, dominos, mutual_aid, plan_entries
+from tests.factories import panels
 
 COMMON = ["Adresse", "Description", "Remarques", "Étage", "Âge", "Nb de personnes", "Date de visite", "Divers"]
 
@@ -75,7 +76,7 @@ def import_subscribers(text):
 
 def import_panel(text):
     row, notes = consultations.consultation(), []
-    people = panel_imports.parse_people(io.BytesIO(text.encode()), notes)
+    people = panels.parse_people(io.BytesIO(text.encode()), notes)
     panel_imports.invite_many(consultation=row, user=row.facilitator, people=people)
     return dump(row.groups), notes
 

@@ -15,6 +15,7 @@ from boucle.together.consultations.panel import imports
 from tests import import_pages
 from tests.factories import rooms
 from tests.foundation.files.workbooks import write_xlsx
+from tests.factories import panels
 
 
 def build_workbook(sheets):
@@ -57,9 +58,9 @@ def test_a_remark_about_one_person_is_not_a_heading():
 
 def test_a_panel_invites_nobody_from_a_section_of_refusals():
     rows, notes = b"Nom;Courriel\nIan Oui;a@example.org\n;\nNe souhaitent plus participer;\nJo Non;b@example.org", []
-    people = imports.parse_people(io.BytesIO(rows), notes)
+    people = panels.parse_people(io.BytesIO(rows), notes)
     assert [(each.name, bool(each.problem)) for each in people] == [("Ian Oui", False), ("Jo Non", True)]
-    people = imports.parse_people(build_workbook({"Refus": ["Guy Non", "Ida Non"], "Panel": ["Hal Oui"]}), notes)
+    people = panels.parse_people(build_workbook({"Refus": ["Guy Non", "Ida Non"], "Panel": ["Hal Oui"]}), notes)
     assert [each.name for each in people] == ["Hal Oui"] and "Panel (1)" in notes[-1]
 
 

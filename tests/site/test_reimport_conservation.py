@@ -27,6 +27,7 @@ from boucle.together.consultations.panel import imports as panel_imports
 from tests import import_pages
 from tests.commons.opendata import import_helpers
 from tests.factories import accounts, consultations, dominos, mutual_aid, plan_entries, plans
+from tests.factories import panels
 
 CONTACT = ("contact__name", "contact__phone", "contact__email")
 KEPT = re.compile(r"conserv")
@@ -82,7 +83,7 @@ def panel():
     row = consultations.consultation()
 
     def run(file):
-        people = panel_imports.parse_people(file)
+        people = panels.parse_people(file)
         [invited] = panel_imports.invite_many(consultation=row, user=row.facilitator, people=people)
         return row.panel.values("group__name"), invited.notes
 

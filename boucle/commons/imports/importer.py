@@ -15,6 +15,7 @@ from boucle.commons.imports.columns import Column, match_headers
 from boucle.commons.imports.report import Display, Outcome, Record, Report, Row
 from boucle.foundation import files
 from boucle.foundation.core.errors import NotAllowedError
+from boucle.foundation.core.text import truncate
 
 MAX_RIVAL_COLUMNS = 60  # looking for rivals takes one guess per column
 
@@ -171,7 +172,9 @@ class Importer(FileImporter, Generic[Record]):
         row: Row[Record] = Row(source.line, {}, Display(" · ".join(source.cells.values())))
         for header, name in self.mapping.items():
             if name and (cell := source.cells.get(header)) and row.values.setdefault(name, cell) != cell:
-                row.doubts.append(_("“%(cell)s” (%(column)s) is not imported.") % {"cell": cell[:80], "column": header})
+                row.doubts.append(
+                    _("“%(cell)s” (%(column)s) is not imported.") % {"cell": truncate(cell), "column": header}
+                )
         if source.is_withdrawn:
             row.doubts.append(_("This row is hidden or struck through in the workbook."))
             if not self.options.get("keeps_withdrawn", self.keeps_withdrawn):

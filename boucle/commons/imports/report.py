@@ -8,6 +8,7 @@ from django.db.models import TextChoices
 from django.utils.translation import gettext, pgettext_lazy
 
 from boucle.foundation.core.errors import NotAllowedError
+from boucle.foundation.core.text import truncate
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.cells import numbers
 
@@ -61,7 +62,9 @@ class Row(Generic[Record]):
         """Read a cell such as "1 200" or "environ 30", noting any guess. Raise NotAllowedError if it is no count."""
         cell = numbers.parse_number(self[name], is_whole=True)
         if cell.is_unclear or (cell.value is not None and (cell.value < 0 or cell.value % 1)):
-            raise NotAllowedError(gettext("“%(value)s” is not a whole number, 0 or more.") % {"value": self[name][:80]})
+            raise NotAllowedError(
+                gettext("“%(value)s” is not a whole number, 0 or more.") % {"value": truncate(self[name])}
+            )
         if cell.note:
             self.doubts.append(files_queries.format_cell_note(cell))
         return None if cell.value is None else int(cell.value)

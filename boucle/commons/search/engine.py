@@ -251,10 +251,7 @@ MARKDOWN = re.compile(r"\[\^[^\]]*\]:?|!?\[([^\]]*)\]\([^)]*\)|<[^>]*>|[*_`#>|~]
 
 def summarize(markdown: str, length: int = 160) -> str:
     """Strip Markdown and truncate at a word boundary."""
-    plain_text = strip_markdown(markdown[: 4 * length])
-    if len(plain_text) <= length:
-        return plain_text
-    return plain_text[: plain_text.rfind(" ", 0, length) + 1 or length].rstrip(" ,;:.") + "…"
+    return text.shorten(strip_markdown(markdown[: 4 * length]), length)
 
 
 def strip_markdown(markdown: str) -> str:

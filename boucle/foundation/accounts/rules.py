@@ -61,10 +61,6 @@ def can_coordinate(user: queries.AnyUser, territory_id: int) -> bool:
     return _holds(user, Q(post=Post.COORDINATOR), territory_id, None, GroupAccess.ACT)
 
 
-def can_see_figures(user: queries.AnyUser, territory_id: int) -> bool:
-    return _holds(user, queries.match_right(Right.SEE), territory_id, None, GroupAccess.FIGURES)
-
-
 def can_speak_for(user: queries.AnyUser, commune_id: int) -> bool:
     """Only a commune's own coordinators choose what its group may do, or leave it."""
     return queries.list_scopes(user).filter(territory=commune_id, post=Post.COORDINATOR).exists()

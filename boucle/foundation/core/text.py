@@ -7,6 +7,7 @@ from itertools import filterfalse
 
 import snowballstemmer
 
+QUOTE_LENGTH = 80  # enough for users to recognise their input in a message
 WORD = re.compile(r"[a-z0-9]+")
 LATIN_ACCENTS = re.compile(r"[\u0300-\u0328]")
 # Characters that hide or reorder text. Tabs, line feeds and right-to-left letters are allowed.
@@ -38,6 +39,21 @@ def clean_line(value: str) -> str:
 def clean_email(value: str) -> str:
     """Strip the spaces and invisible characters (U+202C, U+200B…) that come with a pasted address."""
     return "".join(char for char in value if not char.isspace() and unicodedata.category(char) not in ("Cc", "Cf"))
+
+
+def truncate(value: str, length: int = QUOTE_LENGTH) -> str:
+    """Cut to `length` characters, the last of which is an ellipsis."""
+    if len(value) <= length:
+        return value
+    return value[: length - 1].rstrip() + "…"
+
+
+def shorten(value: str, length: int) -> str:
+    """Like `truncate`, but cut between words."""
+    if len(value) <= length:
+        return value
+    words = value[: length - 1].rsplit(" ", 1)[0]
+    return words.rstrip(" ,;:.(") + "…"
 
 
 def apply_french_spacing(value: str) -> str:

@@ -17,6 +17,8 @@ from markdown_it.token import Token
 from markdown_it.tree import SyntaxTreeNode
 from mdit_py_plugins.footnote import footnote_plugin
 
+from boucle.foundation.core.text import shorten
+
 ALLOWED_TAGS = {
     "p",
     "br",
@@ -173,10 +175,7 @@ def _convert_node(tree_node: SyntaxTreeNode, images: Collection[str]) -> list[di
 
 def summarize(text: str, max_length: int = 160) -> str:
     """Return plain text of at most `max_length` characters, cut between words with `…`."""
-    plain = to_plain_text(text)
-    if len(plain) <= max_length:
-        return plain
-    return plain[: max_length - 1].rsplit(" ", 1)[0].rstrip(" ,;:.") + "…"
+    return shorten(to_plain_text(text), max_length)
 
 
 def _shift_heading(heading: re.Match[str], levels: int) -> str:

@@ -45,3 +45,17 @@ def test_stop_words_are_left_out() -> None:
 def test_french_double_punctuation_never_starts_a_line(entered: str, shown: str) -> None:
     assert text.apply_french_spacing(entered) == shown
     assert text.apply_french_spacing(shown) == shown
+
+
+@pytest.mark.parametrize(
+    ("value", "truncated", "shortened"),
+    [
+        ("Rue du Pont", "Rue du Pont", "Rue du Pont"),
+        ("Rue du Ponts", "Rue du Pon…", "Rue du…"),
+        ("Gymnase, salle B", "Gymnase, s…", "Gymnase…"),
+        ("Villeurbanne", "Villeurban…", "Villeurban…"),
+    ],
+)
+def test_a_cut_is_marked_and_stays_within_its_length(value, truncated, shortened):
+    assert text.truncate(value, 11) == truncated
+    assert text.shorten(value, 11) == shortened

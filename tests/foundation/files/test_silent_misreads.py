@@ -11,6 +11,7 @@ from boucle.during.crisis.subscribers import consent, rows
 from boucle.during.mutual_aid.register import parser
 from boucle.foundation import files
 from boucle.together.consultations.panel import imports
+from tests.factories import panels
 
 TARGETS = ("title", "hours", "dates", "starts_on", "ends_on", "details")
 MOBILE, LANDLINE = "06 39 98 00 01", "04 65 71 00 01"
@@ -98,7 +99,7 @@ def test_the_register_keeps_other_people_and_addresses_apart():
 
 def test_a_panel_lists_representatives_and_their_consent():
     content = "Organisme;Nom du représentant;Mail;Mail du représentant\nA;Huc;oui;h@example.org\nB;Bo;;b@example.org\n"
-    people = imports.parse_people(upload(content))
+    people = panels.parse_people(upload(content))
     assert [(each.name, each.email, bool(each.problem)) for each in people] == [
         ("Huc", "h@example.org", False),
         ("Bo", "b@example.org", True),
@@ -121,5 +122,5 @@ def test_plan_lists_read_x_y_a_deputy_number_and_an_on_call_column():
 def test_a_panel_reads_a_category_as_the_group_and_says_that_consent_was_read():
     notes = []
     content = "Nom;Organisme;Catégorie;Accord\nHuc;CCAS;Élus;oui\n"
-    assert [each.group for each in imports.parse_people(upload(content), notes)] == ["Élus"]
+    assert [each.group for each in panels.parse_people(upload(content), notes)] == ["Élus"]
     assert [note.rpartition(" ")[2] for note in notes] == ["Accord.", "Organisme."]

@@ -29,6 +29,7 @@ from tests.during.crisis.loans import valley
 from tests.factories import contributions, groups, initiatives, mutual_aid, orders, situations
 from tests.factories.lesson_pages import client_for
 from tests.foundation.personal_data import canary
+from tests.factories import accounts
 
 FORM = {"address": "Place de Weingarten, Bron", "phone": "04 65 71 00 00", "is_confirmed": "on"}
 DANGER = "Mon voisin est inconscient et ne respire plus"
@@ -92,7 +93,7 @@ def test_an_exercise_or_a_neighbours_crisis_does_not_hold_it_and_cached_pages_ch
 
 def test_the_group_is_told_and_reads_nothing(left):
     assert [each.user for each in OutgoingEmail.objects.filter(dedupe__startswith="commune-left")] == [left.group.lead]
-    assert not rules.can_see_figures(left.group.lead, left.bron.place.pk)
+    assert not accounts.sees_figures(left.group.lead, left.bron.place.pk)
     assert client_for(left.group.lead).get(reverse("mutual_aid:register", args=["bron"])).status_code == 403
 
 

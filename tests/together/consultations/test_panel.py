@@ -30,6 +30,7 @@ from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
 from tests.roles import read_main
 from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 from tests.together.consultations.panel_helpers import code_in, send_list
+from tests.factories import panels
 
 pytestmark = pytest.mark.django_db
 
@@ -170,7 +171,7 @@ def test_an_invalid_list_is_rejected_and_the_input_preserved(text: str, sentence
 
 def test_rows_that_are_broken_are_set_aside_alone(in_english: None) -> None:
     long = "x" * 81
-    people = imports.parse_people(
+    people = panels.parse_people(
         io.BytesIO(f"name;email\nAnne;a@exemple.fr;trop\n{long};b@exemple.fr\nBob;bob@exemple.fr\n".encode())
     )
     assert [person.problem for person in people] == [
@@ -373,7 +374,7 @@ def test_a_refusal_in_a_corrected_list_removes_the_panellist_and_a_blank_only_wa
     row = consultations_factories.consultation(access=Access.PANEL)
     for answers_given in (("oui", "oui", "oui"), ("non", "", "oui")):
         lines = "Nom;Mail pro;Mail perso;Accord\nIda;;i@example.org;{}\nLuc;l@example.org;;{}\nEva;e@example.org;;{}"
-        people = imports.parse_people(io.BytesIO(lines.format(*answers_given).encode()))
+        people = panels.parse_people(io.BytesIO(lines.format(*answers_given).encode()))
         rows = imports.invite_many(consultation=row, user=consultations_factories.facilitator(row), people=people)
     assert [bool(each.notes) for each in rows] == [True, True, False]
     assert list(row.panel.filter(is_struck=True).values_list("contact__email", flat=True)) == ["i@example.org"]

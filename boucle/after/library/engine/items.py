@@ -80,8 +80,7 @@ class ParseResult:
 
 
 def _build_excerpt(value: str) -> str:
-    line = text.clean_line(value)
-    return line if len(line) <= 120 else f"{line[:119]}…"
+    return text.truncate(text.clean_line(value), 120)
 
 
 def normalize_item(item: Item) -> Item:

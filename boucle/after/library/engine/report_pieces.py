@@ -11,6 +11,7 @@ from typing import Any
 from boucle.after.library.engine import items, links
 from boucle.after.library.engine.items import Item
 from boucle.foundation.core import text
+from boucle.foundation.core.text import shorten
 
 PIECE_TYPES = ("lead", "fieldwork", "reference")
 ARROW = re.compile(r"^\s*(?:→|->|⇒|➔)\s*")
@@ -169,9 +170,7 @@ def extract_title(text: str) -> str:
 
 
 def truncate_title(text: str) -> str:
-    if len(text) <= MAX_TITLE_LENGTH:
-        return text
-    return text[: MAX_TITLE_LENGTH - 1].rsplit(" ", 1)[0].rstrip(" ,;:(") + "…"
+    return shorten(text, MAX_TITLE_LENGTH)
 
 
 def _parse_reference(text: str, urls: Sequence[str]) -> Item:

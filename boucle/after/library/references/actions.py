@@ -16,6 +16,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.text import shorten
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import Origin, Verb
@@ -75,7 +76,7 @@ def _build_source_key(territory: Territory, item: Item) -> str:
 def _build_reference_content(territory: Territory, item: Item) -> dict[str, object]:
     """Build an article's content from a CSL item. The item's `note` is dropped because it may hold private comments."""
     title = str(item["title"])
-    short = title if len(title) <= MAX_TITLE_LENGTH else title[: MAX_TITLE_LENGTH - 1].rsplit(" ", 1)[0] + "…"
+    short = shorten(title, MAX_TITLE_LENGTH)
     return {
         "title": short,
         "text": _build_reference_text(item),

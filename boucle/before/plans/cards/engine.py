@@ -3,6 +3,8 @@
 import re
 from typing import Any
 
+from boucle.foundation.core.text import truncate
+
 MAX_TITLE_LENGTH = 160
 # Written in place of a deadline, in the plan's language, this marks a standing duty. Since it is part of the text, it
 # prints, and survives a copy or a Word export.
@@ -25,7 +27,7 @@ def parse_step(step: str) -> dict[str, Any]:
         fields["minutes"] = int(delay["hours"] or 0) * 60 + int(delay["rest"] or delay["minutes"] or 0)
     if len(fields["title"]) > MAX_TITLE_LENGTH:
         fields["detail"] = fields["title"]
-        fields["title"] = f"{fields['detail'][: MAX_TITLE_LENGTH - 1]}…"
+        fields["title"] = truncate(fields["detail"], MAX_TITLE_LENGTH)
     return fields
 
 

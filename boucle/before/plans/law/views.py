@@ -25,6 +25,7 @@ from boucle.foundation.accounts.views.current_user import MemberRequest, member_
 from boucle.foundation.core import downloads, formatting, page_cache
 from boucle.foundation.core.form_pages import Renderer, form_page
 from boucle.foundation.core.shortcuts import or_404
+from boucle.foundation.core.text import truncate
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.situations.views import layout
@@ -133,7 +134,9 @@ def compare_checklist_version(request: MemberRequest, slug: str, code: str, sinc
     plan, user = _get_managed_plan(request, slug)
     chosen = next((regime for regime in plan.regimes.all() if regime.code == code), None)
     day = checklists.parse_iso_date(since)
-    problem = checklists.get_checklist_error(code, day) if day else _("Invalid date: %(day)s.") % {"day": since[:30]}
+    problem = (
+        checklists.get_checklist_error(code, day) if day else _("Invalid date: %(day)s.") % {"day": truncate(since)}
+    )
     if problem or chosen is None or day is None:
         messages.error(request, problem or _("This checklist is not linked to the plan: select it first."))
         return redirect("plans:law_lists", plan.slug)

@@ -17,6 +17,7 @@ from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.text import truncate
 from boucle.foundation.files.engine.headers import normalize_header
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories.models import Territory
@@ -164,11 +165,11 @@ class RiskImporter:
         if row.problem == "commune":
             return _("No commune is named.")
         if row.commune not in self.known_codes:
-            return _("Unknown commune “%(code)s”.") % {"code": row.commune[:20]}
+            return _("Unknown commune “%(code)s”.") % {"code": truncate(row.commune)}
         if row.commune not in self.communes:
             return _("This commune lies outside the territories of the plan.")
         if row.problem == "code":
-            return _("“%(code)s” is not a code in the list of risks.") % {"code": row.code[:20]}
+            return _("“%(code)s” is not a code in the list of risks.") % {"code": truncate(row.code)}
         return ""
 
     def build_draft(self, row: RiskRow) -> editing.EntryDraft:

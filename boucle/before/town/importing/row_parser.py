@@ -159,7 +159,7 @@ class RowParser:
         fields = {self.columns.get(each) for each in row.merged if row.cells.get(each, "")[:1].isdigit()}
         shared = [each for each in row.cells if self.columns.get(each) in fields & SUMMED_FIELDS]
         note = _("“%(cell)s” is merged with the row above, and is counted only there.")
-        notes += [note % {"cell": row.cells[each][:60]} for each in shared if each in row.merged]
+        notes += [note % {"cell": text.truncate(row.cells[each])} for each in shared if each in row.merged]
         return replace(row, cells={column: cell for column, cell in row.cells.items() if column not in shared})
 
     def list_remarks(self, row: files.Row) -> list[str]:
@@ -177,7 +177,7 @@ class RowParser:
         if name in DURATION_UNITS:
             if column in self.columns_with_units and numbers.NUMBER.fullmatch(cell):
                 note = _("“%(cell)s” has no unit, unlike other rows: it is read as %(cell)s %(unit)s.")
-                notes.append(note % {"cell": cell[:20], "unit": DURATION_UNITS[name]})
+                notes.append(note % {"cell": text.truncate(cell), "unit": DURATION_UNITS[name]})
             return _parse_duration(column, name, cell, notes)
         if name == "contact_email" and (first := scalars.find_first_email(cell)):
             notes.append(_("Only the first email address is kept."))
@@ -189,22 +189,22 @@ class RowParser:
         if name in COUNT_FIELDS:
             parse = numbers.parse_quantity if name == "quantity" else partial(numbers.parse_number, is_whole=True)
             if AREA.search(f"{cell} {column}"):
-                notes.append(_("“%(cell)s” is an area, not a count: it is left out.") % {"cell": cell[:60]})
+                notes.append(_("“%(cell)s” is an area, not a count: it is left out.") % {"cell": text.truncate(cell)})
                 return ""
             if name == "people" and (note := _find_not_people_note(cell)):
-                notes.append(note % {"cell": cell[:60]})
+                notes.append(note % {"cell": text.truncate(cell)})
                 return ""
             parsed = parse(cell, self.decimal_separators[column])
             if name == "quantity" and parsed.value == 0:  # a stored quantity is at least 1, so this goes in the name
                 return _("0 in stock")
             return _format_parsed_number(cell, parsed, notes, lambda value: f"{value:.0f}")
         if name == "is_offered" and scalars.parse_boolean(cell) is None:
-            notes.append(_("“%(cell)s” is neither yes nor no: it is left out.") % {"cell": cell[:60]})
+            notes.append(_("“%(cell)s” is neither yes nor no: it is left out.") % {"cell": text.truncate(cell)})
             return ""
         if name == "access":
             return _format_access(column, cell)
         if name in engine.DEPUTY_FIELDS.values() and not phones.is_acceptable(cell):
-            notes.append(_("Check the deputy’s phone number “%(number)s”.") % {"number": cell[:60]})
+            notes.append(_("Check the deputy’s phone number “%(number)s”.") % {"number": text.truncate(cell)})
         if name in (*PHONE_FIELDS, *engine.DEPUTY_FIELDS.values()):
             return scalars.format_phones(cell, max_length=30 if name == "public_phone" else 100)
         if name in self.choices and name not in ("variety", "ownership"):
@@ -302,7 +302,9 @@ def _format_parsed_number(
     if parsed.note:
         notes.append(files_queries.format_cell_note(parsed))
     if parsed.is_unclear:
-        notes.append(_("“%(cell)s” is not one number, and is left out: enter it by hand.") % {"cell": cell[:80]})
+        notes.append(
+            _("“%(cell)s” is not one number, and is left out: enter it by hand.") % {"cell": text.truncate(cell)}
+        )
     return "" if parsed.value is None else formatter(parsed.value)
 
 
@@ -389,4 +391,4 @@ def _normalize_on_call(parsed: ParsedRow) -> None:
             parsed.data["contact_phone"] = ", ".join(filter(None, [parsed.data.get("contact_phone"), cell]))
         elif not parsed.data["on_call"]:
             note = _("“%(value)s” is not an on-call period: this person may be called at any time.")
-            parsed.notes.append(note % {"value": cell[:80]})
+            parsed.notes.append(note % {"value": text.truncate(cell)})

@@ -12,6 +12,7 @@ from boucle.before.town.models import Means, Person, Refuge, Reserve, Risk, Stak
 from boucle.before.town.records import on_call, types
 from boucle.before.town.records.base_form import EntryForm
 from boucle.foundation.core.fields import PhoneField
+from boucle.foundation.core.text import truncate
 from boucle.foundation.files.cells import scalars
 from boucle.foundation.territories.models import Territory
 
@@ -59,7 +60,7 @@ class PersonForm(EntryForm):
             on_call.parse_periods(periods)
         except ValueError as error:
             message = _("“%(line)s” is not a period. Write 04/01/2027 - 11/01/2027, or Friday 18:00 - Monday 08:00.")
-            raise forms.ValidationError(message % {"line": error.args[0][:80]}) from error
+            raise forms.ValidationError(message % {"line": truncate(error.args[0])}) from error
         return periods
 
     def clean_stands_in_for(self) -> Person | None:

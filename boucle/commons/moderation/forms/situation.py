@@ -195,13 +195,13 @@ def _parse_invitee(line: str, themes_by_name: dict[str, Theme]) -> Invitee:
         validate_email(address)
     except ValidationError as error:
         message = _("“%(line)s” does not begin with an email address: correct it or remove the line.")
-        raise ValidationError(message % {"line": line[:60]}) from error
+        raise ValidationError(message % {"line": text.truncate(line)}) from error
     if not theme_name:
         return Invitee(address.lower())
     theme = themes_by_name.get(text.fold(theme_name))
     if theme is None:
         message = _("“%(name)s” is not a theme: write it as in the list above, or remove it.")
-        raise ValidationError(message % {"name": theme_name[:60]})
+        raise ValidationError(message % {"name": text.truncate(theme_name)})
     return Invitee(address.lower(), theme)
 
 

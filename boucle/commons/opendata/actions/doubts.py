@@ -46,13 +46,15 @@ class RowChecker:
             else:
                 differs = point is None and place not in (self.list_communes(cells.get(rival, "")) or [place])
             if differs:
-                names = {"one": chosen[:40], "other": rival[:40]}
+                names = {"one": text.truncate(chosen), "other": text.truncate(rival)}
                 yield _("The columns “%(one)s” and “%(other)s” give different places.") % names
         if checks.MACHINE_TEXT.match(draft.data["title"]):
             yield _("Its title looks like coordinates or code.")
         for column in self.capacities:
             if not checks.is_plausible_capacity(cells.get(column, "")):
-                yield _("The number under “%(column)s” is not a plausible capacity.") % {"column": column[:40]}
+                yield _("The number under “%(column)s” is not a plausible capacity.") % {
+                    "column": text.truncate(column)
+                }
 
     def _find_likelier_commune(self, point: tuple[float, float]) -> Territory | None:
         """Without borders, a commune accepts any point near its centre, even one nearer to its neighbour's."""

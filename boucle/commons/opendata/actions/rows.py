@@ -23,6 +23,7 @@ from boucle.commons.opendata.queries import imports
 from boucle.commons.opendata.queries.communes import CommuneResolver
 from boucle.foundation import files
 from boucle.foundation.core import phones
+from boucle.foundation.core.text import truncate
 from boucle.foundation.files import queries as files_queries
 from boucle.foundation.files.cells import confidentiality, statuses, weekly_hours
 from boucle.foundation.lifecycle.enums import State
@@ -195,7 +196,7 @@ class RowImporter:
         }
         if column := cells.find_excluding_column(about_publication, self.flag_columns):
             # The cell is not quoted: it may be personal, and the report is stored.
-            return _("Not imported, because of its column “%(column)s”.") % {"column": column[:60]}
+            return _("Not imported, because of its column “%(column)s”.") % {"column": truncate(column)}
         return ""
 
     def _skip_and_withdraw(self, row: ImportRow, first: ImportRow, ban: str) -> RowResult:
@@ -235,7 +236,7 @@ class RowImporter:
             # Only the deciding words are quoted: the rest of the cell may be personal, and the report is stored.
             words = statuses.find_closure(row.cells[column])
             quote = " " + _("The cell says “%(words)s”.") % {"words": words} if words else ""
-            return message % {"column": column[:60]} + quote
+            return message % {"column": truncate(column)} + quote
         if closure := cells.find_closure(row.cells, self.run.mapping, self.remark_columns):
             return _format_closed_note(closure)
         return ""
@@ -313,7 +314,8 @@ class RowImporter:
                 if unmatched and name == "audiences":  # the text may restrict who can come, so keep it
                     data["text"] += "\n\n" + cells.format_cell_list({str(label): cell}, [str(label)])
                     notes.append(
-                        _("%(field)s: “%(cell)s” is added to the description.") % {"field": label, "cell": cell[:60]}
+                        _("%(field)s: “%(cell)s” is added to the description.")
+                        % {"field": label, "cell": truncate(cell)}
                     )
                 else:
                     notes += [_format_dropped_note(label, part) for part in unmatched]
@@ -448,11 +450,11 @@ def _format_duplicate_note(first: ImportRow, has_identifier: bool) -> str:
 def _format_unknown_theme(category: str) -> str:
     if not category:
         return _("Theme: this row has none. Choose a theme for the rows without one.")
-    return _("Theme: “%(category)s” is not a theme here. Choose which one it means.") % {"category": category[:80]}
+    return _("Theme: “%(category)s” is not a theme here. Choose which one it means.") % {"category": truncate(category)}
 
 
 def _format_dropped_note(label: object, raw: object) -> str:
-    return _("%(field)s: “%(cell)s” is left out.") % {"field": label, "cell": str(raw or "")[:60]}
+    return _("%(field)s: “%(cell)s” is left out.") % {"field": label, "cell": truncate(str(raw or ""))}
 
 
 def _format_fix_note(code: str) -> str:

@@ -9,9 +9,10 @@ from ninja import Body, Router
 
 from boucle.commons.opendata.api import inputs
 from boucle.commons.opendata.api.problems import InvalidInputError
+from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, rules
-from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.lifecycle.models import Contribution, Transition
 
 router = Router(tags=["follow"], auth=inputs.SecretBearer())
 
@@ -39,7 +40,7 @@ def follow(request: HttpRequest) -> dict[str, Any]:
 def revise(request: HttpRequest, sent: dict[str, Any] = Body(...)) -> dict[str, Any]:  # type: ignore[type-arg]  # noqa: B008
     contribution, secret = request.auth  # type: ignore[attr-defined]  # set by the bearer
     content = dict(sent)
-    note = str(content.pop("note", "") or "")[:1000]
+    note = fit(Transition, "note", str(content.pop("note", "") or ""))
     seen = content.pop("seen", None)
     if seen is not None and not isinstance(seen, int):
         raise InvalidInputError({"seen": [_("The number of a step.")]})

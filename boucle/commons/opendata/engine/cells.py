@@ -97,9 +97,9 @@ def parse_is_full(value: str) -> ParsedCell[str]:
     words = text.tokenize(value)
     answer = True if FULL_STATUS.fullmatch(" ".join(words)) else scalars.parse_boolean(value)
     if answer is None:
-        return ParsedCell("false", NEITHER_NOTE, {"cell": value[:60]})
+        return ParsedCell("false", NEITHER_NOTE, {"cell": text.truncate(value)})
     return ParsedCell(
-        "true" if answer else "false", scalars.REMARK_NOTE if len(words) > 1 else "", {"cell": value[:60]}
+        "true" if answer else "false", scalars.REMARK_NOTE if len(words) > 1 else "", {"cell": text.truncate(value)}
     )
 
 
@@ -178,7 +178,7 @@ def truncate_title(title: str) -> tuple[str, str]:
     title = text.clean_line(title)
     if len(title) <= MAX_TITLE_LENGTH:
         return title, ""
-    return title[: MAX_TITLE_LENGTH - 1].rsplit(" ", 1)[0].rstrip(" ,;:") + "…", title
+    return text.shorten(title, MAX_TITLE_LENGTH), title
 
 
 def format_cell_list(cells: Mapping[str, str], columns: Iterable[str]) -> str:

@@ -138,7 +138,7 @@ def _group_cells(
             for name, part in zip(("starts_on", "ends_on"), opendata_cells.split_period(value), strict=True):
                 found.setdefault(name, [_clean_cell(name, part, parser_notes)])
         elif target == "address" and FULL_ADDRESS.match(value) and any(map(FULL_ADDRESS.match, found.get(target, ()))):
-            parser_notes.append(ParsedCell(None, SECOND_ADDRESS_NOTE, {"column": column[:60]}))
+            parser_notes.append(ParsedCell(None, SECOND_ADDRESS_NOTE, {"column": text.truncate(column)}))
         elif target and target != "hours" and value:
             found.setdefault(target, []).append(_clean_cell(target, value, parser_notes))
     if columns := [column for column, target in mapping.items() if target == "hours"]:

@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from boucle.commons.search import engine
 from boucle.commons.search.lists import filters, parser
 from boucle.foundation.core import clock
+from boucle.foundation.core.text import truncate
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import Phase
@@ -110,7 +111,7 @@ class GlobalFilterParser(parser.FilterParser):
     def parse_kind(self) -> str:
         raw = self.get_text("quoi")
         if raw and raw not in {kind.code for kind in list_searchable_kinds()}:
-            self.warn(_("Unknown type “%(kind)s”: searching all content.") % {"kind": raw[:40]})
+            self.warn(_("Unknown type “%(kind)s”: searching all content.") % {"kind": truncate(raw)})
             return ""
         return raw
 
@@ -134,7 +135,7 @@ class GlobalFilterParser(parser.FilterParser):
         raw = self.get_text(name)
         parsed = _parse_date_string(raw)
         if raw and parsed is None:
-            values = {"value": raw[:40]}
+            values = {"value": truncate(raw)}
             self.warn(_("“%(value)s” is not a date: write it like 31/01/2026. Every date is shown.") % values)
         return parsed
 

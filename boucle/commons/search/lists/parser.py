@@ -145,7 +145,7 @@ class FilterParser:
         slug = self.get_text("theme")
         theme = fast_select.get_by_unique_field(Theme, "slug", slug) if slug else None
         if slug and theme is None:
-            self.warn(_("The theme “%(theme)s” does not exist: every theme is shown.") % {"theme": slug[:40]})
+            self.warn(_("The theme “%(theme)s” does not exist: every theme is shown.") % {"theme": text.truncate(slug)})
         return theme
 
     def parse_extras(self) -> tuple[tuple[str, str], ...]:
@@ -157,7 +157,7 @@ class FilterParser:
         slug = self.get_text("situation")
         situation = situations_queries.find_by_slug(self.territory, slug) if slug else None
         if slug and situation is None:
-            self.warn(_("The situation “%(situation)s” is not known here.") % {"situation": slug[:60]})
+            self.warn(_("The situation “%(situation)s” is not known here.") % {"situation": text.truncate(slug)})
         return situation
 
     def parse_distance(self, fields: dict[str, Any]) -> dict[str, Any]:

@@ -209,7 +209,7 @@ def _fetch_listed_alerts(feed: feeds.Feed, known: Mapping[str, str], is_wanted: 
     for entry in feed.entries:
         if (url := entry.alert_url or entry.address) and is_wanted(entry):
             summaries[url].add(f"{entry.said_at} {entry.full_text}")
-    versions = {url: ids.hash_secret("\n".join(sorted(texts)))[:64] for url, texts in summaries.items()}
+    versions = {url: ids.hash_secret("\n".join(sorted(texts))) for url, texts in summaries.items()}
     missing = sorted((url for url in versions if known.get(url) != versions[url]), key=lambda url: url in known)
     alerts = [each for url in missing[:MAX_ALERTS] for each in _fetch_linked_alerts(url)]
     fetched = {url: versions[url] for url, _alert in alerts}

@@ -163,7 +163,9 @@ def _suggests_departure(column: str, cell: str) -> bool:
 def _list_call_warnings(person: ListedPerson) -> list[str]:
     """Return warnings about unreadable phone numbers, and about refusals to be registered or contacted."""
     who = {"name": person.name, "source": person.source, "phones": ", ".join(person.phones)}
-    warnings = [_choose_phone_warning(cell, person) % {**who, "cell": cell[:80]} for cell in person.unread_phones]
+    warnings = [
+        _choose_phone_warning(cell, person) % {**who, "cell": text.truncate(cell)} for cell in person.unread_phones
+    ]
     warning = _("%(name)s (%(source)s): the column “%(column)s” says no. Check their consent before contacting them.")
     refused = [column for column, cell in person.cells.items() if text.fold(cell).startswith(("non", "refus", "no "))]
     return warnings + [warning % {**who, "column": each} for each in refused if CONTACT_CONSENT.search(text.fold(each))]
@@ -373,9 +375,9 @@ def _parse_row(raw: dict[str, str], roles: dict[str, str], source: str, country:
     address = ", ".join(
         filter(None, [" ".join([*parts["number"], street]).strip(), *parts["flat"], " ".join(parts["town"])])
     )
-    overflow = [value for value, limit in ((name, 80), (address, 200)) if len(value) > limit]
+    overflow = [value for value, field in ((name, "name"), (address, "street")) if fit(Contact, field, value) != value]
     return ListedPerson(
-        name=name[:80] or _("No name (%(source)s)") % {"source": source},
+        name=fit(Contact, "name", name) or _("No name (%(source)s)") % {"source": source},
         address=fit(Contact, "street", address),
         phones=tuple({phones.normalize(phone, country): phone for phone in parts["phone"]}.values()),
         remarks="\n".join(parts["remarks"] + parts["other"] + overflow),

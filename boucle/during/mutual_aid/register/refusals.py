@@ -34,7 +34,7 @@ def drop_refusals(parsed: ParsedRegister) -> ParsedRegister:
         " they are already in the register, remove them."
     )
     refused = {person: column for person in parsed.people if (column := _find_refusing_column(person))}
-    warnings = [message % {**vars(person), "column": column[:60]} for person, column in refused.items()]
+    warnings = [message % {**vars(person), "column": text.truncate(column)} for person, column in refused.items()]
     people = [person for person in parsed.people if person not in refused]
     if not people:
         raise NotAllowedError(" ".join(warnings))

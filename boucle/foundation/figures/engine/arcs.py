@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from xml.etree.ElementTree import Element
 
+from boucle.foundation.core.text import truncate
 from boucle.foundation.figures.engine import shapes
 
 WIDTH, ROW_HEIGHT, MARKER_X = 460, 32, 292  # names are drawn to the left of the markers, and arcs to the right
@@ -50,7 +51,7 @@ class ArcDiagram:
         for rank, node in enumerate(self.nodes):
             y = _row_centre(at[rank])
             _draw_marker(svg, node.mark, MARKER_X, y)
-            shapes.add_text(svg, "e", shapes.truncate(node.name, MAX_NAME_LENGTH), x=MARKER_X - 14, y=y + 5)
+            shapes.add_text(svg, "e", truncate(node.name, MAX_NAME_LENGTH), x=MARKER_X - 14, y=y + 5)
 
     def order_nodes(self) -> list[int]:
         """Order the nodes breadth-first, starting from the best connected one.

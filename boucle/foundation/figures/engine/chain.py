@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from xml.etree.ElementTree import Element
 
+from boucle.foundation.core.text import truncate
 from boucle.foundation.figures.engine import shapes
 
 WIDTH, NARROW_BOX_WIDTH, BOX_HEIGHT, ROW_STEP = 460, 222, 56, 116
@@ -48,8 +49,8 @@ class ChainDiagram:
             svg, "rect", style, x=x, y=y, width=WIDTH if is_wide else NARROW_BOX_WIDTH, height=BOX_HEIGHT, rx=4
         )
         inverse = " inv" if style == "f-clay" else ""
-        shapes.add_text(svg, f"b{inverse}", shapes.truncate(box.title, max_length), x=x + 12, y=y + 23)
-        shapes.add_text(svg, "inv" if inverse else "s", shapes.truncate(box.note, max_length + 3), x=x + 12, y=y + 44)
+        shapes.add_text(svg, f"b{inverse}", truncate(box.title, max_length), x=x + 12, y=y + 23)
+        shapes.add_text(svg, "inv" if inverse else "s", truncate(box.note, max_length + 3), x=x + 12, y=y + 44)
 
     @property
     def rows(self) -> int:

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from xml.etree.ElementTree import Element
 
+from boucle.foundation.core.text import truncate
 from boucle.foundation.figures.engine import shapes
 
 FIRST_ROW_Y, BAR_HEIGHT = 12, 9
@@ -40,7 +41,7 @@ class LevelChart:
             self.draw_row(svg, level, FIRST_ROW_Y + self.step * index)
 
     def draw_row(self, svg: Element, level: Level, y: int) -> None:
-        shapes.add_text(svg, "b", shapes.truncate(level.name, MAX_NAME_LENGTH), x="0", y=y)
+        shapes.add_text(svg, "b", truncate(level.name, MAX_NAME_LENGTH), x="0", y=y)
         if level.is_bad:
             css_class = "e b k"
         elif level.note:

@@ -66,7 +66,3 @@ def render_swatch(tag: str, css_class: str, **attributes: Number | str) -> str:
     svg = Element("svg", {"width": "16", "height": "14", "aria-hidden": "true"})
     add_element(svg, tag, css_class, **attributes)
     return serialize(svg)
-
-
-def truncate(text: str, limit: int) -> str:
-    return text if len(text) <= limit else f"{text[: limit - 1].rstrip()}…"

@@ -45,7 +45,7 @@ def _parse_number(value: Any) -> float:
     except ValueError:
         number = math.nan
     if not math.isfinite(number) or abs(number) > MAX_NUMBER:
-        raise NotAllowedError(_("“%(value)s” is not a number.") % {"value": str(value)[:40]})
+        raise NotAllowedError(_("“%(value)s” is not a number.") % {"value": text.truncate(str(value))})
     return int(number) if number == int(number) else number
 
 

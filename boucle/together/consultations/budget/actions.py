@@ -81,7 +81,9 @@ def import_projects(
         if project.rejection:
             rows.append(ImportedProject(project, None if counts[key] else existing.get(key)))
         elif counts[key] > 1:
-            raise NotAllowedError(_("Two projects are called “%(title)s”: rename one.") % {"title": project.title[:60]})
+            raise NotAllowedError(
+                _("Two projects are called “%(title)s”: rename one.") % {"title": text.truncate(project.title)}
+            )
         else:
             rows.append(_save_project(locked, user, project, existing.get(key), images.get(project.image_name)))
     imports_actions.confirm(Item, [row.item.pk for row in rows if row.item and row.before is not None])

@@ -135,7 +135,7 @@ def parse_ballots(
         number = row.cells.get(used.get("number", ""), "")
         if number and (first := first_lines.setdefault(number, row.line)) != row.line:
             note = _("Ballot “%(number)s” is also on line %(first)d. Both rows are counted.")
-            notes.append(format_error(row.line, note % {"number": number[:40], "first": first}))
+            notes.append(format_error(row.line, note % {"number": text.truncate(number), "first": first}))
         cells = {item: row.cells[column] for item, column in columns.items() if column in row.cells}
         votes = {item: _parse_mark(cell) for item, cell in cells.items()}
         errors += [_format_not_a_number(row.line, cells[item]) for item, value in votes.items() if value is None]
@@ -164,7 +164,9 @@ def parse_totals(
         if item is None and NOT_COUNTED.match(text.fold(label)):
             notes.append(_format_not_counted(row.line, f"{label} : {cell}"))
         elif item is None or item in totals:
-            message = _("“%(name)s” is not a project of this vote, or is listed twice.") % {"name": label[:60]}
+            message = _("“%(name)s” is not a project of this vote, or is listed twice.") % {
+                "name": text.truncate(label)
+            }
             errors.append(format_error(row.line, message))
         elif not cell:
             errors.append(format_error(row.line, _("The number of votes is missing. Write 0 if there are none.")))
@@ -272,4 +274,4 @@ def _format_not_counted(line: int, words: str) -> str:
 
 
 def _format_not_a_number(line: int, cell: str) -> str:
-    return format_error(line, _("“%(value)s” is not a number.") % {"value": cell[:40]})
+    return format_error(line, _("“%(value)s” is not a number.") % {"value": text.truncate(cell)})

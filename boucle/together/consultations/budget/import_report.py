@@ -6,6 +6,7 @@ from django.utils.translation import gettext as _
 
 from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.commons.opendata.engine import privacy
+from boucle.foundation.core.text import truncate
 from boucle.together.consultations.budget.actions import ImportedProject
 from boucle.together.consultations.models import Consultation, Item
 
@@ -53,7 +54,7 @@ def _list_row_warnings(row: ImportedProject, country: str) -> Iterator[str]:
     project = row.project
     if project.rejection:
         message = _("“%(title)s” is not imported: the row says “%(words)s”.")
-        yield message % {"title": project.title[:60], "words": project.rejection}
+        yield message % {"title": truncate(project.title), "words": project.rejection}
         if row.item:
             yield _("It was imported earlier, and is still among the projects: delete it if it is withdrawn.")
         return

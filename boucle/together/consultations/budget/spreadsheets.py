@@ -149,7 +149,7 @@ def _list_project_errors(project: Project, cost_cell: str, *, needs_cost: bool) 
     if len(project.title) > 600 or len(project.detail) > 4000:
         yield _("A title has at most 600 characters, and a description 4,000.")
     if project.cost is None and (needs_cost or cost_cell):
-        yield _("The cost must be one amount in euros, not “%(cell)s”.") % {"cell": cost_cell[:40]}
+        yield _("The cost must be one amount in euros, not “%(cell)s”.") % {"cell": text.truncate(cost_cell)}
 
 
 def _parse_cost(cell: str, column: str) -> tuple[int | None, str]:
@@ -169,4 +169,4 @@ def _parse_cost(cell: str, column: str) -> tuple[int | None, str]:
         note = _("“%(cell)s” excludes tax, and is read as %(cost)d €. Check that the budget excludes tax too.")
     elif cost != value or numbers.APPROXIMATION.search(text.fold(amount)):
         note = _("“%(cell)s” is read as %(cost)d €.")
-    return cost, note % {"cell": cell[:40], "cost": cost}
+    return cost, note % {"cell": text.truncate(cell), "cost": cost}

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.text import truncate
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
@@ -75,13 +76,13 @@ def _check_decidable(consultation: Consultation) -> None:
 
 def _build_outcome(decision: Decision, item: Item, choice: ItemOutcome | None) -> Outcome:
     if choice is None:
-        raise NotAllowedError(_("Specify whether “%(item)s” is selected.") % {"item": item.text[:80]})
+        raise NotAllowedError(_("Specify whether “%(item)s” is selected.") % {"item": truncate(item.text)})
     reason = core_text.clean_line(choice.reason)
     if not reason:
-        raise NotAllowedError(_("Enter a reason for “%(item)s”.") % {"item": item.text[:80]})
+        raise NotAllowedError(_("Enter a reason for “%(item)s”.") % {"item": truncate(item.text)})
     if len(reason) > MAX_REASON_LENGTH:
         raise NotAllowedError(
-            _("Shorten the reason for “%(item)s”: 1,000 characters at most.") % {"item": item.text[:80]}
+            _("Shorten the reason for “%(item)s”: 1,000 characters at most.") % {"item": truncate(item.text)}
         )
     return Outcome(decision=decision, item=item, is_kept=choice.is_kept, reason=reason)
 

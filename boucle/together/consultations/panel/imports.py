@@ -65,16 +65,6 @@ class ListedPerson:
     remarks: str = ""  # the text in the columns that are not imported
 
 
-def parse_people(file: BinaryIO, notes: list[str] | None = None) -> list[ListedPerson]:
-    """Parse a list of people with the guessed columns. Parsing notes are appended to `notes`."""
-    notes = [] if notes is None else notes
-    sheet = read_sheet(file)
-    notes += sheet.notes
-    people = parse_rows(sheet.rows, guess_mapping(sheet.table.columns, sheet.rows), notes)
-    notes += count_by_section(sheet.rows, people)
-    return people
-
-
 def read_sheet(file: BinaryIO, worksheet: str = "") -> sheets.Sheet:
     try:
         known = [alias for aliases in COLUMN_ALIASES.values() for alias in aliases]
@@ -191,7 +181,7 @@ def _list_consent_errors(row: files.Row, yes_no_columns: list[str]) -> Iterator[
         answer = scalars.parse_consent(cell)
         is_opt_out = OPT_OUT_COLUMN.search(header)
         if (cell and answer is not False) if is_opt_out else (OPT_IN_COLUMN.search(header) and not answer):
-            yield _("The column “%(column)s” does not show this person’s consent.") % {"column": column[:60]}
+            yield _("The column “%(column)s” does not show this person’s consent.") % {"column": text.truncate(column)}
 
 
 def _parse_person(
@@ -218,7 +208,9 @@ def _is_clear_refusal(column: str, cell: str) -> bool:
 
 def _list_row_errors(row: files.Row, person: ListedPerson) -> Iterator[str]:
     if refusals.is_excluded_section(row.heading):
-        yield _("Listed under “%(section)s”, among refusals or former entries.") % {"section": row.heading[:80]}
+        yield _("Listed under “%(section)s”, among refusals or former entries.") % {
+            "section": text.truncate(row.heading)
+        }
     if row.problem == "quote":
         yield _("A quotation mark is opened and never closed.")
     if row.problem == "cells":
@@ -231,13 +223,13 @@ def _list_row_errors(row: files.Row, person: ListedPerson) -> Iterator[str]:
         is_no = REFUSAL.match(text.fold(cell)) or UNAVAILABLE.match(text.fold(cell))
         is_refusal = is_no and CONSENT_COLUMN.search(files.normalize_header(column))
         if is_refusal or refusals.PANEL.search(text.fold(cell)) or statuses.mentions_death(cell):
-            yield _("The column “%(column)s” indicates a refusal.") % {"column": column[:60]}
+            yield _("The column “%(column)s” indicates a refusal.") % {"column": text.truncate(column)}
     if not (person.name or person.email):
         yield _("Neither a name nor an email address.")
     if len(person.name) > MAX_NAME_LENGTH or len(person.group) > MAX_GROUP_LENGTH:
         yield _("Shorten the name, or the group: 80 characters at most.")
     if person.email and not _is_valid_email(person.email):
-        yield _("“%(email)s” is not an email address.") % {"email": person.email[:60]}
+        yield _("“%(email)s” is not an email address.") % {"email": text.truncate(person.email)}
 
 
 def _is_valid_email(value: str) -> bool:

@@ -12,6 +12,7 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.text import truncate
 from boucle.foundation.lifecycle.actions import contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.personal_data.actions import endings
@@ -147,7 +148,7 @@ def code_passages(
         span = passages.find_span(answer.text, passage, (positions or {}).get(answer))
         if passage and span is None:
             raise NotAllowedError(
-                _("“%(passage)s” is not in this answer: copy it exactly.") % {"passage": passage[:60]}
+                _("“%(passage)s” is not in this answer: copy it exactly.") % {"passage": truncate(passage)}
             )
         label = _match_code(queries.list_codes(survey), code)
         if span not in map(queries.locate_passage, answer.passages.filter(code=label)):
@@ -265,7 +266,7 @@ def _move_passage(passage: Passage, notes: str) -> None:
     span = passages.follow_span(passage.answer.text, notes, former) if former else None
     if span is None:
         message = _("“%(passage)s” is coded: keep these words, or remove their code first.")
-        raise NotAllowedError(message % {"passage": passage.excerpt[:60]})
+        raise NotAllowedError(message % {"passage": truncate(passage.excerpt)})
     Passage.objects.filter(pk=passage.pk).update(start=span[0], text=passages.extract(notes, [span]))
 
 

@@ -15,6 +15,7 @@ from django.views.decorators.http import require_http_methods
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import page_cache
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live import views as live_views
@@ -22,7 +23,7 @@ from boucle.together.workshops.cards import forms
 from boucle.together.workshops.cards.actions import conversion, projects, sheets
 from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.lineage import queries as lineage_queries
-from boucle.together.workshops.models import Card, Step
+from boucle.together.workshops.models import Card, Photo, Step
 from boucle.together.workshops.people import cookies
 from boucle.together.workshops.steps import access
 from boucle.together.workshops.steps import context as steps_context
@@ -70,7 +71,7 @@ def _save_sheet(form: forms.ModelSheetForm, card: Card, user: User) -> None:
     data = form.cleaned_data
     sheets.save_model_sheet(card=card, user=user, **form.get_changes())
     if data["photo"]:
-        description = data["description"] or data["name"][:200]
+        description = data["description"] or fit(Photo, "description", data["name"])
         photos.add_photo(step=card.step, user=user, image=data["photo"], description=description, card=card)
 
 

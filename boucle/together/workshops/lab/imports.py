@@ -92,5 +92,7 @@ def _parse_group(row: Row[LabMember]) -> str:
     if cell == "pro" or cell.startswith("profession"):
         return LabGroup.PROFESSIONALS
     if cell and not cell.startswith(RESIDENT_PREFIXES):
-        row.doubts.append(_("Unknown group “%(name)s”: listed with the residents.") % {"name": row["group"][:80]})
+        row.doubts.append(
+            _("Unknown group “%(name)s”: listed with the residents.") % {"name": text.truncate(row["group"])}
+        )
     return LabGroup.RESIDENTS

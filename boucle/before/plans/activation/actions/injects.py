@@ -15,6 +15,7 @@ from boucle.before.plans.activation.actions.activations import lock_activation
 from boucle.before.plans.models import Activation, Inject, Played, Scenario
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
+from boucle.foundation.core.text import truncate
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import Nature
 
@@ -177,9 +178,5 @@ def build_injects(scenario: Scenario, timed_events: list[tuple[int, engine.Event
 
 
 def _split_title(description: str) -> tuple[str, str]:
-    max_length = INJECT_FIELD_LENGTHS["title"]
-    return (
-        (description, "")
-        if len(description) <= max_length
-        else (f"{description[: max_length - 1].rstrip()}…", description)
-    )
+    title = truncate(description, INJECT_FIELD_LENGTHS["title"])
+    return title, "" if title == description else description

@@ -24,10 +24,12 @@ from boucle.before.plans.sections.forms import (
 from boucle.commons.moderation import engine as moderation_engine
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import TextField
 from boucle.foundation.core.forms import ButtonForm, CommandForm
 from boucle.foundation.core.params import get_seen
 from boucle.foundation.lifecycle import queries as lifecycle_queries
+from boucle.foundation.lifecycle.models import Transition
 from boucle.foundation.lifecycle.views import form_actions
 
 
@@ -190,7 +192,7 @@ def archive_section(request: MemberRequest, reference: str) -> HttpResponseBase:
     """Archive a section, after confirmation."""
     section, user = views.get_managed_section(request, reference)
     if request.method == "POST":
-        note = ArchiveForm.parse(request)["why"][:1000]
+        note = fit(Transition, "note", ArchiveForm.parse(request)["why"])
         form_actions.run_with_message(
             request,
             _("It has been removed from the plan."),

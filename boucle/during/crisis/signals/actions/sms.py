@@ -23,8 +23,10 @@ from boucle.during.mutual_aid.register import sms as register_sms
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.columns import fit
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations import queries as situations_queries
@@ -163,12 +165,18 @@ def _describe_sender(number: str, territory: Territory) -> str:
     """
     called = Recipient.objects.filter(sms__number=number, activation__ended_at=None).last()
     if called is not None:
-        return " ".join(filter(None, [str(called), called.contact.name if called.contact else ""]))[:80]
+        name = called.contact.name if called.contact else ""
+        return fit(Contact, "name", f"{called} {name}".strip())
     if person := register_sms.identify_sender(number=number, territory=territory):
-        return ", ".join(filter(None, [person.contact.name[:30], person.contact.street]))[:80]
+        return _label_resident(person.contact.name, person.contact.street)
     subscribers = AlertSubscriber.objects.filter(territories_queries.match_within([territory.pk]), destination=number)
     subscriber = subscribers.exclude(confirmed_at=None).last()
-    return ", ".join(filter(None, [subscriber.name[:30], subscriber.address]))[:80] if subscriber else ""
+    return _label_resident(subscriber.name, subscriber.address) if subscriber else ""
+
+
+def _label_resident(name: str, address: str) -> str:
+    short_name = name[:30]  # leaves room for the address, which rescuers need more
+    return fit(Contact, "name", ", ".join(filter(None, [short_name, address])))
 
 
 def _submit_for_review(territory: Territory, number: str, text: str) -> Need:

@@ -280,7 +280,7 @@ def _build_message_draft(source: Source, entry: Entry) -> ingest.MessageDraft | 
         text=fit(Message, "text", entry.full_text),
         origin=Origin.WATCHED,
         said_at=min(entry.said_at, now) if entry.said_at else None,
-        external_id=ids.hash_secret(entry.key)[:64],
+        external_id=ids.hash_secret(entry.key),
         author=entry.author,
         address=entry.address,
         source=source,

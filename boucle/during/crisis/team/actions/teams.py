@@ -48,7 +48,7 @@ def assign_streets(*, room: Room, user: User, name: str, streets: Sequence[str])
         team.save(update_fields=["streets"])
         template = site_gettext("Door to door, %(team)s: %(streets)s.")
         entry = template % {"team": team.name, "streets": ", ".join(added)}
-        entries.create_entry(room=room, draft=entries.EntryDraft(entry[:2000], is_follow_up=True), user=user)
+        entries.create_entry(room=room, draft=entries.EntryDraft(entry, is_follow_up=True), user=user)
         text_streets(team, template, added)
     return team
 

@@ -7,6 +7,7 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text as core_text
+from boucle.foundation.core.text import truncate
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.together.consultations import rules
 from boucle.together.consultations.coding import queries
@@ -34,7 +35,9 @@ def tag_answer(
     rules.check_code_answers(locked, user)
     span = passages.find_span(answer.text, passage, position)
     if passage.strip() and span is None:
-        raise NotAllowedError(_("“%(passage)s” is not in this answer: copy it exactly.") % {"passage": passage[:60]})
+        raise NotAllowedError(
+            _("“%(passage)s” is not in this answer: copy it exactly.") % {"passage": truncate(passage)}
+        )
     code = _find_code(queries.list_codes(locked), label) or codebook.add_code(
         consultation=locked, user=user, label=label
     )

@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from boucle.foundation.accounts import actions as accounts_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.text import truncate
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
@@ -29,7 +30,7 @@ def add_coder(*, consultation: Consultation, user: User, email: str, is_facilita
     try:
         validate_email(address)
     except ValidationError as error:
-        raise NotAllowedError(_("“%(email)s” is not an email address.") % {"email": address[:60]}) from error
+        raise NotAllowedError(_("“%(email)s” is not an email address.") % {"email": truncate(address)}) from error
     member = User.objects.filter(email__iexact=address).first() or accounts_actions.create_member(email=address)
     if not member.is_active:
         raise NotAllowedError(_("This account is closed: give another address."))

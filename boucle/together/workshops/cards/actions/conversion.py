@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core.text import truncate
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import rules as lifecycle_rules
 from boucle.foundation.lifecycle.enums import LinkType, Origin
@@ -59,7 +60,7 @@ def convert_card(*, card: Card, user: User, target: str) -> Contribution:
         return existing
     workshop = locked.step.workshop.contribution
     principal = lifecycle_rules.Principal(user=user)
-    title = locked.text if len(locked.text) <= MAX_TITLE_LENGTH else locked.text[: MAX_TITLE_LENGTH - 1] + "…"
+    title = truncate(locked.text, MAX_TITLE_LENGTH)
     proposed = lifecycle_actions.propose(
         kind=chosen.kind,
         territory=workshop.territory,

@@ -9,6 +9,8 @@ from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.columns import fit
+from boucle.foundation.lifecycle.models import Contribution
 from boucle.together.workshops import rules
 from boucle.together.workshops.enums import StepType
 from boucle.together.workshops.models import Card, Photo, Step, Table, Workshop
@@ -30,7 +32,7 @@ def copy_workshop(*, workshop: Workshop, user: User, form_key: UUID | None = Non
     copy = steps_workshop.create_workshop(
         territory=original.territory,
         user=user,
-        title=(_("Copy of %(title)s") % {"title": original.title})[:120],
+        title=fit(Contribution, "title", _("Copy of %(title)s") % {"title": original.title}),
         text=original.text,
         chain="",
         where=workshop.where,
