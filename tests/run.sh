@@ -33,12 +33,10 @@ sh tests/browser.sh &
 sh tests/unpack.sh kannel kannel kannel-extras &
 sh tests/unpack.sh proxies caddy nginx systemd openssl &
 sh tests/gdal.sh &
-# Seed both engines' demos side by side. During the tests, the other processes would wait for the one that seeds.
+# Seed SQLite's demo now: during the tests, one process would wait for the other. PostgreSQL migrates meanwhile.
 # If this fails, the tests try again and report why.
-seed_demo="$BIN/python -m pytest --setup-only tests/site/test_demo_story.py"
-$seed_demo >/dev/null &
-# shellcheck disable=SC2086  # split into arguments
-"$BIN/python" -m tests.postgresql $seed_demo >/dev/null &
+"$BIN/python" -m pytest --setup-only tests/site/test_demo_story.py >/dev/null &
+"$BIN/python" -m tests.postgresql true &
 wait
 
 results=$(mktemp -d)

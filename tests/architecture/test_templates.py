@@ -10,32 +10,22 @@ SOURCES = [
     for pattern in ("*.py", "templates/**/*.html", "templates/**/*.txt")
     for path in (ROOT / "boucle").rglob(pattern)
 ]
-
-
-def is_found_by_convention(name: str) -> bool:
-    """allauth looks its own templates up by name."""
-    return name.startswith(("account/", "mfa/", "socialaccount/", "allauth/", "usersessions/"))
+FOUND_BY_ALLAUTH = ("account/", "mfa/", "socialaccount/", "allauth/", "usersessions/", "429.html")
+FOUND_BY_CONVENTION = (*FOUND_BY_ALLAUTH, "site/errors/", "site/texts/guide_")  # named after a status, or a role
+QUOTED_NAME = re.compile(r"""["'}]([\w/.-]+)(?=["'{])""")
 
 
 def test_every_template_is_used() -> None:
-    everything = "\n".join(SOURCES)
-    unused = [
-        short(path)
-        for path in TEMPLATES
-        if short(path) not in everything
-        and not is_found_by_convention(short(path))
-        and not is_built_dynamically(short(path))
-    ]
-    assert unused == []
+    quoted = {name for source in SOURCES for name in QUOTED_NAME.findall(source)}
+    names = [name for name in map(short, TEMPLATES) if not name.startswith(FOUND_BY_CONVENTION)]
+    assert [name for name in names if not is_named(name, quoted)] == []
 
 
-def is_built_dynamically(name: str) -> bool:
-    """Whether the name is built from a prefix and a variable, with the folder or the rest of the path named in code."""
-    rest = name.partition("/")[2].removesuffix(".html")
-    if "/" in rest and any(f'"{rest}"' in source for source in SOURCES):
-        return True
-    folder = name.rsplit("/", 1)[0] + "/"
-    return any(f'"{folder}' in source and "{" in source for source in SOURCES if folder in source)
+def is_named(name: str, quoted: set[str]) -> bool:
+    """Code gives the whole name, or joins two parts of it, as in `f"plans/law/{template}.html"`."""
+    spellings = {name, name.partition(".")[0]}
+    halves = ({each[:cut], each[cut:]} for each in spellings for cut in range(len(each)))
+    return name in quoted or any(pair <= quoted for pair in halves)
 
 
 def test_no_template_line_is_too_long() -> None:

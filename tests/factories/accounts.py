@@ -3,13 +3,12 @@
 import itertools
 from datetime import date
 
-from boucle.foundation.accounts import actions, rules
+from boucle.foundation.accounts import actions, queries, rules
 from boucle.foundation.accounts.enums import Post, Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.situations.models import Theme
-from boucle.foundation.territories.models import Territory
-from boucle.foundation.accounts import queries
 from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.models import Territory
 
 PASSWORD = "soupe chaude à midi"
 EVERY_RIGHT = frozenset(Right)

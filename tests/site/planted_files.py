@@ -17,8 +17,7 @@ from boucle.together.consultations.draw import files
 from boucle.together.consultations.models import Consultation
 from boucle.together.consultations.panel import imports
 from tests.before.plans.entries_leaks_helpers import SECRET
-from tests.factories import accounts, consultations, plan_entries, plans
-from tests.factories import panels
+from tests.factories import accounts, consultations, panels, plan_entries, plans
 
 PHONE = "06 99 99 99 99"
 PRIVATE = f"Née le;Mesure\n{{}};{SECRET} 1931;{SECRET} sous tutelle\n"

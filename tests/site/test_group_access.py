@@ -51,7 +51,6 @@ from tests.factories import (
 )
 from tests.site import access_helpers
 from tests.site.access_helpers import READING_TRACES, WRITE, is_refused, iter_staff_urls, signed_in
-from tests.factories import accounts
 
 town, plain_refusals = access_helpers.town, access_helpers.plain_refusals
 MARK = "Zzprivé"

@@ -23,8 +23,7 @@ from boucle.together.consultations.panel import imports as panel_imports
 from tests import import_pages
 from tests.before.plans import entries_import_helpers
 from tests.commons.opendata import import_helpers
-from tests.factories import accounts, consultations, dominos, mutual_aid, plan_entries
-from tests.factories import panels
+from tests.factories import accounts, consultations, dominos, mutual_aid, panels, plan_entries
 
 COMMON = ["Adresse", "Description", "Remarques", "Étage", "Âge", "Nb de personnes", "Date de visite", "Divers"]
 

@@ -11,11 +11,9 @@ from boucle.during.mutual_aid.register.refusals import drop_refusals
 from boucle.foundation import files
 from boucle.foundation.files.cells import refusals
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.together.consultations.panel import imports
 from tests import import_pages
-from tests.factories import rooms
+from tests.factories import panels, rooms
 from tests.foundation.files.workbooks import write_xlsx
-from tests.factories import panels
 
 
 def build_workbook(sheets):

@@ -26,8 +26,7 @@ from boucle.together.consultations.enums import Method
 from boucle.together.consultations.panel import imports as panel_imports
 from tests import import_pages
 from tests.commons.opendata import import_helpers
-from tests.factories import accounts, consultations, dominos, mutual_aid, plan_entries, plans
-from tests.factories import panels
+from tests.factories import accounts, consultations, dominos, mutual_aid, panels, plan_entries, plans
 
 CONTACT = ("contact__name", "contact__phone", "contact__email")
 KEPT = re.compile(r"conserv")

@@ -10,7 +10,6 @@ from boucle.commons.opendata.engine import column_content, drafts, mapping
 from boucle.during.crisis.subscribers import consent, rows
 from boucle.during.mutual_aid.register import parser
 from boucle.foundation import files
-from boucle.together.consultations.panel import imports
 from tests.factories import panels
 
 TARGETS = ("title", "hours", "dates", "starts_on", "ends_on", "details")

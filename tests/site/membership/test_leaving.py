@@ -26,10 +26,9 @@ from boucle.site.access import routes
 from boucle.site.membership import actions
 from tests import scenes
 from tests.during.crisis.loans import valley
-from tests.factories import contributions, groups, initiatives, mutual_aid, orders, situations
+from tests.factories import accounts, contributions, groups, initiatives, mutual_aid, orders, situations
 from tests.factories.lesson_pages import client_for
 from tests.foundation.personal_data import canary
-from tests.factories import accounts
 
 FORM = {"address": "Place de Weingarten, Bron", "phone": "04 65 71 00 00", "is_confirmed": "on"}
 DANGER = "Mon voisin est inconscient et ne respire plus"

@@ -24,13 +24,12 @@ from boucle.together.consultations.panel.import_views import PanelImporter
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.rounds.actions import rounds
 from tests import import_pages
-from tests.factories import accounts
+from tests.factories import accounts, panels
 from tests.factories import consultations as consultations_factories
 from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
 from tests.roles import read_main
 from tests.together.consultations.facilitate_helpers import client_for, consultation_url
 from tests.together.consultations.panel_helpers import code_in, send_list
-from tests.factories import panels
 
 pytestmark = pytest.mark.django_db
 
