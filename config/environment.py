@@ -197,6 +197,7 @@ def _build_sqlite_settings(path: str) -> dict[str, Any]:
         "CONN_MAX_AGE": None,
         "OPTIONS": {
             "timeout": 30,
+            "cached_statements": 512,  # the default of 128 is fewer than a few staff pages use
             "transaction_mode": "IMMEDIATE",
             "init_command": (
                 "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA cache_size=-32768;PRAGMA temp_store=MEMORY;"
