@@ -118,7 +118,22 @@ def test_an_evacuated_zone_without_an_alert_stays_on_the_first_screen_and_can_be
     assert "quai Bas" in read_first_screen(crew)
     assert publish(crew, **FIRE, without=f"zone-{zone.pk}").exclusions[0]["streets"] == ["quai Bas"]
     order, _headline, alert = read_first_screen(crew).partition("Mairie")
-    assert "Quittez la zone" in order and (order.count("quai Bas"), alert.count("quai Bas")) == (1, 1)
+    assert "Quittez la zone" in order and (order.count("quai Bas"), alert.count("quai Bas")) == (1, 0)
+
+
+def test_the_exception_of_an_alert_follows_the_evacuation(crew):
+    zone = evacuate_zone(crew, ["quai Bas"])
+    publish(crew, **FIRE, without=f"zone-{zone.pk}")
+    crew.room.zones.update(streets=["rue Neuve"])
+    invalidate_pages(crew.room.situation)
+    banner = read_page(Client().get("/about/", follow=True)).get("region", "Alertes").text
+    for text in (read_first_screen(crew), banner):
+        assert "rue Neuve" in text and "quai Bas" not in text
+        assert text.partition("incendie")[2].count("zone évacuée") == 1
+    crew.room.zones.update(ended_at=clock.now())
+    invalidate_pages(crew.room.situation)
+    screen = read_first_screen(crew)
+    assert "incendie" in screen and "zone évacuée" not in screen
 
 
 def test_the_choice_of_recipients_decides_which_area_fields_count(crew):

@@ -186,7 +186,16 @@ class LocalizedAlert:
         places = list_places(alert, language)
         is_named = bool(places) and all(each in self.first.headline for each in places)
         only = _("Only for: %(area)s") % {"area": _format_covered_area(alert)}
-        return ". ".join([*([only] if self.is_partial and not is_named else []), *_list_exclusions(alert, language)])
+        return ". ".join([*([only] if self.is_partial and not is_named else []), *self.exceptions])
+
+    @property
+    def exceptions(self) -> list[str]:
+        """An evacuated area grows and shrinks, so its streets are left to the order that is shown above."""
+        if not self.alert.exclusions:
+            return []
+        if self.is_evacuation or self.alert.type == CapMessageType.CANCEL:
+            return _list_exclusions(self.alert, get_page_language())
+        return [_("Outside the evacuated area")] if self.is_beside_evacuation else []
 
     @property
     def is_evacuation(self) -> bool:

@@ -170,7 +170,9 @@ class LocalizedOrder:
 
     @cached_property
     def _standalone(self) -> display.LocalizedAlert | None:
-        return display.LocalizedAlert(self.alert) if self.alert and self.alert.zone_id is None else None
+        if self.alert is None or self.alert.zone_id is not None:
+            return None
+        return display.LocalizedAlert(self.alert, is_beside_evacuation=self.is_beside_evacuation)
 
     def _build_text(self) -> display.AlertText:
         language = display.get_page_language()

@@ -55,7 +55,7 @@ def yields_to(announcement: banner.Announcement, alerts: Iterable[banner.Announc
     if announcement.is_evacuation or not leaving:
         return False
     if isinstance(announcement, display.LocalizedAlert):
-        return announcement.says_to_stay and not announcement.alert.exclusions
+        return announcement.says_to_stay and not announcement.exceptions
     orders = [order for each in leaving if isinstance(each, public_orders.LocalizedOrder) for order in each.orders]
     return any(own.overlaps(order) for own in announcement.orders for order in orders)
 
