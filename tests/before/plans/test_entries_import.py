@@ -6,6 +6,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.urls import reverse
+from django.utils import translation
 
 from boucle.before.plans.entries.sets import SectionEntries
 from boucle.before.plans.models import EntryChange
@@ -34,6 +35,13 @@ MEANS = (
     "Tonne à eau,water,1,private,Ferme du Thier,,90\n"
     "Camion,fusée,1,own,Travaux,,\n"
 )
+
+
+def test_a_deputy_is_stored_in_the_language_of_the_site(db):
+    section = plan_entries.section(Content.DIRECTORY)
+    with translation.override("en"):
+        run_import(section, "Fonction;Nom;Suppléant\nMaire;Anne Roy;Paul Gay")
+    assert section.persons.get(stands_in_for__isnull=False).function.startswith("Supplé")
 
 
 def test_columns_are_guessed_from_their_names() -> None:
@@ -210,7 +218,7 @@ def test_a_doubtful_phone_number_is_noted_and_costs_no_row(db: None) -> None:
     text = "Fonction;Tél fixe;Portable\nMaire;04 65;voir sa fille\nGarde;0465710001/0465710002/0465710003;\n"
     report = run_import(plan_entries.section(Content.DIRECTORY), text)
     assert outcomes(report) == ["new"] * 2 and all("Vérifiez le numéro" in row.sentence for row in report.rows)
-    assert {person.public_phone for person in Person.objects.all()} == {"04 65", "0465710001, 0465710002"}
+    assert {person.public_phone for person in Person.objects.all()} == {"04 65", "04 65 71 00 01, 04 65 71 00 02"}
     assert Contact.objects.get().phone == "voir sa fille"
 
 
@@ -392,3 +400,35 @@ def test_a_second_list_says_that_its_people_are_not_in_the_call_order(db: None) 
     assert "pas ajoutées à l’ordre" in str(
         run_import(section, "Fonction;Nom;Portable\nDGS;Luc Blanc;06 39 98 00 02").notes
     )
+
+
+@pytest.mark.parametrize(
+    ("cell", "stored"),
+    [
+        (
+            "05 36 49 00 11 (bureau, du lundi au vendredi) / 05 36 49 00 12 (domicile, le soir et le week-end) / ",
+            "05 36 49 00 11, 05 36 49 00 12, 06 39 98 00 13",
+        ),
+        ("appeler le cabinet en journée sauf le mercredi " * 3, "06 39 98 00 13"),
+    ],
+)
+def test_a_long_phone_cell_loses_its_comments_and_keeps_its_mobile(db, cell, stored):
+    section = plan_entries.section(Content.DIRECTORY)
+    run_import(section, f"Fonction;Nom;Téléphone\nMédecin;Eva Roy;{cell}portable 06 39 98 00 13")
+    assert section.persons.get().contact.phone == stored
+
+
+@pytest.mark.parametrize(
+    ("cell", "shown", "doubts"),
+    [
+        ("Paul Gay (06 39 98 00 09)", "Paul Gay 06 39 98 00 09", []),
+        ("1er adjoint", "1er adjoint", []),
+        ("Luc Faux 06 39 98", "Luc Faux 06 39 98", ["Vérifiez"]),
+        ("Jean Gay 0639980015 ou Marie Roy 0639980016", "Jean Gay ou Marie Roy 0639980015", ["plusieurs"]),
+    ],
+)
+def test_the_preview_shows_a_deputy_with_its_doubts(db, cell, shown, doubts):
+    section = plan_entries.section(Content.DIRECTORY)
+    [row] = run_import(section, f"Fonction;Nom;Suppléant\nMaire;Anne Roy;{cell}", is_dry_run=True).rows
+    assert shown in str(row)
+    assert [word for word in ("Vérifiez", "plusieurs") if word in str(row)] == doubts

@@ -6,16 +6,19 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from django.utils.translation import gettext as _
 
 from boucle.before.town.importing.corrections import CONTACT_PARTS, Correction
-from boucle.before.town.importing.row_parser import ParsedRow
+from boucle.before.town.importing.row_parser import SEVERAL_NAMES, ParsedRow
 from boucle.before.town.models import Entry, Person
 from boucle.before.town.records.actions.editing import EntryDraft
+from boucle.foundation.core import phones
 from boucle.foundation.core.columns import fit
-from boucle.foundation.core.text import tokenize
+from boucle.foundation.core.languages import site_language
+from boucle.foundation.core.text import tokenize, truncate
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
 
 Contacts = Mapping[frozenset[str], ContactDetails]
 Holders = Mapping[frozenset[str], set[str]]
+DIGITS = re.compile(r"\d\d")  # unlike the single one of “1er adjoint”
 PHONE = re.compile(r"\+?\d[\d\s./-]{6,}\d")
 MAX_RANKED = 30  # a longer list is an address book, not a crisis team to call out
 
@@ -49,8 +52,25 @@ def build_deputy(principal: Entry, cell: str, contacts: Contacts) -> EntryDraft:
     return EntryDraft(fields, ContactDetails(name=own.name, phone=phone, email=own.email))
 
 
+@site_language()
 def _format_deputy_function(principal: Entry) -> str:
     return fit(Person, "function", _("Deputy: %(function)s") % {"function": principal})
+
+
+def describe_deputy(cell: str) -> str:
+    name, numbers = split_deputy(cell)
+    stored = f"{fit(Contact, 'name', name)} {fit(Contact, 'phone', numbers)}"
+    return _("Deputy: %(function)s") % {"function": stored.strip()}
+
+
+def list_deputy_doubts(cell: str) -> list[str]:
+    name, numbers = split_deputy(cell)
+    doubts = []
+    if SEVERAL_NAMES.search(name):
+        doubts.append(_("The row seems to name several people, who are saved as one. Give each a row."))
+    if DIGITS.search(cell) and not phones.is_acceptable(numbers):
+        doubts.append(_("Check the deputy’s phone number “%(number)s”.") % {"number": truncate(numbers or cell)})
+    return doubts
 
 
 def split_deputy(cell: str) -> tuple[str, str]:

@@ -29,7 +29,7 @@ from boucle.before.town.records.sets import EntrySet
 from boucle.commons.imports import sheets
 from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.foundation import files
-from boucle.foundation.core import text
+from boucle.foundation.core import phones, text
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.personal_data.enums import ImportedList
 from boucle.foundation.personal_data.suppressions import SuppressionList
@@ -124,6 +124,8 @@ class RowImporter:
             if self.is_erased(*directory_import.split_deputy(cell)):
                 parsed.deputies[index] = ""
                 parsed.notes.append(note)
+            else:
+                parsed.notes += directory_import.list_deputy_doubts(cell)
         return parsed
 
     def is_erased(self, name: str, phone: str, email: str = "") -> bool:
@@ -156,7 +158,7 @@ class RowImporter:
             parsed.data["name"] = add_suffix(parsed.data["name"], suffix)
             parsed.notes.append(_("“%(words)s” is added to the name.") % {"words": suffix})
         form = self.build_form(parsed.data, parsed.notes)
-        display = self.describe(form)
+        display = self.describe(form, parsed.deputies)
         if form.errors:
             sentence = _format_form_errors(form)
             if self.build_key(parsed.data.get(name, "") for name in self.type.key) in self.existing:
@@ -183,7 +185,7 @@ class RowImporter:
         self.deputy_cells.append(list(filter(None, parsed.deputies)))
         return editing.EntryDraft({**form.get_entry_values(), "is_open": is_open}, form.get_contact_details())
 
-    def describe(self, form: Any) -> Display:
+    def describe(self, form: Any, deputies: Sequence[str]) -> Display:
         title = self.type.key[0]
         details = []
         for name, label in self.type.labels.items():
@@ -191,6 +193,7 @@ class RowImporter:
                 choices = dict(form.fields[name].choices) if name in self.parser.choices else {}
                 details.append(f"{label} : {choices.get(value, value)}")
         details += [form.data.get(f"contact_{part}", "") for part in corrections.CONTACT_PARTS]
+        details += [directory_import.describe_deputy(cell) for cell in deputies if cell]
         lat, lon = (not form.errors and form.cleaned_data.get("point")) or (None, None)
         return Display(form.data.get(title, "")[:120] or "–", details, lat, lon)
 
@@ -288,8 +291,7 @@ class RowImporter:
         for name in sorted(PHONE_FIELDS & set(form.errors)):
             note = _("Check the phone number “%(number)s”: it is incomplete or too long.")
             notes.append(note % {"number": data[name][:200]})
-            limit = form.fields[name].max_length
-            kept[name] = data[name] if len(data[name]) <= limit else data[name][: limit + 1].rsplit(",", 1)[0][:limit]
+            kept[name] = _fit_phones(data[name], form.fields[name].max_length, self.entry_set.town.country)
         return self.form_class({**data, **kept}, entry_set=self.entry_set, initial=kept) if kept else form
 
     def offer_publication(self, form: Any, row: files.Row, parsed: ParsedRow) -> bool:
@@ -351,6 +353,15 @@ class RowImporter:
             return []
         note = _("In the plan but not in this file, and left unchanged: %(names)s. They may come from another list.")
         return [note % {"names": " ; ".join(names[:MAX_MISSING] + ["…"] * (len(names) > MAX_MISSING))}]
+
+
+def _fit_phones(cell: str, limit: int, country: str) -> str:
+    """Drop the comments of a cell that is too long, then its last numbers."""
+    if len(cell) > limit and (numbers := phones.list_numbers(cell, country)):
+        cell = ", ".join(phones.format_for_display(each, country) for each in numbers)
+    if len(cell) <= limit:
+        return cell
+    return cell[: limit + 1].rsplit(",", 1)[0][:limit]
 
 
 def _format_entry(entry: Entry) -> str:

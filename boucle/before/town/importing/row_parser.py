@@ -203,7 +203,7 @@ class RowParser:
             return ""
         if name == "access":
             return _format_access(column, cell)
-        if name in engine.DEPUTY_FIELDS.values() and not phones.is_acceptable(cell):
+        if name in engine.DEPUTY_FIELDS.values() and not any(map(str.isdigit, cell)):
             notes.append(_("Check the deputy’s phone number “%(number)s”.") % {"number": text.truncate(cell)})
         if name in (*PHONE_FIELDS, *engine.DEPUTY_FIELDS.values()):
             return scalars.format_phones(cell, max_length=30 if name == "public_phone" else 100)
