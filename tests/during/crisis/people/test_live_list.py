@@ -1,6 +1,7 @@
 """Who is on the list: late arrivals, doubtful addresses, free text and searches."""
 
 import pytest
+from django.urls import reverse
 
 from boucle.before.town.records import types
 from boucle.before.town.records.actions import editing
@@ -177,3 +178,13 @@ def test_a_listed_site_follows_its_record_until_staff_count_it(crew):
     reports.record_counts(site=case, expected=180, counts=counts, user=crew.mayor, seen_at=None)
     editing.update_entry(entry_set=stakes, entry=camp, user=crew.mayor, fields={"people": 300})
     assert Case.objects.get(pk=case.pk).headcount == 180
+
+
+@pytest.mark.parametrize(("words", "field"), [("Zidane", "name"), ("99 quai Haut", "address"), ("0639987777", "phone")])
+def test_a_vain_search_fills_the_report_of_a_missing_person(crew, mayor, words, field):
+    url = reverse("crisis:people", args=[crew.room.pk])
+    assert f'name="sought" value="{words}"' in mayor.post(url, {"query": words}).text
+    page = mayor.post(f"{url}add/?missing=1", {"sought": words})
+    assert page.status_code == 200
+    assert page.context["form"][field].value() == words
+    assert page.context["form"]["status"].value() == "missing"

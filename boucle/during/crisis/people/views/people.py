@@ -104,7 +104,10 @@ def add_case(request: HttpRequest, number: int) -> HttpResponseBase:
     """Add a person, a household or a site to the list, such as somebody whom a relative is looking for."""
     ctx = get_room_context(request, number)
     initial = {"status": CaseStatus.MISSING} if "missing" in request.GET else {}
-    form = CaseForm(form_actions.get_post_data(request), initial=initial)
+    if "sought" in request.POST:  # a search's words, posted so that no name is in a URL
+        form = CaseForm(initial={**initial, **_sort_sought(request.POST["sought"])})
+    else:
+        form = CaseForm(form_actions.get_post_data(request), initial=initial)
 
     def save(data: dict[str, Any]) -> Case:
         draft = new_cases.CaseDraft(**{name: data[name] for name in ("kind", "name", "size", "phone", "address")})
@@ -157,3 +160,10 @@ def access_log(request: HttpRequest, number: int) -> HttpResponseBase:
     accounts_rules.check_right(ctx.user, Right.DECIDE, territory_id=situation.territory_id, theme_id=None)
     page = Paginator(situation.case_accesses.select_related("user"), PAGE_SIZE).get_page(request.GET.get("page"))
     return render_room(request, ctx, "crisis/people/accesses.html", {"page": page})
+
+
+def _sort_sought(words: str) -> dict[str, str]:
+    """Put a search's words in the field that they seem to belong to."""
+    if not any(map(str.isalpha, words)):
+        return {"phone": words}
+    return {"address" if any(map(str.isdigit, words)) else "name": words}
