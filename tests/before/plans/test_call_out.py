@@ -66,6 +66,16 @@ def test_without_links_or_replies_the_call_out_gives_a_number_to_phone(gateway, 
     assert gateway.sent[0][1].endswith("Appelez le 06 39 98 00 77.")
 
 
+def test_a_contact_whose_email_is_stuck_is_to_be_informed_and_not_called_in():
+    plan = plans.plan()
+    directory = plan_entries.section(Content.DIRECTORY, of=plan)
+    plan_entries.entry(directory, ContactDetails(email="veto@example.org"), function="Vétérinaire", rank=None)
+    activation = plan_active.activation(plan_active.scenario(plan), nature=Nature.REAL, name="Crue")
+    with clock.freeze(clock.now() + timedelta(hours=1)):
+        assert list_to_call(activation) == ["Vétérinaire"]
+        assert "à informer, sans convocation" in get_board(activation).text
+
+
 def test_silence_moves_on_to_each_deputy_in_turn(gateway, mailoutbox):
     activation = activate()
     work(gateway)
