@@ -100,7 +100,7 @@ class StartForm(KeyedForm):
         data = self.cleaned_data
         event = self.events.get(self.cleaned_data["event"])
         place = event.plan.territory if isinstance(event, Scenario) else self.territory
-        default_name = situations_queries.build_default_name(str(event or _("Crisis")), place)
+        default_name = situations_queries.build_default_name(event or gettext_lazy("Crisis"), place)
         return CrisisDraft(
             name=data["name"] or default_name,
             nature=data["nature"],

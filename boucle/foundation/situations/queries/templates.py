@@ -4,6 +4,7 @@ from datetime import timedelta
 from typing import Any, TypedDict, cast
 
 from boucle.foundation.core import clock, formatting
+from boucle.foundation.core.languages import site_language
 from boucle.foundation.situations.models import Template, Theme
 from boucle.foundation.situations.queries import situations
 from boucle.foundation.territories.models import Territory
@@ -63,14 +64,15 @@ def build_template_fields(chosen: Template | None, territory: Territory) -> Situ
     ]
     fields["themes"] = situations.list_themes_by_slug(content.get("themes", ()))
     if chosen:
-        fields["name"] = build_default_name(str(chosen), territory)
+        fields["name"] = build_default_name(chosen, territory)
     return cast(SituationFields, fields)
 
 
-def build_default_name(event: str, territory: Territory) -> str:
+@site_language()
+def build_default_name(event: object, territory: Territory) -> str:
     """Name a crisis so that it cannot be taken for a neighbour's, or for last year's: its event, place and day."""
     end = f", {territory.name[:MAX_PLACE_LENGTH]}, {formatting.format_short_date(clock.today())}"
-    return event[: MAX_NAME_LENGTH - len(end)] + end
+    return str(event)[: MAX_NAME_LENGTH - len(end)] + end
 
 
 def _localize_instruction(text: str, country: str) -> str:
