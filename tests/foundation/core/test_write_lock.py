@@ -17,10 +17,12 @@ TRANSACTIONS = 200
 EACH = 0.015  # seconds
 
 
-def write_a_lot(path: Path) -> None:
+def write_a_lot(path: Path, stop: threading.Event) -> None:
     own, pauses = sqlite3.connect(path, timeout=20, isolation_level=None), WritePauses()
     for _ in range(TRANSACTIONS):
         hold_lock(own, pauses, lambda: time.sleep(EACH))
+        if stop.is_set():
+            break
     own.close()
 
 
@@ -61,12 +63,14 @@ def test_a_visitor_writes_between_two_transactions_of_a_worker(tmp_path: Path) -
     visitor = sqlite3.connect(tmp_path / "db", timeout=20, isolation_level=None)
     visitor.execute("PRAGMA journal_mode=WAL")
     visitor.execute("CREATE TABLE written (id INTEGER)")
-    worker = threading.Thread(target=write_a_lot, args=[tmp_path / "db"])
+    stop = threading.Event()
+    worker = threading.Thread(target=write_a_lot, args=[tmp_path / "db", stop])
     worker.start()
     for _ in range(3):
         time.sleep(0.05)
         visitor.execute("INSERT INTO written VALUES (1)")
     assert worker.is_alive()
+    stop.set()
     worker.join()
     visitor.close()
 

@@ -1,7 +1,6 @@
 """Emails that meet a rejection, a timeout or an invisible character: none blocks another, none is lost."""
 
 import threading
-import time
 from datetime import timedelta
 from io import StringIO
 from typing import Any
@@ -144,7 +143,14 @@ def test_others_can_write_while_the_server_processes_an_email(post: SmtpHandler)
     details = lifecycle_actions.ContactDetails(email="awa@bron.example")
     somebody = lifecycle_actions.save_contact(contribution=None, purpose=Purpose.SENDER, details=details)
     assert somebody is not None
-    post.thinks = 3
+    received, written = threading.Event(), threading.Event()
+
+    class SlowMailbox(list):
+        def append(self, mail: Any) -> None:
+            received.set()
+            written.wait(10)
+
+    post.mails = SlowMailbox()
     queue_email(somebody, dedupe="slow")
 
     def send() -> None:
@@ -153,10 +159,10 @@ def test_others_can_write_while_the_server_processes_an_email(post: SmtpHandler)
 
     sender = threading.Thread(target=send)
     sender.start()
-    while not OutgoingEmail.objects.exclude(taken_by="").exists():
-        time.sleep(0.01)
+    assert received.wait(30)
     queue_email(somebody, dedupe="meanwhile")
     assert OutgoingEmail.objects.get(dedupe="slow").sent_at is None
+    written.set()
     sender.join()
     assert [email.sent_at is not None for email in OutgoingEmail.objects.order_by("pk")] == [True, True]
 
