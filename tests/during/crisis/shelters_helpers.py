@@ -2,6 +2,7 @@
 
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import Shelter
+from tests.during.posts import post_form
 from tests.factories import plan_entries, plans, situations
 
 
@@ -19,5 +20,5 @@ def open_typed(client, room, name="Gymnase", **data):
     return f"/room/{room.pk}/shelters/{Shelter.objects.get(name=name).pk}/"
 
 
-def arrive(client, url, name="Martin Léa", size=3, **data):
-    return client.post(url, {"name": name, "size": size, **data}, follow=True)
+def arrive(client, url, name="Martin Léa", size=3, *, follow=False, **data):
+    return post_form(client, url, {"name": name, "size": size, **data}, follow=follow)

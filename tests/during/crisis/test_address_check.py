@@ -56,8 +56,13 @@ def list_communes():
     return [Territory.objects.get(code=each.code) for each in world.COMMUNES]
 
 
-def test_the_gravest_order_wins_across_crises_then_the_return_is_given(room, bron):
-    leave = give(room, COURT)
+@scenes.scene
+def court_order(room):
+    return give(room, COURT)
+
+
+def test_the_gravest_order_wins_across_crises_then_the_return_is_given(room, bron, court_order):
+    leave = court_order
     stay = give(start_crisis(bron, "Fumées"), COURT, GRIMAUD, kind=ZoneKind.CONFINED)
     homes = ("3 ch. de la Court", "2 rte de Grimaud", "2 rue des Tilleuls")
     assert [ask(bron, each) for each in homes] == ["leave", "stay", "none"]
@@ -77,8 +82,7 @@ def test_an_unknown_or_doubtful_address_gets_the_list_of_streets(room, bron, add
     assert f"{COURT}, {GRIMAUD}" in page and "Aucun ordre" not in page
 
 
-def test_a_doubtful_address_is_confirmed_in_one_click(room, bron):
-    give(room, COURT)
+def test_a_doubtful_address_is_confirmed_in_one_click(room, bron, court_order):
     [suggestion] = html.fromstring(post(bron, "2 rue des Tilleuls Oullins").text).xpath(
         "//button[@name='address']/@value"
     )
@@ -119,8 +123,7 @@ def test_alerts_without_an_order_are_given_to_the_addresses_that_they_cover(room
     assert not any("Aucun ordre" in page for page in found)
 
 
-def test_the_shelter_is_the_nearest_that_has_room_outside_every_evacuated_zone(room, bron):
-    give(room, COURT)
+def test_the_shelter_is_the_nearest_that_has_room_outside_every_evacuated_zone(room, bron, court_order):
     give(start_crisis(bron, "Crue"), box=(4.909, 45.733, 4.911, 45.735))
     for name, lat, fields in (
         ("Plein", 45.731, {"is_declared_full": True}),
@@ -134,8 +137,7 @@ def test_the_shelter_is_the_nearest_that_has_room_outside_every_evacuated_zone(r
 
 
 @pytest.mark.parametrize("status", ["left", "transport"])
-def test_the_declaration_gets_the_address_without_a_url(room, bron, status):
-    give(room, COURT)
+def test_the_declaration_gets_the_address_without_a_url(room, bron, court_order, status):
     visitor = Client(enforce_csrf_checks=True)
     [form] = html.fromstring(post(bron, "3 ch de la court", visitor).text).xpath("//form[.//@value='transport']")
     listed = Case.objects.count()

@@ -34,8 +34,12 @@ def crew() -> rooms.Crew:
     return rooms.crew()
 
 
-def test_a_witness_in_other_words_reopens_the_denied_rumour(crew):
-    denial = publish_denial(crew)
+@scenes.scene
+def denial(crew):
+    return publish_denial(crew)
+
+
+def test_a_witness_in_other_words_reopens_the_denied_rumour(crew, denial):
     seen = receive(crew, "Le barrage de Sainte-Cécile a débordé, je le vois de chez moi", Origin.RESIDENT)
     assert (seen, seen.verification_level) == (denial.signal, VerificationLevel.REPORTED)
 
@@ -98,9 +102,8 @@ def test_a_message_that_the_detector_nearly_flagged_is_read_first(crew, monkeypa
 
 @pytest.mark.parametrize(("headline", "is_disputed"), [("Le barrage déborde", True), ("Nuage toxique", False)])
 def test_an_alert_of_any_room_lists_the_denials_and_reopens_those_that_it_resembles(
-    crew, client, headline, is_disputed
+    crew, client, denial, headline, is_disputed
 ):
-    denial = publish_denial(crew)
     room = crisis_actions.get_or_create_room(situations.situation(crew.room.situation.territory, by=crew.mayor))
     alert = publication.create_alert(room=room, user=crew.press, draft=draft(headline=headline))
     client.force_login(crew.mayor)
@@ -124,8 +127,7 @@ def test_an_sms_reaches_the_denied_rumour_of_an_older_crisis(crew, gateway):
     assert Notice.objects.get().is_disputed
 
 
-def test_confirming_a_similar_signal_in_another_room_disputes_the_denial(crew):
-    publish_denial(crew)
+def test_confirming_a_similar_signal_in_another_room_disputes_the_denial(crew, denial):
     room = crisis_actions.get_or_create_room(situations.situation(crew.room.situation.territory, by=crew.mayor))
     actions.confirm_signal(signal=rooms.signal(room, "Le barrage a débordé"), user=crew.mayor, evidence=SEEN)
     assert Notice.objects.get().is_disputed
@@ -143,8 +145,7 @@ def test_a_denial_that_comes_true_after_closing_is_taken_back(crew, client, is_d
     assert "encore valable" not in page.text + client.get("/t/bron/checked/").text
 
 
-def test_a_closed_crisis_no_longer_vouches_for_its_denials(crew, client):
-    denial = publish_denial(crew)
+def test_a_closed_crisis_no_longer_vouches_for_its_denials(crew, client, denial):
     closing.close_situation(situation=crew.room.situation, user=crew.mayor)
     for url in (reverse("crisis:notice", args=[denial.contribution.reference]), "/t/bron/checked/"):
         page = client.get(url).text

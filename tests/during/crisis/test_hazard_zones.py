@@ -18,6 +18,7 @@ from boucle.during.crisis.subscribers import audience
 from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import clock
+from tests import scenes
 from tests.during.crisis.zones_helpers import HOUSES, list_names, post_zone, register
 from tests.factories import accounts, addresses, plan_entries, plans, rooms
 
@@ -26,14 +27,18 @@ pytestmark = pytest.mark.django_db
 PARTS = [shapely.box(4.9097, 45.7297, 4.9103, 45.7303), shapely.box(4.909, 45.749, 4.911, 45.751)]
 
 
-@pytest.fixture
-def crew(client):
-    made = rooms.crew()
-    client.force_login(made.mayor)
-    return made
+@scenes.scene
+def crew():
+    return rooms.crew()
 
 
 @pytest.fixture
+def client(client, crew):
+    client.force_login(crew.mayor)
+    return client
+
+
+@scenes.scene
 def zone(crew):
     town = crew.room.situation.territory
     addresses.load(HOUSES)

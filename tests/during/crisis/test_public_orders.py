@@ -72,9 +72,13 @@ def test_an_order_names_another_shelter_once_its_own_has_closed(room):
     assert all("ouvert : Gymnase" in page and "Salle Basse" not in page for page in read_pages())
 
 
+@scenes.scene
+def zone(room):
+    return give(room, COURT)
+
+
 @pytest.mark.parametrize("is_linked", [True, False])
-def test_an_order_is_shown_once_outlives_its_alert_and_ends_with_the_return(room, is_linked):
-    zone = give(room, COURT)
+def test_an_order_is_shown_once_outlives_its_alert_and_ends_with_the_return(room, zone, is_linked):
     sent = alert(room, "Évacuation du bas", f"{LEAVE}.", zone=zone if is_linked else None, streets=[COURT])
     with clock.freeze(sent.expires_at + timedelta(hours=1)):
         for page in read_pages():
@@ -98,8 +102,7 @@ def test_an_order_outlives_its_crisis(room):
         assert 'name="status"' in Client().get("/t/bron/evacuation/").text
 
 
-def test_lifting_an_alert_is_no_all_clear_while_its_order_holds(room):
-    give(room, COURT)
+def test_lifting_an_alert_is_no_all_clear_while_its_order_holds(room, zone):
     sent = alert(room, "Évacuation du bas", f"{LEAVE}.", streets=[COURT])
     with patch.object(publication, "_prepare_order", return_value=None):  # as an earlier release did
         publication.cancel_alert(alert=sent, user=room.situation.activated_by, reason="Erreur")
@@ -116,8 +119,7 @@ def test_the_return_leaves_out_the_streets_that_another_order_holds(room):
         assert page.count(LEAVE) == 1
 
 
-def test_an_alert_that_is_wider_than_the_ended_order_stays_and_says_what_has_ended(room):
-    zone = give(room, COURT)
+def test_an_alert_that_is_wider_than_the_ended_order_stays_and_says_what_has_ended(room, zone):
     alert(room, "Évacuation du bas", f"{LEAVE}.", streets=[COURT, GRIMAUD])
     end(zone)
     assert LEAVE in read_pages()[0] and f"{HOME} : {COURT}" in read_pages()[0]
@@ -129,8 +131,7 @@ def test_nobody_is_told_to_go_home_while_the_whole_commune_must_leave(room):
     assert not any(HOME in page for page in read_pages())
 
 
-def test_instructions_that_staff_review_under_an_order_never_contradict_it(room):
-    zone = give(room, COURT)
+def test_instructions_that_staff_review_under_an_order_never_contradict_it(room, zone):
     situations_actions.update_texts(situation=room.situation, instructions=["Restez chez vous.", WAIT])
     for page in read_pages(PAGES[::2]):
         assert re.search("Hors de la zone évacuée ?Restez chez vous.", page) and WAIT not in page
@@ -163,8 +164,7 @@ def test_advice_to_wait_that_says_more_is_kept_for_those_outside_the_evacuated_a
     assert re.search("Pont coupé ?N’évacuez pas par le pont", read_pages()[0])
 
 
-def test_whatever_says_to_stay_in_leaves_out_the_evacuated_area(room):
-    give(room, COURT)
+def test_whatever_says_to_stay_in_leaves_out_the_evacuated_area(room, zone):
     give(room, COURT, GRIMAUD, kind=ZoneKind.CONFINED)
     alert(room, "Fumées", "Restez chez vous.")
     page = read_pages()[0]
@@ -172,8 +172,7 @@ def test_whatever_says_to_stay_in_leaves_out_the_evacuated_area(room):
     assert page.count("Hors de la zone évacuée") == page.count("Sauf là où") == 1
 
 
-def test_the_map_shows_the_orders_and_the_open_shelters_on_cached_pages(room):
-    give(room, COURT)
+def test_the_map_shows_the_orders_and_the_open_shelters_on_cached_pages(room, zone):
     for url in PAGES[:2]:
         page = Client().get(url)
         assert 'class="zone evacuated"' in page.text and "<title>Gymnase</title>" in page.text

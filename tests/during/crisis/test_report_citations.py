@@ -35,9 +35,13 @@ def test_a_reopened_denial_is_quoted_with_a_warning_and_with_its_reopening(crew)
     assert any("démenti" in line and WARNING not in line for line in later)
 
 
+@scenes.scene
+def denial(crew):
+    return publish_denial(crew)
+
+
 @pytest.mark.parametrize("is_contradicted", [True, False])
-def test_signing_checks_the_citations_again(crew, is_contradicted):
-    publish_denial(crew)
+def test_signing_checks_the_citations_again(crew, denial, is_contradicted):
     report = quote_all(crew)
     if is_contradicted:
         contradict(crew)
@@ -73,16 +77,14 @@ def test_a_confirmed_fact_is_offered_even_if_no_notice_was_published(crew):
     assert "confirmé" in line and "Brèche dans la digue" in line
 
 
-def test_a_signed_report_warns_about_a_denial_reopened_later(crew, client):
-    publish_denial(crew)
+def test_a_signed_report_warns_about_a_denial_reopened_later(crew, client, denial):
     report = sign(quote_all(crew), crew.mayor)
     contradict(crew)
     client.force_login(crew.mayor)
     assert WARNING in client.get(reverse("crisis:report", args=[crew.room.pk, report.uid])).text
 
 
-def test_the_signer_reads_the_figures_that_will_be_signed(crew, client):
-    publish_denial(crew)
+def test_the_signer_reads_the_figures_that_will_be_signed(crew, client, denial):
     report = quote_all(crew)
     receive(crew, "Au secours, ma mère ne respire plus", Origin.RESIDENT)
     client.force_login(crew.mayor)

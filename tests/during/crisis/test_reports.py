@@ -75,8 +75,13 @@ def test_the_page_of_a_log_figure_shows_as_many_entries(crew: Crew) -> None:
     assert {name: page.count('id="ligne-') for name, page in pages.items()} == {"log.lines": 2, "log.urgent": 1}
 
 
-def test_pressed_twice_a_report_is_begun_once(crew: Crew) -> None:
-    first = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+@scenes.scene
+def report(crew: Crew):
+    return reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+
+
+def test_pressed_twice_a_report_is_begun_once(crew: Crew, report) -> None:
+    first = report
     assert reports_drafts.get_or_create_draft(room=crew.room, user=crew.checker) == first
     with pytest.raises(IntegrityError), transaction.atomic():
         SituationReport.objects.create(
@@ -88,8 +93,7 @@ def test_pressed_twice_a_report_is_begun_once(crew: Crew) -> None:
         )
 
 
-def test_two_people_write_at_once_and_no_text_is_lost(crew: Crew) -> None:
-    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+def test_two_people_write_at_once_and_no_text_is_lost(crew: Crew, report) -> None:
     write(report, crew.phone, worries="La Vesdre monte.")
     base = engine.hash_text("La Vesdre monte.")
     mine = {
@@ -108,8 +112,7 @@ def test_two_people_write_at_once_and_no_text_is_lost(crew: Crew) -> None:
     assert there["worries"].text.split("\n") == ["La Vesdre monte.", "La crèche n’a plus d’eau.", "Le pont tremble."]
 
 
-def test_somebody_else_signs_and_a_small_edit_does_not_make_one_the_author(crew: Crew) -> None:
-    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+def test_somebody_else_signs_and_a_small_edit_does_not_make_one_the_author(crew: Crew, report) -> None:
     with pytest.raises(NotAllowedError):
         sign(report, crew.mayor)  # nothing is written
     write(report, crew.checker, worries="La Vesdre monte vite, la crèche est sans eau.")
@@ -121,8 +124,7 @@ def test_somebody_else_signs_and_a_small_edit_does_not_make_one_the_author(crew:
     assert sign(report, crew.mayor).signed_by == crew.mayor
 
 
-def test_whoever_signs_has_read_the_latest_text(crew: Crew) -> None:
-    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+def test_whoever_signs_has_read_the_latest_text(crew: Crew, report) -> None:
     write(report, crew.phone, worries="La Vesdre monte.")
     seen = SituationReport.objects.get(pk=report.pk).version
     write(report, crew.phone, worries="La Vesdre baisse.")
@@ -143,8 +145,7 @@ def test_a_signed_report_is_numbered_without_gaps_logged_and_immutable(crew: Cre
             change()
 
 
-def test_the_database_refuses_the_signature_of_the_writer(crew: Crew) -> None:
-    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+def test_the_database_refuses_the_signature_of_the_writer(crew: Crew, report) -> None:
     with pytest.raises(IntegrityError), transaction.atomic():
         SituationReport.objects.filter(pk=report.pk).update(number=1, signed_by=crew.phone, signed_at=clock.now())
 
@@ -176,8 +177,7 @@ def test_log_entries_are_included_once_with_their_numbers(crew: Crew) -> None:
     assert [entry.number for entry in reports_queries.list_suggested_entries(report)] == [2, 3]
 
 
-def test_the_list_shows_who_is_awaited(crew: Crew) -> None:
-    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+def test_the_list_shows_who_is_awaited(crew: Crew, report) -> None:
     assert reports_queries.get_pending_step(report).names == ["Telephone (phone)"]
     write(report, crew.checker, worries="La Vesdre monte.")
     awaited = reports_queries.get_pending_step(
@@ -186,8 +186,7 @@ def test_the_list_shows_who_is_awaited(crew: Crew) -> None:
     assert awaited.needs_signature and awaited.names == ["Mayor (mayor)", "Communication (press)"]
 
 
-def test_the_next_report_is_announced_at_the_same_interval_as_the_last(crew: Crew) -> None:
-    report = reports_drafts.get_or_create_draft(room=crew.room, user=crew.phone)
+def test_the_next_report_is_announced_at_the_same_interval_as_the_last(crew: Crew, report) -> None:
     draft = ReportDraft(
         {"worries": SectionEdit("L’eau", engine.hash_text(""))}, next_at=clock.now() + timedelta(hours=2)
     )

@@ -100,7 +100,7 @@ def test_a_full_shelter_refuses_nobody_and_its_fiche_follows(crew, mayor):
         arrive(mayor, url, form_key=key)
     territory.refresh_from_db()
     assert territory.revision > revision and list_public_shelters(territory)[0].free_places == 1
-    assert "Ne refusez personne" in arrive(mayor, url, "Diallo", form_key=key).text
+    assert "Ne refusez personne" in arrive(mayor, url, "Diallo", form_key=key, follow=True).text
     assert occupancies() == [6] and "complet" in Shelter.objects.get().fiche.title
     assert read_main(mayor.get(f"/room/{crew.room.pk}/")).get("link", "6 / 4")
     mayor.post(url, {"do": "leave", "household": Household.objects.first().pk})
@@ -113,7 +113,7 @@ def test_a_full_shelter_refuses_nobody_and_its_fiche_follows(crew, mayor):
 def test_a_household_checked_in_twice_counts_until_somebody_answers(crew, mayor, answer, expected):
     first, second = open_typed(mayor, crew.room), open_typed(mayor, crew.room, "École")
     arrive(mayor, first, needs="lait pour bébé")
-    assert "Même foyer" in arrive(mayor, second, "lea, MARTIN", 4).text and occupancies() == [3, 4]
+    assert "Même foyer" in arrive(mayor, second, "lea, MARTIN", 4, follow=True).text and occupancies() == [3, 4]
     page = mayor.post(second, {"do": answer, "household": Household.objects.first().pk}, follow=True).text
     assert occupancies() == expected and count_received(crew.room) == sum(expected)
     assert "Même foyer" not in page and ("lait pour" in page) == (answer == "same")
@@ -125,12 +125,14 @@ def test_the_link_keeps_one_register_until_it_is_revoked(crew, mayor):
     link = mayor.post(f"{url}settings/", {"link": 1}, follow=True).context["link"]
     guest = Client(enforce_csrf_checks=True)
     guest.post(link, {"do": "leave", "household": Household.objects.get().pk})
-    page = arrive(guest, link, needs="Mon mari est bloqué dans la cave, l'eau monte", address="3 rue Basse").text
+    page = arrive(
+        guest, link, needs="Mon mari est bloqué dans la cave, l'eau monte", address="3 rue Basse", follow=True
+    ).text
     assert "Ailleurs" not in page and "112 maintenant" in page and occupancies() == [3, 3]
     assert crew.room.signals.get().urgency == Urgency.HIGH and RegisterAccess.objects.filter(is_by_link=True).exists()
     assert guest.get(f"{link}?paper").content.startswith(b"%PDF")
     mayor.post(f"{url}settings/", {"unlink": 1})
-    refused = arrive(guest, link, "Tardif")
+    refused = arrive(guest, link, "Tardif", follow=True)
     assert refused.status_code == 404 and "Tardif" in refused.text and "Martin" not in refused.text
 
 
@@ -311,7 +313,7 @@ def test_a_registered_person_in_a_shelter_is_pointed_out_but_not_marked_safe(cre
     campaign = calls_actions.start_campaign(
         territory=territory, user=crew.mayor, name="Crue", script="", people=registered
     )
-    page = arrive(mayor, open_typed(mayor, crew.room), "Mme Le Gall", phone="04 65 71 00 11").text
+    page = arrive(mayor, open_typed(mayor, crew.room), "Mme Le Gall", phone="04 65 71 00 11", follow=True).text
     assert reverse("mutual_aid:registered_person", args=[territory.slug, registered[0].pk]) in page
     hints = [
         "Les mêmes personnes" in mayor.get(reverse("mutual_aid:one_call", args=[each.pk]), follow=True).text

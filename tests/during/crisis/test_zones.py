@@ -22,6 +22,7 @@ from boucle.during.mutual_aid.models import Campaign, RegisterAccess, Registered
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.tasks.models import Task
+from tests import scenes
 from tests.during.crisis.zones_helpers import HOUSES, list_names, post_zone, register
 from tests.factories import addresses, dominos, plan_entries, plans, rooms
 
@@ -30,11 +31,15 @@ pytestmark = pytest.mark.django_db
 SQUARE = "45.7297,4.9097 45.7297,4.9103 45.7303,4.9103 45.7303,4.9097"
 
 
+@scenes.scene
+def staff():
+    return rooms.crew()
+
+
 @pytest.fixture
-def crew(client):
-    made = rooms.crew()
-    client.force_login(made.mayor)
-    return made
+def crew(staff, client):
+    client.force_login(staff.mayor)
+    return staff
 
 
 def act(client, zone, **fields):

@@ -15,6 +15,7 @@ from boucle.during.mutual_aid.register.actions import purge_register
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
+from tests.during.posts import post_form
 from tests.factories import accounts, mutual_aid, rooms, situations
 from tests.roles import read_main
 
@@ -30,9 +31,9 @@ def crew() -> rooms.Crew:
     return rooms.crew()
 
 
-@pytest.fixture
-def caller(crew):
-    """Signed in, with a campaign that was submitted twice before the crisis, which lists none of its people."""
+@scenes.scene
+def earlier_campaign(crew):
+    """A campaign that was submitted twice before the crisis, which lists none of its people."""
     situations.set_closed(is_closed=True)
     client = Client()
     client.force_login(crew.mayor)
@@ -41,6 +42,12 @@ def caller(crew):
         file.name = "registre.csv"
         assert "Léon Morel" in client.post("/t/bron/neighbours/calls/", {"name": "Grand froid", "list": file}).text
     situations.set_closed(is_closed=False)
+
+
+@pytest.fixture
+def caller(crew, earlier_campaign):
+    client = Client()
+    client.force_login(crew.mayor)
     return client
 
 
@@ -48,8 +55,8 @@ def find(name):
     return Callee.objects.get(contact__name__contains=name)
 
 
-def record(client, name, outcome, **data):
-    return client.post(f"/neighbours/call/{find(name).pk}/", {"outcome": outcome, **data}, follow=True).text
+def record(client, name, outcome, *, follow=False, **data):
+    return post_form(client, f"/neighbours/call/{find(name).pk}/", {"outcome": outcome, **data}, follow=follow).text
 
 
 def test_two_callers_never_get_the_same_person(crew, caller):
@@ -76,7 +83,7 @@ def test_somebody_without_a_phone_is_to_be_visited_and_escalates(caller):
 
 def test_three_unanswered_calls_become_urgent_with_their_times(crew, caller):
     for _call in range(3):
-        page = record(caller, "Marie", "again")
+        page = record(caller, "Marie", "again", follow=True)
     assert page.count("pas de réponse,") == 3 and page.index("Marie Peeters") < page.index("Odile Dupont")
     assert [item.is_urgent for item in mutual_aid.items("welfare_call", unattended=True)] == [True]
     assert "Peeters" not in crew.room.entries.get(priority=1).text
@@ -84,7 +91,7 @@ def test_three_unanswered_calls_become_urgent_with_their_times(crew, caller):
 
 @pytest.mark.parametrize(("outcome", "heard"), [("emergency", ""), ("fine", "Son mari est inconscient par terre")])
 def test_an_emergency_reaches_the_overview_and_the_log_which_has_no_name(crew, caller, outcome, heard):
-    assert 'href="tel:112"' in record(caller, "Odile", outcome, heard=heard)
+    assert 'href="tel:112"' in record(caller, "Odile", outcome, heard=heard, follow=True)
     assert f"/neighbours/call/{find('Odile').pk}/" in caller.get(f"/room/{crew.room.pk}/").text
     assert not crew.room.entries.filter(text__contains="Dupont").exists()
     assert crew.room.entries.filter(priority=1).count() == 1

@@ -104,7 +104,9 @@ def write_entry(crew, text, **fields):
 def shelter(crew):
     client = client_for(crew.mayor)
     url = open_typed(client, crew.room)
-    arrive(client, url, NAME, phone=PHONE, address=ADDRESS, needs="Insuline à garder au froid", is_urgent="on")
+    arrive(
+        client, url, NAME, phone=PHONE, address=ADDRESS, needs="Insuline à garder au froid", is_urgent="on", follow=True
+    )
     register.mark_needs_met(household=Household.objects.get(), user=crew.mayor)
     register.set_presence(household=Household.objects.get(), user=crew.mayor, is_present=False)
 

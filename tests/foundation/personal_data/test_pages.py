@@ -206,7 +206,7 @@ def test_a_team_keeps_the_address_only_until_its_task_ends(crew, is_urgent):
     assert "tasks_task" in canary.find_traces()
     tasks_actions.finish_task(task=Task.objects.get(), by=crew.mayor, evidence="Fait")
     for case in Case.objects.all():
-        say(client_for(crew.mayor), case, "left")
+        say(client_for(crew.mayor), case, "left", follow=True)
     erasure.finish_pending()
     registry.PURGES["words of withdrawn reports"].run()
     assert canary.find_traces() == {}

@@ -6,11 +6,12 @@ from boucle.during.crisis.models import Team
 from boucle.during.crisis.reports import figures
 from boucle.foundation.core import clock
 from tests.during.crisis.people.town import url
+from tests.during.posts import post_form
 
 
-def say(client, case, status, **fields):
+def say(client, case, status, *, follow=False, **fields):
     seen = case.status_at.isoformat() if case.status_at else ""
-    return client.post(url(case), {"status": status, "seen_at": seen, **fields}, follow=True)
+    return post_form(client, url(case), {"status": status, "seen_at": seen, **fields}, follow=follow)
 
 
 def give_streets(mayor, crew, name="Équipe 1"):

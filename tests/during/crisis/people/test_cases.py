@@ -20,6 +20,7 @@ from boucle.during.crisis.signals.actions import dispatch
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.core import clock
 from boucle.foundation.tasks.models import Task
+from tests import scenes
 from tests.during.crisis.people.cases_helpers import add, close
 from tests.during.crisis.people.evacuation_helpers import say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
@@ -90,8 +91,12 @@ def test_an_order_also_concerns_those_who_called_before_it(crew, mayor):
     ]
 
 
-def test_undoing_a_link_gives_back_the_phone_and_the_order(crew, mayor):
-    evacuate(crew)
+@scenes.scene
+def evacuation(crew):
+    return evacuate(crew)
+
+
+def test_undoing_a_link_gives_back_the_phone_and_the_order(crew, mayor, evacuation):
     outside = add(mayor, crew, "Roux", "well", phone="06 39 98 11 11", address="2 rue des Tilleuls")
     inside = add(mayor, crew, "Roux", "transport", phone="06 39 98 22 22", address="2 route de Grimaud")
     columns = ("phones", "address", "instruction", "street", "status", "headcount")
@@ -110,8 +115,7 @@ def test_a_namesake_does_not_hide_the_true_duplicate(crew, mayor):
     assert Case.objects.get(pk=again.pk).similar_to == first
 
 
-def test_the_safe_count_takes_the_lower_reading_until_somebody_answers(crew, mayor):
-    evacuate(crew)
+def test_the_safe_count_takes_the_lower_reading_until_somebody_answers(crew, mayor, evacuation):
     mayor.post(url(find(crew, "Camping")), {"expected": 140, "left": 136, "arrived": 0, "missing": 0})
     stay = check_in(crew, "Camping des Pins", 96)
     assert (tally(crew).safe, tally(crew).in_doubt, tally(crew).evacuated) == (136, 96, 136)
@@ -130,8 +134,7 @@ def split(mayor, case, **fields):
     return mayor.post(url(case, "party_split"), {"form_key": uuid4(), "size": 1, "status": "hospital", **fields})
 
 
-def test_a_family_splits_and_is_put_together_again(crew, mayor):
-    evacuate(crew)
+def test_a_family_splits_and_is_put_together_again(crew, mayor, evacuation):
     family, key = add(mayor, crew, "Morvan", "transport", 3, address="2 route de Grimaud"), uuid4()
     assert split(mayor, family, name="Tous", size=3).status_code == 422
     for _attempt in range(2):
@@ -143,8 +146,7 @@ def test_a_family_splits_and_is_put_together_again(crew, mayor):
     assert (find(crew, "Morvan").headcount, tally(crew).total) == (3, 307)
 
 
-def test_a_registered_person_leaves_their_sheltered_household_for_hospital(crew, mayor):
-    evacuate(crew)
+def test_a_registered_person_leaves_their_sheltered_household_for_hospital(crew, mayor, evacuation):
     stay, listed = check_in(crew, "Feraud", 3), find(crew, "Aimé")
     mayor.post(url(listed, "party_link"), {"other": stay.pk})
     split(mayor, listed, member=listed.pk)
@@ -163,8 +165,7 @@ def act(mayor, signal, **fields):
     return mayor.post(reverse("crisis:act_on_signal", args=[signal.room_id, signal.pk]), fields)
 
 
-def test_undoing_a_wrong_pick_puts_the_emergency_back_at_the_typed_address(crew, mayor):
-    evacuate(crew)
+def test_undoing_a_wrong_pick_puts_the_emergency_back_at_the_typed_address(crew, mayor, evacuation):
     wrong = find(crew, "Aimé")
     signal = call(mayor, crew, "Je suis bloquée chez moi", wrong.pk, place="2 route de Grimaud")
     act(mayor, signal, do="disown", other=wrong.pk)
@@ -177,8 +178,7 @@ def test_undoing_a_wrong_pick_puts_the_emergency_back_at_the_typed_address(crew,
     )
 
 
-def test_a_team_sent_from_a_case_gets_the_messages_that_its_page_showed(crew, mayor):
-    evacuate(crew)
+def test_a_team_sent_from_a_case_gets_the_messages_that_its_page_showed(crew, mayor, evacuation):
     signal = call(mayor, crew, "Il est tombé", find(crew, "Aimé").pk)
     signal.messages.update(is_unread=True)
     link = read_main(mayor.get(url(find(crew, "Aimé")))).get("link", "Envoyer une équipe")["href"]
@@ -232,8 +232,7 @@ def test_a_household_says_where_each_part_is(crew, mayor):
     assert "Autres (1) Parti (Gap)" in " ".join(mayor.get(url(family)).text.replace(":", "").split())
 
 
-def test_a_household_is_corrected_but_not_below_its_registers(crew, mayor):
-    evacuate(crew)
+def test_a_household_is_corrected_but_not_below_its_registers(crew, mayor, evacuation):
     hikers = add(mayor, crew, "Randonneur", "missing")
     mayor.post(url(hikers, "party_correct"), {"name": "Deux randonneurs", "size": 2, "address": ""})
     mayor.post(url(find(crew, "Aimé"), "party_correct"), {"size": 3})

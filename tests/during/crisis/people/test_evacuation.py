@@ -12,6 +12,7 @@ from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.foundation.core import clock
 from boucle.foundation.personal_data.actions import erasure
 from boucle.foundation.situations.models import Situation
+from tests import scenes
 from tests.during.crisis.people import town
 from tests.during.crisis.people.evacuation_helpers import give_streets, read_figures, say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
@@ -22,8 +23,12 @@ from tests.roles import read_main
 PEOPLE = "Personnes à suivre"
 
 
-def test_a_zone_lists_its_doors_people_and_sites_with_those_who_cannot_leave_first(crew, mayor):
-    evacuate(crew)
+@scenes.scene
+def evacuation(crew):
+    return evacuate(crew)
+
+
+def test_a_zone_lists_its_doors_people_and_sites_with_those_who_cannot_leave_first(crew, mayor, evacuation):
     rows = read_main(mayor.get(reverse("crisis:people", args=[crew.room.pk]))).get("region", PEOPLE).names("listitem")
     assert {row.split()[0] for row in rows[:2]} == {"Félix", "Ehpad"} and "Transport" in rows[0]
     assert len(rows) == 8 and not any("Tilleuls" in row for row in rows)
@@ -34,8 +39,7 @@ def test_a_zone_lists_its_doors_people_and_sites_with_those_who_cannot_leave_fir
     assert "Pris en charge par Mayor" in page.text
 
 
-def test_an_open_item_says_the_need_and_the_next_step_and_names_the_person_to_logged_readers(crew):
-    evacuate(crew)
+def test_an_open_item_says_the_need_and_the_next_step_and_names_the_person_to_logged_readers(crew, evacuation):
     board, felix = reverse("crisis:board", args=[crew.room.pk]), find(crew, "Félix")
     row = read_main(client_for(crew.press).get(board)).get("listitem", "Daumas").text
     assert row.startswith(f"{felix.get_status_display()} · {felix.name} · {felix.address}") and "véhicule" in row
@@ -46,20 +50,19 @@ def test_an_open_item_says_the_need_and_the_next_step_and_names_the_person_to_lo
 
 def test_the_call_says_the_order_and_where_to_go_and_being_warned_is_not_being_safe(crew, mayor):
     mayor.post(reverse("crisis:round", args=[crew.room.pk]))
-    say(mayor, find(crew, "Aimé"), "well")
+    say(mayor, find(crew, "Aimé"), "well", follow=True)
     evacuate(crew)
     page = read_main(mayor.post(reverse("crisis:next_call", args=[crew.room.pk]), follow=True))
     assert page.get("heading", "Aimé Feraud") and "Gymnase" in page.get("region", "À dire").text
     assert page.all("button", "Refuse de partir") and not page.all("button", "Va bien")
-    say(mayor, find(crew, "Aimé"), "warned")
+    say(mayor, find(crew, "Aimé"), "warned", follow=True)
     assert tally(crew).safe == 0
-    assert say(mayor, find(crew, "Aimé"), "arrived").status_code == 422
-    say(mayor, find(crew, "Aimé"), "arrived", place="chez sa fille")
+    assert say(mayor, find(crew, "Aimé"), "arrived", follow=True).status_code == 422
+    say(mayor, find(crew, "Aimé"), "arrived", place="chez sa fille", follow=True)
     assert (tally(crew).safe, read_figures(crew)["evacuated"], read_figures(crew)["reached"]) == (1, 1, 1)
 
 
-def test_a_team_marks_doors_without_an_account_and_corrects_itself_from_an_old_page(crew, mayor):
-    evacuate(crew)
+def test_a_team_marks_doors_without_an_account_and_corrects_itself_from_an_old_page(crew, mayor, evacuation):
     link, phone = give_streets(mayor, crew), Client(enforce_csrf_checks=True)
     page = read_main(phone.get(link))
     assert "Grimaud" not in page.get("region", "Portes").text and "Gymnase" in page.text
@@ -77,28 +80,25 @@ def test_a_team_marks_doors_without_an_account_and_corrects_itself_from_an_old_p
     assert phone.get(link).status_code == phone.post(door, {"status": "help"}).status_code == 404
 
 
-def test_two_sources_that_disagree_keep_the_graver_status_and_show_both(crew, mayor):
-    evacuate(crew)
+def test_two_sources_that_disagree_keep_the_graver_status_and_show_both(crew, mayor, evacuation):
     stale = find(crew, "Aimé")
     Client().post(f"{give_streets(mayor, crew)}{stale.pk}/", {"status": "refuses"})
-    page = read_main(say(mayor, stale, "left"))
+    page = read_main(say(mayor, stale, "left", follow=True))
     assert find(crew, "Aimé").status == "refuses" and "une autre source dit" in page.text
-    say(mayor, find(crew, "Aimé"), "left")
+    say(mayor, find(crew, "Aimé"), "left", follow=True)
     assert (find(crew, "Aimé").status, find(crew, "Aimé").rival) == ("left", "")
 
 
-def test_an_alarming_note_is_an_emergency_whatever_the_button(crew, mayor):
-    evacuate(crew)
-    say(mayor, find(crew, "Aimé"), "warned", note="Sa femme est inconsciente et ne respire plus")
+def test_an_alarming_note_is_an_emergency_whatever_the_button(crew, mayor, evacuation):
+    say(mayor, find(crew, "Aimé"), "warned", note="Sa femme est inconsciente et ne respire plus", follow=True)
     assert find(crew, "Aimé").status == "help"
 
 
-def test_a_site_is_counted_by_head_up_to_the_debrief(crew, mayor):
-    evacuate(crew)
+def test_a_site_is_counted_by_head_up_to_the_debrief(crew, mayor, evacuation):
     site, counts = find(crew, "Camping"), {"expected": 240, "left": 230, "arrived": 200, "missing": 2}
     assert mayor.post(url(site), counts | {"left": 239}).status_code == 422
     mayor.post(url(site), counts)
-    say(mayor, find(crew, "Félix"), "deceased")
+    say(mayor, find(crew, "Félix"), "deceased", follow=True)
     found = read_figures(crew)
     assert [found[name] for name in ("evacuated", "missing", "deceased", "hospital")] == [230, 2, 1, 0]
     assert (found["unaccounted"], found["age"]) == (10 + 62 + 1, 1)
@@ -106,8 +106,7 @@ def test_a_site_is_counted_by_head_up_to_the_debrief(crew, mayor):
     assert facts["Personnes évacuées"] == 230 and facts["Décès recensés"] == 1
 
 
-def test_a_shelter_proposes_a_link_and_a_person_confirms_it(crew, mayor):
-    evacuate(crew)
+def test_a_shelter_proposes_a_link_and_a_person_confirms_it(crew, mayor, evacuation):
     stay, listed = check_in(crew, "FERAUD Aime", size=2), find(crew, "Aimé")
     assert (listed.status, tally(crew).total) == ("to_warn", 306)
     assert read_main(mayor.get(url(listed))).get("region", "À faire").get("listitem", "FERAUD")
@@ -119,8 +118,7 @@ def test_a_shelter_proposes_a_link_and_a_person_confirms_it(crew, mayor):
     assert (find(crew, "Aimé").status, tally(crew).total) == ("to_warn", 306)
 
 
-def test_residents_give_their_news_once_and_never_clear_somebody_else(crew, mayor):
-    evacuate(crew)
+def test_residents_give_their_news_once_and_never_clear_somebody_else(crew, mayor, evacuation):
     page, resident = reverse("crisis:declare", args=["bron"]), Client(enforce_csrf_checks=True)
     form = resident.get(page).context["form"]
     news = {"key": form["key"].value(), "status": "left", "name": "Aimé Feraud", "address": "1 chemin de la Court"}
@@ -134,7 +132,7 @@ def test_residents_give_their_news_once_and_never_clear_somebody_else(crew, mayo
 
 def test_a_growing_zone_keeps_what_is_known_and_the_return_is_an_order(crew, mayor):
     first = evacuate(crew, "chemin de la Court")
-    say(mayor, find(crew, "Aimé"), "left")
+    say(mayor, find(crew, "Aimé"), "left", follow=True)
     second = evacuate(crew, "chemin de la Court", "rue des Tilleuls")
     assert (find(crew, "Aimé").status, find(crew, "Odile").status) == ("left", "transport")
     for zone, instruction in ((first, "leave"), (second, "return")):
@@ -144,19 +142,18 @@ def test_a_growing_zone_keeps_what_is_known_and_the_return_is_an_order(crew, may
     assert "vous pouvez rentrer" in mayor.get(url(find(crew, "Aimé"))).text and read_figures(crew)["evacuated"] == 1
 
 
-def test_a_call_for_help_from_a_door_counts_even_if_it_arrives_after_the_return(crew, mayor):
-    zone = evacuate(crew)
+def test_a_call_for_help_from_a_door_counts_even_if_it_arrives_after_the_return(crew, mayor, evacuation):
+    zone = evacuation
     door = f"{give_streets(mayor, crew)}{find(crew, '1 Chemin').pk}/"
     mayor.post(reverse("crisis:act_on_zone", args=[crew.room.pk, zone.pk]), {"end": 1})
     Client().post(door, {"status": "help"})
     assert (tally(crew).addresses, tally(crew).count("help")) == (4, 1)
 
 
-def test_names_are_for_members_are_logged_and_are_purged(crew, mayor):
-    evacuate(crew)
+def test_names_are_for_members_are_logged_and_are_purged(crew, mayor, evacuation):
     case = find(crew, "Aimé")
     assert client_for(crew.outsider).get(url(case)).status_code == 403
-    say(client_for(crew.phone), case, "left", note="Chez Berthe")
+    say(client_for(crew.phone), case, "left", note="Chez Berthe", follow=True)
     log = reverse("crisis:people_accesses", args=[crew.room.pk])
     assert "Telephone" in read_main(mayor.get(log)).text and client_for(crew.phone).get(log).status_code == 403
     Situation.objects.update(closed_at=clock.now(), closed_by=crew.mayor)

@@ -19,6 +19,7 @@ from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register.parser import ListedPerson
+from tests import scenes
 from tests.during.crisis.people import town
 from tests.during.crisis.people.live_list_helpers import register
 from tests.factories import addresses
@@ -38,16 +39,19 @@ def describe(name):
     return case and (case.status, case.instruction, case.is_unlocated, case.street)
 
 
-def test_somebody_registered_after_the_order_is_listed_at_once(crew):
-    town.evacuate(crew)
+@scenes.scene
+def evacuation(crew):
+    return town.evacuate(crew)
+
+
+def test_somebody_registered_after_the_order_is_listed_at_once(crew, evacuation):
     register(
         crew, ("Zoé Tardif", "3 chemin de la Court", ("0639980011",), "alitée"), ("Léo Loin", "2 rue des Tilleuls", ())
     )
     assert describe("Zoé Tardif") == ("transport", "leave", False, "Chemin de la Court") and not describe("Léo Loin")
 
 
-def test_a_site_added_after_the_order_is_listed_at_once(crew):
-    town.evacuate(crew)
+def test_a_site_added_after_the_order_is_listed_at_once(crew, evacuation):
     stakes = TownEntries(crew.room.situation.territory, types.BY_CONTENT["stakes"])
     editing.add_entry(
         entry_set=stakes,
@@ -57,8 +61,7 @@ def test_a_site_added_after_the_order_is_listed_at_once(crew):
     assert describe("Crèche")[1] == "leave"
 
 
-def test_a_late_subscriber_is_listed_once_even_if_they_sign_up_twice(crew):
-    town.evacuate(crew)
+def test_a_late_subscriber_is_listed_once_even_if_they_sign_up_twice(crew, evacuation):
     details = subscriptions.Details(
         territory=crew.room.situation.territory,
         channel=AlertChannel.CALL,
@@ -73,8 +76,7 @@ def test_a_late_subscriber_is_listed_once_even_if_they_sign_up_twice(crew):
     assert Case.objects.get(name="Noé").key == f"subscriber:{again.pk}"
 
 
-def test_a_corrected_address_lists_somebody_and_never_unlists_them(crew):
-    town.evacuate(crew)
+def test_a_corrected_address_lists_somebody_and_never_unlists_them(crew, evacuation):
     correct(crew, "Paul Blanc", "5 chemin de la Court")
     correct(crew, "Aimé Feraud", "2 rue des Tilleuls")
     assert describe("Paul Blanc") == ("to_warn", "leave", False, "Chemin de la Court")
@@ -125,8 +127,7 @@ def test_a_head_count_is_the_true_number_or_none(written, count):
     assert parse_head_count(written) == count
 
 
-def test_a_resident_is_asked_for_a_number_unless_they_need_help(crew, client):
-    town.evacuate(crew)
+def test_a_resident_is_asked_for_a_number_unless_they_need_help(crew, client, evacuation):
     url = f"/t/{crew.room.situation.territory.slug}/evacuation/"
 
     def send(name, status, size):
@@ -143,8 +144,7 @@ def test_a_resident_is_asked_for_a_number_unless_they_need_help(crew, client):
     assert "8 ans" in bob.updates.get().note and "à vérifier" in cy.updates.get().note
 
 
-def test_one_tolerant_search_serves_relatives_the_desk_and_duplicates(crew):
-    town.evacuate(crew)
+def test_one_tolerant_search_serves_relatives_the_desk_and_duplicates(crew, evacuation):
     register(crew, ("Awa N'Diaye", "1 chemin de la Court", ()))
     for name in ("Yann Le Goff", "Łucja Dupont"):
         town.check_in(crew, name)
@@ -164,8 +164,7 @@ def test_one_tolerant_search_serves_relatives_the_desk_and_duplicates(crew):
     )
 
 
-def test_a_listed_site_follows_its_record_until_staff_count_it(crew):
-    town.evacuate(crew)
+def test_a_listed_site_follows_its_record_until_staff_count_it(crew, evacuation):
     stakes = TownEntries(crew.room.situation.territory, types.BY_CONTENT["stakes"])
     camp = stakes.select().get(variety="camp")
     editing.update_entry(

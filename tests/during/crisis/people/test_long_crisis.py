@@ -23,6 +23,7 @@ from boucle.during.crisis.shelters.queries import list_public_shelters
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
+from tests import scenes
 from tests.during.crisis.alerts_helpers import send
 from tests.during.crisis.people.evacuation_helpers import give_streets, say
 from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
@@ -42,16 +43,19 @@ def arrive_from(crew, address, size):
     return find(crew, "Morvan")
 
 
-def test_campers_in_a_shelter_are_proposed_for_their_campsite_and_then_counted_once(crew, mayor):
-    evacuate(crew)
+@scenes.scene
+def evacuation(crew):
+    return evacuate(crew)
+
+
+def test_campers_in_a_shelter_are_proposed_for_their_campsite_and_then_counted_once(crew, mayor, evacuation):
     stay = arrive_from(crew, "camping des pins", 5)
     assert stay.similar_to == find(crew, "Camping")
     mayor.post(url(stay, "party_link"), {"other": stay.similar_to_id})
     assert (tally(crew).total, tally(crew).evacuated) == (304, 5)
 
 
-def test_an_empty_campsite_does_not_find_its_missing_camper(crew, mayor):
-    evacuate(crew)
+def test_an_empty_campsite_does_not_find_its_missing_camper(crew, mayor, evacuation):
     mayor.post(url(find(crew, "Camping")), {"expected": 12, "left": 11, "arrived": 0, "missing": 1})
     say(mayor, find(crew, "Aimé"), "missing")
     for case in (find(crew, "Camping"), find(crew, "Aimé")):
@@ -94,8 +98,8 @@ def test_a_shared_shelter_tells_the_crisis_that_looks_for_somebody(crew, storm):
     assert tally(crew).total == 2 and find(storm, "Tardif").status == "arrived"
 
 
-def test_the_return_lists_who_is_not_home_yet_until_the_crisis_closes(crew, mayor):
-    zone = evacuate(crew)
+def test_the_return_lists_who_is_not_home_yet_until_the_crisis_closes(crew, mayor, evacuation):
+    zone = evacuation
     arrive_from(crew, "1 chemin de la Court", 2)
     say(mayor, find(crew, "Aimé"), "arrived", place="chez sa fille")
     assert "Aucune alerte" in mayor.get(reverse("crisis:people", args=[crew.room.pk])).text
@@ -109,8 +113,7 @@ def test_the_return_lists_who_is_not_home_yet_until_the_crisis_closes(crew, mayo
 
 
 @pytest.mark.parametrize("whom", ["", "all"])
-def test_a_round_asks_for_news_of_evacuees_without_undoing_the_evacuation(crew, mayor, whom):
-    evacuate(crew)
+def test_a_round_asks_for_news_of_evacuees_without_undoing_the_evacuation(crew, mayor, evacuation, whom):
     say(mayor, find(crew, "Aimé"), "left", place="chez sa fille")
     mayor.post(reverse("crisis:round", args=[crew.room.pk]), {"is_for_all": whom})
     case = find(crew, "Aimé")
@@ -130,8 +133,7 @@ def test_a_second_crisis_starts_from_what_the_first_knows(crew, storm, mayor):
     assert (find(storm, "Camping").counts["missing"], tally(storm).count("missing")) == (1, 1)
 
 
-def test_a_door_team_does_not_count_out_a_care_homes_last_residents(crew, mayor):
-    evacuate(crew)
+def test_a_door_team_does_not_count_out_a_care_homes_last_residents(crew, mayor, evacuation):
     site = find(crew, "Ehpad")
     mayor.post(url(site), {"expected": 40, "left": 38, "arrived": 38, "missing": 0})
     link = give_streets(mayor, crew)
@@ -139,8 +141,7 @@ def test_a_door_team_does_not_count_out_a_care_homes_last_residents(crew, mayor)
     assert tally(crew).evacuated == 38 and "38 sur 40" in Client().get(link).text
 
 
-def test_a_corrected_address_proposes_the_site_but_a_neighbours_does_not(crew, mayor):
-    evacuate(crew)
+def test_a_corrected_address_proposes_the_site_but_a_neighbours_does_not(crew, mayor, evacuation):
     assert arrive_from(crew, "7 route de Grimaud", 5).similar_to is None
     draft = register.HouseholdDraft("Famille Morvan", 5, address="2 route de Grimaud")
     register.update_household(household=Household.objects.get(), user=crew.mayor, draft=draft)
@@ -173,8 +174,7 @@ def test_a_zone_evacuated_before_the_upgrade_is_listed_once(crew):
     assert (find(crew, "Félix").status, tally(crew).total) == ("transport", 64)
 
 
-def test_the_after_action_report_gives_a_lower_bound_and_the_peak_of_missing_people(crew, mayor):
-    evacuate(crew)
+def test_the_after_action_report_gives_a_lower_bound_and_the_peak_of_missing_people(crew, mayor, evacuation):
     mayor.post(url(find(crew, "Camping")), {"expected": 12, "left": 9, "arrived": 0, "missing": 3})
     for minutes, (name, new) in enumerate(
         [(name, new) for name in ("Aimé", "Félix") for new in ("missing", "left")], 1
@@ -205,8 +205,7 @@ def test_an_english_session_stores_the_same_log_and_figures_as_a_french_one(crew
     assert [each for each in work("en") if each not in french] == []
 
 
-def test_pages_follow_the_rank_across_people_and_addresses(crew, mayor):
-    evacuate(crew)
+def test_pages_follow_the_rank_across_people_and_addresses(crew, mayor, evacuation):
     say(mayor, find(crew, "3 Chemin"), "help")
     cases = queries.select_cases(crew.room.situation)
     pages = [queries.list_ranked(crew.room.situation, cases, start, start + 3) for start in (0, 3, 6)]

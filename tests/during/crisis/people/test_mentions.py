@@ -22,6 +22,7 @@ from boucle.foundation.core import ids
 from boucle.foundation.lifecycle.rules import Principal
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task
+from tests import scenes
 from tests.during.crisis.observations_helpers import find_link, send
 from tests.during.crisis.people.evacuation_helpers import give_streets, say
 from tests.during.crisis.people.live_list_helpers import register
@@ -90,8 +91,12 @@ def test_the_caller_is_not_always_the_person_concerned(text, is_other):
     assert rules.is_about_somebody_else(text, "Luc Martin") is is_other
 
 
-def test_a_picked_case_gets_the_call_and_a_wrong_link_is_undone_in_one_step(crew, mayor):
-    evacuate(crew)
+@scenes.scene
+def evacuation(crew):
+    return evacuate(crew)
+
+
+def test_a_picked_case_gets_the_call_and_a_wrong_link_is_undone_in_one_step(crew, mayor, evacuation):
     aime = find(crew, "Aimé")
     message = call_about(crew, aime.pk, name="Luc Martin", phone="0639980051")
     assert (find(crew, "Aimé").status, find(crew, "Aimé").phones) == ("help", aime.phones)
@@ -100,8 +105,7 @@ def test_a_picked_case_gets_the_call_and_a_wrong_link_is_undone_in_one_step(crew
     assert call_about(crew, 10**30, "Un enfant se noie", place="au lac").case.merged_into is None
 
 
-def test_closing_a_signal_asks_for_the_status_and_settles_the_rest(crew, mayor):
-    evacuate(crew)
+def test_closing_a_signal_asks_for_the_status_and_settles_the_rest(crew, mayor, evacuation):
     aime = find(crew, "Aimé")
     first, second = call_about(crew, aime.pk), call_about(crew, aime.pk, "Demande une ambulance au plus vite")
     mayor.post(url(aime, "party_team"), {"title": "Aller voir", "to": "Secours"})
@@ -145,8 +149,7 @@ def test_a_status_ends_no_signal_that_is_unread_or_about_somebody_else(crew, may
 
 
 @pytest.mark.parametrize("has_seen", [True, False])
-def test_a_team_sent_to_a_case_ends_only_the_emergency_that_it_has_seen(crew, mayor, has_seen):
-    evacuate(crew)
+def test_a_team_sent_to_a_case_ends_only_the_emergency_that_it_has_seen(crew, mayor, evacuation, has_seen):
     felix, before = find(crew, "Félix"), count_urgent(crew)
     member = members.join(room=crew.room, name="Zoé", phone="0639980060", role="Navette", form_key=ids.uuid7())
     assert "Envoyer une équipe" in mayor.get(url(felix, "party_team")).text
@@ -180,8 +183,7 @@ def test_an_emergency_shows_on_its_door_and_an_older_page_cannot_clear_it(crew, 
     assert Case.objects.get(pk=man.pk).status == "left" and Signal.objects.get().is_open
 
 
-def test_marking_an_address_contradicts_a_named_emergency_that_the_page_did_not_show(crew, mayor):
-    evacuate(crew)
+def test_marking_an_address_contradicts_a_named_emergency_that_the_page_did_not_show(crew, mayor, evacuation):
     door = f"{give_streets(mayor, crew)}{Case.objects.get(kind='address', number=1).pk}/"
     call_about(crew, find(crew, "Aimé").pk)
     Client().post(door, {"status": "left"})
@@ -224,8 +226,7 @@ def test_a_transferred_signal_takes_its_person_to_the_other_room(crew, mayor):
     assert not tally(crew).total and queries.select_cases(other.situation).get().name == "Paul Ortiz"
 
 
-def test_an_evacuation_form_joins_its_case_when_sure_and_good_news_needs_more(crew):
-    evacuate(crew)
+def test_an_evacuation_form_joins_its_case_when_sure_and_good_news_needs_more(crew, evacuation):
     path = reverse("crisis:declare", args=[crew.room.situation.territory.slug])
     typed = {"name": "Feraud", "phone": "0639980001", "address": "1 chemin de la Court", "stamp": initiatives.stamp()}
     Client().post(path, typed | {"status": "left", "address": "ailleurs"})
@@ -327,8 +328,7 @@ def test_an_urgent_request_is_listed_before_those_that_wait(crew, monkeypatch):
     assert list(Case.objects.values_list("name", "status")) == [("Ana Roy", "help")]
 
 
-def test_crises_of_two_communes_have_no_twins_to_join(crew):
-    evacuate(crew)
+def test_crises_of_two_communes_have_no_twins_to_join(crew, evacuation):
     situations.situation(commune("Oullins"))
     assert queries.list_overlapping_ids(crew.room.situation) == []
     assert Case.objects.exists() and crises.reconcile_crises() == 0

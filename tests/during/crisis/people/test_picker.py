@@ -23,6 +23,7 @@ from tests import scenes
 from tests.before.plans.entries_journey_helpers import sign_in
 from tests.during.crisis.people import town
 from tests.during.crisis.people.town import find, tally, url
+from tests.during.posts import post_form
 from tests.factories import accounts, rooms, situations
 from tests.factories.lesson_pages import client_for
 from tests.foundation.offline.journey_helpers import restore, wait_for, wait_until_saved
@@ -88,9 +89,9 @@ def ask(client, *typed, at=""):
     return [Offer(*each) for each in client.post(at, {"typed": typed}).json()["offers"]]
 
 
-def arrive(client, offer, size, name="", at=""):
+def arrive(client, offer, size, name="", at="", *, follow=False):
     data = {"name": name or offer.name, "size": size, "case": offer.id, "seen_at": offer.seen_at}
-    return client.post(at or desk(), data, follow=True)
+    return post_form(client, at or desk(), data, follow=follow)
 
 
 def occupancies():
@@ -174,7 +175,7 @@ def test_a_whole_household_ends_the_emergency_and_undoing_the_pick_restores_it(c
         heard.append((former_status, case.status))
 
     events.reported.connect(listen)
-    page = arrive(mayor, ask(mayor, "ndiaye")[0], 3)
+    page = arrive(mayor, ask(mayor, "ndiaye")[0], 3, follow=True)
     events.reported.disconnect(listen)
     assert (heard, tally(crew).safe, tally(crew).rows["similar"]) == ([("transport", "arrived")], 3, 0)
     assert 'value="unlink"' in page.text

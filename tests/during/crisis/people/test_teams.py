@@ -23,6 +23,7 @@ from boucle.foundation.tasks.actions import TaskDraft
 from boucle.foundation.tasks.models import Task
 from boucle.foundation.tasks.queries import SIGNER
 from boucle.standby.journals import changes, former_rows
+from tests import scenes
 from tests.during.crisis.people.evacuation_helpers import give_streets, say
 from tests.during.crisis.people.merged_crises_helpers import hand_back
 from tests.during.crisis.people.town import evacuate, find, url
@@ -87,8 +88,12 @@ def test_staff_are_told_when_nobody_could_be_texted(crew, mayor, request, phone)
     assert "personne n’a pu être prévenu" in page and "pas de SMS" in page and not OutgoingSms.objects.exists()
 
 
-def test_a_page_has_the_emergencies_of_every_street_then_the_tasks_then_the_doors(crew, mayor):
-    evacuate(crew)
+@scenes.scene
+def evacuation(crew):
+    return evacuate(crew)
+
+
+def test_a_page_has_the_emergencies_of_every_street_then_the_tasks_then_the_doors(crew, mayor, evacuation):
     team = teams.assign_streets(room=crew.room, user=crew.mayor, name="Équipe A", streets=[COURT, GRIMAUD])
     say(mayor, find(crew, "Aimé"), "help")
     own, other = add_task(crew, "Barrer le quai"), add_task(crew, "Ouvrir le gymnase", "Équipe B")
@@ -117,8 +122,7 @@ def test_a_role_of_the_room_is_not_a_team(crew):
     assert not Team.objects.exists()
 
 
-def test_a_door_and_its_household_are_one_line_with_one_mark(crew, mayor):
-    evacuate(crew)
+def test_a_door_and_its_household_are_one_line_with_one_mark(crew, mayor, evacuation):
     link = give_streets(mayor, crew)
     door = Team.objects.get().path + f"{find(crew, '1 Chemin').pk}/"
     Client().post(door, {"status": "warned"})  # from a page that did not name him
@@ -130,15 +134,13 @@ def test_a_door_and_its_household_are_one_line_with_one_mark(crew, mayor):
     assert "visite sur place, Équipe 1" in mayor.get(url(find(crew, "Aimé"))).text
 
 
-def test_a_doors_mark_leaves_a_household_that_is_known_to_be_elsewhere(crew, mayor):
-    evacuate(crew)
+def test_a_doors_mark_leaves_a_household_that_is_known_to_be_elsewhere(crew, mayor, evacuation):
     say(mayor, find(crew, "Aimé"), "hospital")
     mark(give_streets(mayor, crew), "1 Chemin de la Court", "help")
     assert (find(crew, "Aimé").status, find(crew, "1 Chemin").status) == ("hospital", "help")
 
 
-def test_each_household_of_a_block_of_flats_has_its_own_mark(crew, mayor):
-    evacuate(crew)
+def test_each_household_of_a_block_of_flats_has_its_own_mark(crew, mayor, evacuation):
     draft = new_cases.CaseDraft(kind=CaseKind.HOUSEHOLD, name="Famille Sow", address="1 chemin de la Court")
     report = Report(source=StatusSource.CALL, status="warned", user=crew.mayor)
     new_cases.add_case(situation=crew.room.situation, draft=draft, report=report, form_key=uuid4())
@@ -149,8 +151,8 @@ def test_each_household_of_a_block_of_flats_has_its_own_mark(crew, mayor):
     assert "4 visites à faire" in Client().get(link).text
 
 
-def test_a_team_checks_its_unvisited_doors_after_the_return(crew, mayor):
-    zone = evacuate(crew)
+def test_a_team_checks_its_unvisited_doors_after_the_return(crew, mayor, evacuation):
+    zone = evacuation
     link = give_streets(mayor, crew)
     zones_actions.end_zone(zone=zone, user=crew.mayor)
     page = Client().get(link).text
