@@ -45,14 +45,17 @@ def test_the_timeline_matches_the_reference_page_to_the_minute() -> None:
     }
 
 
-def test_knock_on_losses_are_distinguished_from_the_cut_itself() -> None:
-    found = run_demo_schedule()
+@scenes.scene
+def found() -> Run:
+    return run_demo_schedule()
+
+
+def test_knock_on_losses_are_distinguished_from_the_cut_itself(found: Run) -> None:
     assert found.direct == 11_900 * 3
     assert round(found.indirect, 6) == round(7_400 * 190 / 60 + 5_200 * 185 / 60, 6)
 
 
-def test_summaries_are_generated_from_the_figures() -> None:
-    found = run_demo_schedule()
+def test_summaries_are_generated_from_the_figures(found: Run) -> None:
     assert losses.format_run_title(found.schedule) == "Si la tranche 4 est coupée de 17\xa0h à 20\xa0h"
     assert losses.summarise_run(found, losses.list_affected(found)) == (
         "Par ricochet, 7\xa0400 personnes perdent le téléphone et 5\xa0200 l’eau. La première fonction vitale cède à"
@@ -60,8 +63,7 @@ def test_summaries_are_generated_from_the_figures() -> None:
     ).replace("7\xa0400", formatting.format_integer(7400)).replace("5\xa0200", formatting.format_integer(5200))
 
 
-def test_a_snapshot_shows_what_is_down_what_holds_and_what_fails_next() -> None:
-    found = run_demo_schedule()
+def test_a_snapshot_shows_what_is_down_what_holds_and_what_fails_next(found: Run) -> None:
     at = snapshot.build_snapshot(found, 17 * 60 + 40)
     names = [found.town.services[row].code for row in at.lost]
     assert sorted(names) == ["feeder", "mast", "pump"]
@@ -70,8 +72,7 @@ def test_a_snapshot_shows_what_is_down_what_holds_and_what_fails_next() -> None:
     assert (at.next_clock, at.next_names) == ("18\xa0h\xa010", "Eau du Thier")
 
 
-def test_the_causal_chain_reaches_the_cut_and_names_the_source_of_each_delay() -> None:
-    found = run_demo_schedule()
+def test_the_causal_chain_reaches_the_cut_and_names_the_source_of_each_delay(found: Run) -> None:
     why = causes.explain_loss(found, losses.list_affected(found), "water")
     assert why is not None
     assert [row[0] for row in why.figure.table.rows] == ["Courant de Bron", "Pompage", "Courant de Bron"]
@@ -101,9 +102,8 @@ def test_a_rotation_is_fair_when_everybody_is_cut_alike(made: Inventory) -> None
     assert [value for _label, value, _unit in found.counts] == ["3,00", "0", "× 1", "0,00", "1,00"]
 
 
-def test_the_public_files_give_the_figures_of_the_public_page() -> None:
+def test_the_public_files_give_the_figures_of_the_public_page(found: Run) -> None:
     """What anybody computes from the files is what the page shows, draw for draw."""
-    found = run_demo_schedule()
     services, needs, cuts = (
         io.BytesIO(text.encode())
         for text in (

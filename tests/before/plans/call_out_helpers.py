@@ -14,12 +14,16 @@ from tests.factories import plan_active, plan_entries, plans
 HOLDER, SECOND_PHONE, DEPUTY, THIRD = (f"+3363998000{number}" for number in range(1, 5))
 
 
-def activate(*, holder_periods="", nature=Nature.REAL, **fields):
+def activate(scenario=None, *, holder_periods="", nature=Nature.REAL, **fields):
+    return plan_active.activation(scenario or create_scenario(holder_periods), nature=nature, name="Crue", **fields)
+
+
+def create_scenario(holder_periods=""):
     plan = plans.plan()
     directory = plan_entries.section(Content.DIRECTORY, of=plan)
     if not directory.persons.exists():  # a second plan lists the same people
         fill_directory(directory, holder_periods)
-    return plan_active.activation(plan_active.scenario(plan), nature=nature, name="Crue", **fields)
+    return plan_active.scenario(plan)
 
 
 def fill_directory(directory, holder_periods):

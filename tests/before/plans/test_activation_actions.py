@@ -27,6 +27,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import actions as tasks_actions
 from boucle.foundation.tasks.enums import TaskStatus
 from boucle.foundation.tasks.models import Task
+from tests import scenes
 from tests.factories import accounts, contributions, plans
 from tests.factories import plan_active as plan_active_factories
 from tests.foundation.lifecycle.races_helpers import run_concurrently
@@ -35,8 +36,12 @@ pytestmark = pytest.mark.django_db
 EVENING = datetime(2027, 1, 19, 18, 0, tzinfo=ZoneInfo("Europe/Paris"))
 
 
-def test_one_action_opens_a_situation_with_a_task_for_each_measure() -> None:
-    scenario = plan_active_factories.scenario()
+@scenes.scene
+def scenario() -> Scenario:
+    return plan_active_factories.scenario()
+
+
+def test_one_action_opens_a_situation_with_a_task_for_each_measure(scenario: Scenario) -> None:
     with clock.freeze(EVENING):
         row = plan_active_factories.activation(scenario, nature=Nature.REAL, name="Coupure du 19 janvier")
     assert (row.situation.name, row.situation.nature, row.situation.territory) == (
@@ -59,8 +64,7 @@ def test_deadlines_count_from_the_start_that_was_given() -> None:
     assert plan_active_factories.tasks(row)[0].due_at == EVENING - timedelta(hours=1)
 
 
-def test_an_activation_records_the_revision_of_every_section() -> None:
-    scenario = plan_active_factories.scenario()
+def test_an_activation_records_the_revision_of_every_section(scenario: Scenario) -> None:
     section = plans.section(scenario.plan)
     sections_actions.revise_section(
         section=section, user=plans.manager(scenario.plan), content={"text": "Autre texte."}
@@ -111,8 +115,7 @@ def test_an_invalid_name_rolls_everything_back(name: str) -> None:
     assert (Activation.objects.count(), Situation.objects.count(), Task.objects.count()) == (0, 0, 0)
 
 
-def test_a_refused_activation_gives_its_reason() -> None:
-    scenario = plan_active_factories.scenario()
+def test_a_refused_activation_gives_its_reason(scenario: Scenario) -> None:
     for fields in ({"nature": Nature.TEST}, {"starts_at": clock.now() + timedelta(days=400)}):
         with pytest.raises(NotAllowedError):
             plan_active_factories.activation(scenario, **fields)  # type: ignore[arg-type]  # one field at a time
@@ -120,8 +123,7 @@ def test_a_refused_activation_gives_its_reason() -> None:
         plan_active_factories.activation(plan_active_factories.scenario(measures=[]))
 
 
-def test_only_a_plan_manager_can_activate_it() -> None:
-    scenario = plan_active_factories.scenario()
+def test_only_a_plan_manager_can_activate_it(scenario: Scenario) -> None:
     for user in (accounts.stranger(), accounts.referent(scenario.plan.territory)):
         with pytest.raises(PermissionDenied):
             activations.activate_scenario(
@@ -130,8 +132,7 @@ def test_only_a_plan_manager_can_activate_it() -> None:
     assert not Situation.objects.exists()
 
 
-def test_an_exercise_never_reaches_the_public_pages() -> None:
-    scenario = plan_active_factories.scenario()
+def test_an_exercise_never_reaches_the_public_pages(scenario: Scenario) -> None:
     plan_active_factories.activation(scenario)
     place = scenario.plan.territory
     assert situations_queries.get_current_situation(place) is None
@@ -139,8 +140,12 @@ def test_an_exercise_never_reaches_the_public_pages() -> None:
     assert situations_queries.get_current_situation(place) == real.situation
 
 
-def test_the_end_drops_what_was_chosen_and_keeps_the_rest_open() -> None:
-    row = plan_active_factories.activation()
+@scenes.scene
+def row() -> Activation:
+    return plan_active_factories.activation()
+
+
+def test_the_end_drops_what_was_chosen_and_keeps_the_rest_open(row: Activation) -> None:
     first, second, *_ = plan_active_factories.tasks(row)
     user = plans.manager(row.scenario.plan)
     tasks_actions.finish_task(task=first, by=user)
@@ -156,8 +161,7 @@ def test_the_end_drops_what_was_chosen_and_keeps_the_rest_open() -> None:
     assert plan_active_factories.ended(row).ended_at == ended.ended_at
 
 
-def test_an_end_without_a_reason_leaves_everything_as_it_was() -> None:
-    row = plan_active_factories.activation()
+def test_an_end_without_a_reason_leaves_everything_as_it_was(row: Activation) -> None:
     with pytest.raises(NotAllowedError), transaction.atomic():
         plan_active_factories.ended(row, dropped=[plan_active_factories.tasks(row)[0].pk])
     row.refresh_from_db()
@@ -180,8 +184,7 @@ def test_an_activation_cancelled_before_its_start_is_not_an_exercise() -> None:
     assert (row.ended_at, row.scenario.plan.milestones.count()) == (row.started_at, 0)
 
 
-def test_only_a_plan_manager_can_end_it() -> None:
-    row = plan_active_factories.activation()
+def test_only_a_plan_manager_can_end_it(row: Activation) -> None:
     with pytest.raises(PermissionDenied):
         activations.end_activation(activation=row, user=accounts.referent(row.scenario.plan.territory))
 
@@ -202,8 +205,8 @@ def test_a_measure_of_another_plan_is_refused() -> None:
         plan_active_factories.scenario(measures=plan_active_factories.measured(plans.plan()))
 
 
-def test_a_stale_form_is_rejected_but_a_resubmitted_one_is_not() -> None:
-    row = plan_active_factories.scenario()
+def test_a_stale_form_is_rejected_but_a_resubmitted_one_is_not(scenario: Scenario) -> None:
+    row = scenario
     user = plans.manager(row.plan)
 
     def save(name: str, seen: int) -> Scenario:
@@ -216,8 +219,8 @@ def test_a_stale_form_is_rejected_but_a_resubmitted_one_is_not() -> None:
     assert Scenario.objects.get().name == "Crue de la Vesdre"
 
 
-def test_strangers_write_no_scenario() -> None:
-    row = plan_active_factories.scenario()
+def test_strangers_write_no_scenario(scenario: Scenario) -> None:
+    row = scenario
     for user in (accounts.stranger(), accounts.referent(row.plan.territory)):
         with pytest.raises(PermissionDenied):
             scenarios.create_scenario(plan=row.plan, user=user, name="Faux")
@@ -232,8 +235,7 @@ def test_plan_changes_since_the_last_use_are_detected() -> None:
     )
 
 
-def test_the_next_use_inherits_what_the_last_one_left() -> None:
-    scenario = plan_active_factories.scenario()
+def test_the_next_use_inherits_what_the_last_one_left(scenario: Scenario) -> None:
     user = plans.manager(scenario.plan)
     section = plans.section(scenario.plan)
     first = plan_active_factories.ended(plan_active_factories.activation(scenario))
@@ -281,14 +283,12 @@ def test_activation_facts_are_provided_to_lessons() -> None:
     assert read(contributions.situation(row.scenario.plan.territory)) == []
 
 
-def test_the_database_refuses_a_use_that_ends_before_it_begins() -> None:
-    row = plan_active_factories.activation()
+def test_the_database_refuses_a_use_that_ends_before_it_begins(row: Activation) -> None:
     with pytest.raises(IntegrityError, match="activation_ends_after_start"), transaction.atomic():
         Activation.objects.filter(pk=row.pk).update(ended_at=row.started_at - timedelta(minutes=1))
 
 
-def test_the_database_rejects_duplicates() -> None:
-    row = plan_active_factories.activation()
+def test_the_database_rejects_duplicates(row: Activation) -> None:
     one = plan_active_factories.inject(row.scenario)
     played = {"activation": row, "inject": one, "at": clock.now()}
     Played.objects.create(**played)

@@ -413,8 +413,13 @@ def publish_debrief(client: Any, row: Activation) -> None:
     client.post(url, {"seen": client.get(url).context["seen"]})
 
 
-def test_a_debrief_is_for_the_staff_until_it_is_opened() -> None:
-    row = plan_active_factories.ended()
+@scenes.scene
+def ended() -> Activation:
+    return plan_active_factories.ended()
+
+
+def test_a_debrief_is_for_the_staff_until_it_is_opened(ended: Activation) -> None:
+    row = ended
     client = manager_client(row)
     assert post_debrief(client, row).status_code == 302
     assert [client_for(user).get(plan_url("debrief", row.pk)).status_code for user in (None, accounts.stranger())] == [
@@ -444,14 +449,14 @@ def test_the_public_debrief_reveals_no_names_or_injects(activation: Activation) 
     ("changes", "field"),
     [({"happened": ""}, "happened"), ({"people": -1}, "people"), ({"held_on": "2019-01-01"}, "__all__")],
 )
-def test_an_invalid_debrief_preserves_the_input(changes: dict[str, Any], field: str) -> None:
-    row = plan_active_factories.ended()
+def test_an_invalid_debrief_preserves_the_input(ended: Activation, changes: dict[str, Any], field: str) -> None:
+    row = ended
     page = post_debrief(manager_client(row), row, **changes)
     assert (page.status_code, list(page.context["form"].errors), "Une heure." in text(page)) == (422, [field], True)
 
 
-def test_concurrent_debrief_edits_show_a_conflict_and_preserve_the_input() -> None:
-    row = plan_active_factories.ended()
+def test_concurrent_debrief_edits_show_a_conflict_and_preserve_the_input(ended: Activation) -> None:
+    row = ended
     client = manager_client(row)
     assert [post_debrief(client, row).status_code for _ in range(2)] == [302, 302]
     page = post_debrief(client, row, happened="Trois heures.")
@@ -467,8 +472,8 @@ def test_concurrent_debrief_edits_show_a_conflict_and_preserve_the_input() -> No
     assert Debrief.objects.get().happened == "Deux heures."
 
 
-def test_after_the_end_the_close_of_the_situation_is_offered() -> None:
-    row = plan_active_factories.ended()
+def test_after_the_end_the_close_of_the_situation_is_offered(ended: Activation) -> None:
+    row = ended
     place = row.situation.territory
     address = reverse("moderation:situation_close", args=[place.slug, row.situation.slug])
     assert address in text(manager_client(row).get(plan_url("debrief", row.pk), follow=True))

@@ -24,7 +24,8 @@ from boucle.foundation.sms import backends
 from boucle.foundation.sms.backends.base import Capabilities
 from boucle.foundation.sms.models import IncomingSms
 from boucle.foundation.tasks import actions as tasks_actions
-from tests.before.plans.call_out_helpers import DEPUTY, HOLDER, SECOND_PHONE, THIRD, activate, work
+from tests import scenes
+from tests.before.plans.call_out_helpers import DEPUTY, HOLDER, SECOND_PHONE, THIRD, activate, create_scenario, work
 from tests.factories import accounts, contributions, plan_active, plan_entries, plans
 from tests.foundation.sms.helpers import reply, send
 
@@ -45,8 +46,13 @@ def list_to_call(activation):
     return [str(each) for each in source.rows]
 
 
-def test_every_mobile_of_a_role_is_called_and_a_reply_shows_on_the_roll_call(gateway):
-    activation = activate()
+@scenes.scene
+def scenario():
+    return create_scenario()
+
+
+def test_every_mobile_of_a_role_is_called_and_a_reply_shows_on_the_roll_call(gateway, scenario):
+    activation = activate(scenario)
     assert work(gateway) == [HOLDER, SECOND_PHONE] and list_to_call(activation) == []
     reply("Ok j'arrive dans 20 min", SECOND_PHONE)
     assert work(gateway, minutes=6) == []
@@ -76,8 +82,8 @@ def test_a_contact_whose_email_is_stuck_is_to_be_informed_and_not_called_in():
         assert "à informer, sans convocation" in get_board(activation).text
 
 
-def test_silence_moves_on_to_each_deputy_in_turn(gateway, mailoutbox):
-    activation = activate()
+def test_silence_moves_on_to_each_deputy_in_turn(gateway, mailoutbox, scenario):
+    activation = activate(scenario)
     work(gateway)
     assert [work(gateway, minutes) for minutes in (4, 6, 7, 12, 30)] == [[], [DEPUTY], [], [THIRD], []]
     assert "suppléance" in mailoutbox[-1].subject
@@ -85,8 +91,8 @@ def test_silence_moves_on_to_each_deputy_in_turn(gateway, mailoutbox):
         assert list_to_call(activation) == ["Logistique", "Adjointe", "Chef d’atelier"]
 
 
-def test_a_refusal_by_link_calls_the_deputy_at_once_who_gets_the_tasks(gateway, client):
-    activation = activate()
+def test_a_refusal_by_link_calls_the_deputy_at_once_who_gets_the_tasks(gateway, client, scenario):
+    activation = activate(scenario)
     work(gateway)
     client.post(re.search(r"/call/\S+", gateway.sent[0][1])[0], {"answer": "no"})
     assert work(gateway) == [DEPUTY]
@@ -114,8 +120,8 @@ def test_a_rota_calls_whoever_is_on_call_or_else_everybody(gateway, periods, exp
     assert work(gateway) == expected and "EXERCICE" in gateway.sent[0][1]
 
 
-def test_a_longer_reply_is_shown_and_becomes_a_signal(gateway):
-    activation = activate()
+def test_a_longer_reply_is_shown_and_becomes_a_signal(gateway, scenario):
+    activation = activate(scenario)
     work(gateway)
     reply("Non, je suis coincé dans ma voiture et l'eau monte", HOLDER)
     assert "coincé dans ma voiture" in get_board(activation).text and Signal.objects.get().urgency == 2
@@ -131,8 +137,8 @@ def test_a_longer_reply_is_shown_and_becomes_a_signal(gateway):
         (["Je rentre de vacances. " * 10], 1),
     ],
 )
-def test_an_answer_in_other_words_stays_on_the_roll_call_unless_it_may_call_for_help(gateway, texts, signals):
-    activation = activate()
+def test_an_answer_in_other_words_stays_on_the_roll_call_unless_it_may_call_for_help(gateway, scenario, texts, signals):
+    activation = activate(scenario)
     work(gateway)
     for text in texts:
         reply(text, HOLDER)
@@ -141,8 +147,8 @@ def test_an_answer_in_other_words_stays_on_the_roll_call_unless_it_may_call_for_
     assert all(text[:100] in source.build(source.rows[0]).person.title for text in texts)
 
 
-def test_an_unclear_reply_voids_an_earlier_yes_but_thanks_do_not(gateway):
-    activation = activate()
+def test_an_unclear_reply_voids_an_earlier_yes_but_thanks_do_not(gateway, scenario):
+    activation = activate(scenario)
     work(gateway)
     reply("OK 15", HOLDER)
     reply("Merci !", HOLDER)
@@ -151,16 +157,16 @@ def test_an_unclear_reply_voids_an_earlier_yes_but_thanks_do_not(gateway):
     assert list_to_call(activation) == ["Logistique"] and get_board(activation).context["roll_call"].available == 1
 
 
-def test_a_reply_never_answers_a_call_out_that_has_not_left(gateway):
-    first = activate()
+def test_a_reply_never_answers_a_call_out_that_has_not_left(gateway, scenario):
+    first = activate(scenario)
     work(gateway)
     second = activate()
     reply("NON", HOLDER)
     assert [each.recipients.get(function="Logistique").answer for each in (first, second)] == ["unavailable", ""]
 
 
-def test_a_reply_counts_for_the_real_crisis_even_if_an_exercise_called_later(gateway):
-    real = activate()
+def test_a_reply_counts_for_the_real_crisis_even_if_an_exercise_called_later(gateway, scenario):
+    real = activate(scenario)
     work(gateway)
     exercise = activate(nature=Nature.EXERCISE)
     work(gateway, minutes=1)
@@ -183,8 +189,8 @@ def test_a_member_with_only_a_landline_is_to_be_phoned_rather_than_silent(gatewa
     assert "non prévenu par SMS" in page and "sans réponse depuis" not in page
 
 
-def test_a_bare_ok_after_another_sms_does_not_answer_the_call_out(gateway):
-    activation = activate()
+def test_a_bare_ok_after_another_sms_does_not_answer_the_call_out(gateway, scenario):
+    activation = activate(scenario)
     work(gateway)
     reply("Non", HOLDER)
     send("Quittez la zone", HOLDER)
@@ -202,8 +208,8 @@ def test_a_failing_gateway_puts_people_on_the_call_list_and_an_ended_activation_
     assert work(gateway, minutes=10) == []
 
 
-def test_the_end_stands_down_those_who_did_not_decline_and_their_ok_is_no_signal(gateway, mailoutbox):
-    activation = activate()
+def test_the_end_stands_down_those_who_did_not_decline_and_their_ok_is_no_signal(gateway, mailoutbox, scenario):
+    activation = activate(scenario)
     work(gateway)
     reply("Non", HOLDER)
     work(gateway)
@@ -214,8 +220,8 @@ def test_the_end_stands_down_those_who_did_not_decline_and_their_ok_is_no_signal
     assert not call_out.record_sms_reply(message=IncomingSms(number=DEPUTY, text="Je suis bloquée par l’eau"))
 
 
-def test_the_end_does_not_send_home_somebody_on_a_rescue(gateway):
-    activation = activate()
+def test_the_end_does_not_send_home_somebody_on_a_rescue(gateway, scenario):
+    activation = activate(scenario)
     work(gateway)
     holder = activation.recipients.get(sms__number=HOLDER)
     draft = tasks_actions.TaskDraft("Évacuer une habitante", role="Terrain", is_rescue=True)
@@ -235,8 +241,8 @@ def test_the_end_of_an_exercise_does_not_send_home_those_called_for_a_real_crisi
     assert work(gateway) == [HOLDER, SECOND_PHONE] and "continue pour la crise réelle" in gateway.sent[0][1]
 
 
-def test_the_end_does_not_send_home_somebody_who_may_work_on_another_crisis(gateway):
-    first = activate()
+def test_the_end_does_not_send_home_somebody_who_may_work_on_another_crisis(gateway, scenario):
+    first = activate(scenario)
     work(gateway)
     second = plan_active.activation(first.scenario, nature=Nature.REAL)
     second.recipients.update(call_at=None)
@@ -329,8 +335,8 @@ def test_a_belgian_slash_does_not_split_a_number():
 
 
 @pytest.mark.parametrize(("hours", "nature", "count"), [(13, None, 0), (0, Nature.REAL, 0), (0, Nature.EXERCISE, 1)])
-def test_a_queued_stand_down_is_dropped_once_expired_or_superseded(gateway, mailoutbox, hours, nature, count):
-    first = activate()
+def test_a_queued_stand_down_is_dropped_once_expired_or_superseded(gateway, mailoutbox, scenario, hours, nature, count):
+    first = activate(scenario)
     work(gateway)
     reply("Non", HOLDER)
     work(gateway)
@@ -341,8 +347,8 @@ def test_a_queued_stand_down_is_dropped_once_expired_or_superseded(gateway, mail
     assert sum("Levée" in each.subject for each in mailoutbox) == count
 
 
-def test_a_holder_who_can_come_after_all_releases_the_deputy(gateway):
-    activation = activate()
+def test_a_holder_who_can_come_after_all_releases_the_deputy(gateway, scenario):
+    activation = activate(scenario)
     work(gateway)
     reply("Non", HOLDER)
     assert work(gateway) == [DEPUTY]
@@ -362,8 +368,8 @@ def test_a_member_who_takes_a_role_is_not_to_be_phoned():
         assert str(mayor) not in list_to_call(activation)
 
 
-def test_a_second_crisis_does_not_call_out_those_already_in_the_cell(gateway):
-    first = activate()
+def test_a_second_crisis_does_not_call_out_those_already_in_the_cell(gateway, scenario):
+    first = activate(scenario)
     work(gateway)
     reply("OK", HOLDER)
     second = plan_active.activation(first.scenario, nature=Nature.REAL, name="Fuite de gaz")

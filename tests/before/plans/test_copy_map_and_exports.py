@@ -17,13 +17,14 @@ from boucle.before.town.enums import Content
 from boucle.before.town.exposure import engine
 from boucle.before.town.models import HazardZone, Refuge
 from boucle.foundation.core.errors import TranslatableError
+from tests import scenes
 from tests.factories import accounts, contributions, plan_entries, plans
 
 BOW_TIE = {"type": "Polygon", "coordinates": [[[4.9, 45.73], [4.92, 45.74], [4.92, 45.73], [4.9, 45.74], [4.9, 45.73]]]}
 
 
-@pytest.fixture
-def plan(db: None) -> Plan:
+@scenes.scene
+def plan() -> Plan:
     made = plans.plan(contributions.commune("Bron"))
     section = plans.section(made, title="Crue à Bron", text="Fermer la rue des Lilas. Ouvrir la Salle des fêtes.")
     sections_actions.save_staff_text(section=section, user=plans.manager(made), text="Secret : 06 39 98 00 03")

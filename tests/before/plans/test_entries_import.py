@@ -9,7 +9,7 @@ from django.urls import reverse
 from django.utils import translation
 
 from boucle.before.plans.entries.sets import SectionEntries
-from boucle.before.plans.models import EntryChange
+from boucle.before.plans.models import EntryChange, Section
 from boucle.before.town.enums import Content, Ownership
 from boucle.before.town.importing import engine, importer, publication
 from boucle.before.town.importing.row_parser import ParsedRow, RowParser
@@ -17,6 +17,7 @@ from boucle.before.town.models import Means, Person, Refuge, Stake
 from boucle.foundation.files import Row
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import ForbiddenError, NotAllowedError
+from tests import scenes
 from tests.before.plans.entries_import_helpers import outcomes, run_import
 from tests.factories import accounts, addresses, plan_entries, plans
 from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
@@ -67,8 +68,12 @@ def test_a_corrected_list_changes_phones_and_quantities(db: None) -> None:
     assert Means.objects.get(section=means).quantity == 4
 
 
-def test_a_directory_is_imported_with_its_order_and_its_people(db: None) -> None:
-    section = plan_entries.section(Content.DIRECTORY)
+@scenes.scene
+def section() -> Section:
+    return plan_entries.section(Content.DIRECTORY)
+
+
+def test_a_directory_is_imported_with_its_order_and_its_people(section: Section) -> None:
     report = run_import(section, DIRECTORY)
     assert outcomes(report) == ["new", "new", "left_out", "left_out", "known"]
     assert list(Person.objects.values_list("function", "rank")) == [("Bourgmestre", 1), ("Échevine", 2)]
@@ -90,8 +95,7 @@ def test_an_unambiguous_address_is_geocoded_and_no_other_is_rejected(db: None) -
     assert dict(Refuge.objects.values_list("name", "lat")) == {"Gymnase": 45.7334, "Salle": None, "École": None}
 
 
-def test_a_reimport_creates_no_duplicates_and_a_dry_run_writes_nothing(db: None) -> None:
-    section = plan_entries.section(Content.DIRECTORY)
+def test_a_reimport_creates_no_duplicates_and_a_dry_run_writes_nothing(section: Section) -> None:
     assert outcomes(run_import(section, DIRECTORY, is_dry_run=True)).count("new") == 2
     assert Person.objects.count() == 0
     run_import(section, DIRECTORY)
@@ -118,15 +122,13 @@ def test_choices_are_parsed_from_everyday_labels() -> None:
     assert engine.find_choice("fusée", known) == ""
 
 
-def test_a_column_may_be_chosen(db: None) -> None:
-    section = plan_entries.section(Content.DIRECTORY)
+def test_a_column_may_be_chosen(section: Section) -> None:
     chosen = {"Qui": "function", "Où": ""}
     run_import(section, "Qui,Où\nPompiers,Liège\n", columns=chosen)
     assert list(Person.objects.values_list("function", "organisation")) == [("Pompiers", "")]
 
 
-def test_an_unreadable_list_is_reported(db: None) -> None:
-    section = plan_entries.section(Content.DIRECTORY)
+def test_an_unreadable_list_is_reported(section: Section) -> None:
     with pytest.raises(NotAllowedError, match="Indiquez la colonne qui contient"):
         run_import(section, "Qui,Où\nPompiers,Liège\n")
     with pytest.raises(NotAllowedError, match="que la ligne d’en-tête"):
@@ -142,8 +144,7 @@ def test_an_unreadable_list_is_reported(db: None) -> None:
         )
 
 
-def test_the_page_previews_lets_columns_be_chosen_then_imports(db: None) -> None:
-    section = plan_entries.section(Content.DIRECTORY)
+def test_the_page_previews_lets_columns_be_chosen_then_imports(section: Section) -> None:
     client = Client()
     client.force_login(plans.manager(section.plan))
     address = reverse("plans:entries_import", args=[section.contribution.reference])
@@ -222,8 +223,7 @@ def test_a_doubtful_phone_number_is_noted_and_costs_no_row(db: None) -> None:
     assert Contact.objects.get().phone == "voir sa fille"
 
 
-def test_a_deputy_is_linked_by_name_and_an_unknown_principal_is_reported(db: None) -> None:
-    section = plan_entries.section(Content.DIRECTORY)
+def test_a_deputy_is_linked_by_name_and_an_unknown_principal_is_reported(section: Section) -> None:
     text = "Nom;Fonction;Remplace\nBéa Roux;Logistique;\nCarl Petit;Adjoint;ROUX Bea\nGil Morel;Police;Inconnu\n"
     for is_dry_run in (True, False):
         (note,) = run_import(section, text, is_dry_run=is_dry_run).notes
@@ -231,8 +231,7 @@ def test_a_deputy_is_linked_by_name_and_an_unknown_principal_is_reported(db: Non
     assert Person.objects.get(function="Adjoint").stands_in_for.function == "Logistique"
 
 
-def test_a_town_hall_directory_is_imported_with_names_numbers_and_deputies(db: None) -> None:
-    section = plan_entries.section(Content.DIRECTORY)
+def test_a_town_hall_directory_is_imported_with_names_numbers_and_deputies(section: Section) -> None:
     text = (
         "Fonction;Nom;Prénom;Tél fixe;Portable;E-mail;Suppléant de\n"
         "Maire;DURAND;Élise;04 74 35 00 01;06 12 34 56 01;maire@ex.fr;\n"
@@ -287,8 +286,7 @@ def test_an_invalid_workbook_is_rejected_on_the_page(db: None) -> None:
     assert (refused.status_code, "Ce classeur ne s’ouvre pas" in refused.content.decode()) == (422, True)
 
 
-def test_a_deputy_column_adds_entries_and_numbers_beside_a_name_are_private(db: None) -> None:
-    section = plan_entries.section(Content.DIRECTORY)
+def test_a_deputy_column_adds_entries_and_numbers_beside_a_name_are_private(section: Section) -> None:
     text = (
         "Fonction;Nom;Téléphone;Suppléant;Bureau\n"
         "Maire;Anne Roy;06 39 98 00 01;Paul Gay (06 39 98 00 09);12\n"
@@ -394,8 +392,7 @@ def test_a_home_number_with_a_remark_is_read_and_two_people_in_a_cell_are_report
     assert not report.unused_columns and "plusieurs personnes" in report.rows[0].sentence
 
 
-def test_a_second_list_says_that_its_people_are_not_in_the_call_order(db: None) -> None:
-    section = plan_entries.section(Content.DIRECTORY)
+def test_a_second_list_says_that_its_people_are_not_in_the_call_order(section: Section) -> None:
     run_import(section, "Fonction;Nom;Portable\nMaire;Anne Roy;06 39 98 00 01")
     assert "pas ajoutées à l’ordre" in str(
         run_import(section, "Fonction;Nom;Portable\nDGS;Luc Blanc;06 39 98 00 02").notes

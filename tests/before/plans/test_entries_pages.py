@@ -9,14 +9,14 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
-from pytest_django import DjangoAssertNumQueries
 
 from boucle.before.plans.entries import access, types
-from boucle.before.plans.models import Message, Milestone, Section
+from boucle.before.plans.models import Message, Milestone, Plan, Section
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Entry, Person
 from boucle.before.town.records.actions import editing as entries_editing
 from boucle.foundation.accounts.models import User
+from tests import scenes
 from tests.factories import accounts, addresses, plan_entries, plans
 
 LISTS = [each.content for each in types.TYPES]
@@ -52,9 +52,14 @@ def page_text(response: Any) -> str:
     return re.sub(r"\s+", " ", re.sub(r"<[^>]+>", " ", response.content.decode().replace("\xa0", " ")))
 
 
+@scenes.scene
+def plan() -> Plan:
+    return plans.plan()
+
+
 @pytest.mark.parametrize("content", LISTS)
-def test_an_entry_is_added_read_edited_and_removed(content: Content, db: None) -> None:
-    section = plan_entries.section(content)
+def test_an_entry_is_added_read_edited_and_removed(plan: Plan, content: Content) -> None:
+    section = plan_entries.section(content, plan)
     client = manager_client(section)
     response = client.post(section_url(section, "entry_add"), {**SENT[content], "form_key": str(uuid.uuid4())})
     assert response.status_code == 302
@@ -76,8 +81,8 @@ def test_an_entry_is_added_read_edited_and_removed(content: Content, db: None) -
 
 
 @pytest.mark.parametrize("content", LISTS)
-def test_only_its_editors_can_edit_a_list(content: Content, db: None) -> None:
-    section = plan_entries.section(content)
+def test_only_its_editors_can_edit_a_list(plan: Plan, content: Content) -> None:
+    section = plan_entries.section(content, plan)
     entry = plan_entries.entry(section)
     routes = [
         section_url(section, "entry_add"),
@@ -99,8 +104,8 @@ def test_only_its_editors_can_edit_a_list(content: Content, db: None) -> None:
 
 
 @pytest.mark.parametrize("content", LISTS)
-def test_the_same_form_sent_twice_creates_one_entry(content: Content, db: None) -> None:
-    section = plan_entries.section(content)
+def test_the_same_form_sent_twice_creates_one_entry(plan: Plan, content: Content) -> None:
+    section = plan_entries.section(content, plan)
     client, sent = manager_client(section), {**SENT[content], "form_key": str(uuid.uuid4())}
     assert [client.post(section_url(section, "entry_add"), sent).status_code for _twice in range(2)] == [302, 302]
     assert types.BY_CONTENT[content].model._default_manager.filter(section=section).count() == 1
@@ -125,7 +130,6 @@ def test_the_same_form_sent_twice_creates_one_entry(content: Content, db: None) 
         (Content.DIRECTORY, {"rank": "0"}, "L’ordre d’alerte commence à 1."),
         (Content.MEANS, {"name": ""}, "Indiquez la désignation"),
         (Content.MEANS, {"quantity": "0"}, "La quantité doit être d’au moins 1."),
-        (Content.MEANS, {"quantity": "0"}, "La quantité doit être d’au moins 1."),
         (
             Content.MEANS,
             {"ownership": "private", "is_open": "on"},
@@ -144,9 +148,9 @@ def test_the_same_form_sent_twice_creates_one_entry(content: Content, db: None) 
     ],
 )
 def test_errors_are_displayed_beside_their_field(
-    content: Content, wrong: dict[str, str], sentence: str, db: None
+    plan: Plan, content: Content, wrong: dict[str, str], sentence: str
 ) -> None:
-    section = plan_entries.section(content)
+    section = plan_entries.section(content, plan)
     response = manager_client(section).post(
         section_url(section, "entry_add"), {**SENT[content], "source": "Visite de mai", **wrong}
     )
@@ -212,8 +216,8 @@ def test_a_text_section_lists_nothing(db: None) -> None:
 
 
 @pytest.mark.parametrize("content", LISTS)
-def test_an_empty_list_explains_what_belongs_there(content: Content, db: None) -> None:
-    section = plan_entries.section(content)
+def test_an_empty_list_explains_what_belongs_there(plan: Plan, content: Content) -> None:
+    section = plan_entries.section(content, plan)
     sentence = str(types.BY_CONTENT[content].empty).replace("\xa0", " ")
     assert sentence in page_text(manager_client(section).get(section_url(section)))
     assert sentence not in page_text(Client().get(section_url(section)))
@@ -299,22 +303,19 @@ def test_save_and_add_another_returns_an_empty_form(db: None) -> None:
 
 
 @pytest.mark.parametrize("content", LISTS)
-@pytest.mark.parametrize("is_signed_in", [False, True])
-def test_query_count_does_not_grow_with_entries(
-    content: Content, is_signed_in: bool, db: None, django_assert_num_queries: DjangoAssertNumQueries
-) -> None:
-    section = plan_entries.section(content)
+def test_query_count_does_not_grow_with_entries(plan: Plan, content: Content) -> None:
+    section = plan_entries.section(content, plan)
     contact = plan_entries.SOMEBODY if types.BY_CONTENT[content].has_contact else None
     opened = {} if content == Content.DIRECTORY else {"is_open": True}
     plan_entries.entry(section, contact=contact, **opened)
-    client = manager_client(section) if is_signed_in else Client()
-    client.get(section_url(section))
-    one = count_queries(client, section)
+    clients = [Client(), manager_client(section)]
+    for client in clients:
+        client.get(section_url(section))
+    with_one = [count_queries(client, section) for client in clients]
     for _more in range(12):
         plan_entries.entry(section, contact=contact, **opened)
-    with django_assert_num_queries(one):
-        client.get(section_url(section))
-    assert one <= MAX_QUERIES
+    assert [count_queries(client, section) for client in clients] == with_one
+    assert max(with_one) <= MAX_QUERIES
 
 
 def count_queries(client: Client, section: Section) -> int:

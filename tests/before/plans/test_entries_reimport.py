@@ -11,13 +11,18 @@ from boucle.before.town.importing import engine, importer
 from boucle.before.town.models import Means, Refuge
 from boucle.foundation.files.engine import csv_text
 from boucle.foundation.lifecycle.models import ContactReading
+from tests import scenes
 from tests.before.plans.entries_import_helpers import outcomes, run_import
 from tests.factories import plan_entries
 from tests.foundation.files.workbooks import write_xlsx
 
 
-def test_a_second_list_keeps_the_numbers_that_it_does_not_replace(db):
-    section = plan_entries.section(Content.DIRECTORY)
+@scenes.scene
+def section():
+    return plan_entries.section(Content.DIRECTORY)
+
+
+def test_a_second_list_keeps_the_numbers_that_it_does_not_replace(section):
     both, one = "Fonction;Nom;Portable;Domicile\nMaire;Ida Roux;", "Fonction;Nom;Portable\nMaire;Ida Roux;"
     run_import(section, f"{both}06 39 98 00 01;04 65 71 00 01")
     for text in (f"{both}06 39 98 00 01;", f"{one}0639980001"):
@@ -73,8 +78,7 @@ def test_the_words_after_a_yes_or_no_are_kept(db):
     assert set(Refuge.objects.values_list("access", flat=True)) == {f"Accès PMR : {cell}" for cell in cells}
 
 
-def test_a_changed_deputy_is_updated_and_an_unchanged_one_is_not(db):
-    section = plan_entries.section(Content.DIRECTORY)
+def test_a_changed_deputy_is_updated_and_an_unchanged_one_is_not(section):
     text = (
         "Fonction;Nom;Portable;Mail pro;Suppléant\nMaire;Ida Roux;04 65 71 00 01 (ne plus utiliser) 06 39 98 00 01;"
         "a@example.org / b@example.org;Luc Noir 06 39 98 00 02"
@@ -132,8 +136,7 @@ def test_none_left_is_zero_and_a_new_person_inherits_no_phone(db):
     assert stored == ("Pelles · 0 en stock", None, "Luc Morvan", "")
 
 
-def test_a_corrected_mobile_reaches_the_same_person_as_a_deputy(db):
-    section = plan_entries.section(Content.DIRECTORY)
+def test_a_corrected_mobile_reaches_the_same_person_as_a_deputy(section):
     text = "Fonction;Nom;Portable;Suppléant\nMaire;Ida Roux;06 39 98 00 01;Luc Noir\nDGS;Luc Noir;06 39 98 00 02;"
     run_import(section, text)
     run_import(section, text.replace("00 02", "00 03"))

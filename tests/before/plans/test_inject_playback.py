@@ -11,10 +11,12 @@ from django.urls import reverse
 from boucle.before.plans.activation import engine
 from boucle.before.plans.activation.actions import injects
 from boucle.before.plans.activation.views import chronologies
+from boucle.before.plans.models import Scenario
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Message
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import Nature
+from tests import scenes
 from tests.factories import accounts, plans
 from tests.factories import plan_active as plan_active_factories
 from tests.roles import read_main
@@ -23,8 +25,12 @@ CHRONOLOGIES = Path(__file__).resolve().parents[4] / "shared" / "data" / "chrono
 pytestmark = pytest.mark.django_db
 
 
-def test_each_inject_arrives_once_at_its_minute_in_the_crisis_room() -> None:
-    scenario = plan_active_factories.scenario()
+@scenes.scene
+def scenario() -> Scenario:
+    return plan_active_factories.scenario()
+
+
+def test_each_inject_arrives_once_at_its_minute_in_the_crisis_room(scenario: Scenario) -> None:
     early, _late = (
         plan_active_factories.inject(scenario, minutes=5, text="Trois étages sans eau."),
         plan_active_factories.inject(scenario, minutes=40),
@@ -41,15 +47,13 @@ def test_each_inject_arrives_once_at_its_minute_in_the_crisis_room() -> None:
         assert injects.play_due_injects() == 0
 
 
-def test_no_inject_is_played_during_a_real_crisis() -> None:
-    scenario = plan_active_factories.scenario()
+def test_no_inject_is_played_during_a_real_crisis(scenario: Scenario) -> None:
     plan_active_factories.inject(scenario, minutes=0)
     assert not plan_active_factories.activation(scenario, nature=Nature.REAL, plays_alone=True).plays_alone
     assert injects.play_due_injects() == 0
 
 
-def test_the_exercise_leader_turns_automatic_playback_on_and_off(client: Client) -> None:
-    scenario = plan_active_factories.scenario()
+def test_the_exercise_leader_turns_automatic_playback_on_and_off(client: Client, scenario: Scenario) -> None:
     plan_active_factories.inject(scenario, minutes=0)
     activation = plan_active_factories.activation(scenario)
     client.force_login(plans.manager(scenario.plan))
@@ -83,8 +87,7 @@ def test_a_line_without_an_hour_follows_the_one_before_it() -> None:
     assert [event.at for event in engine.build_events(lines)] == [datetime.combine(day, time(10))] * 2 + [None]
 
 
-def test_a_chronology_becomes_injects_once(client: Client) -> None:
-    scenario = plan_active_factories.scenario()
+def test_a_chronology_becomes_injects_once(client: Client, scenario: Scenario) -> None:
     client.force_login(plans.manager(scenario.plan))
     address = f"/plans/{scenario.plan.slug}/scenarios/{scenario.pk}/injects/file/"
     assert client.get(address).status_code == 200
@@ -113,8 +116,7 @@ def test_a_chronology_becomes_injects_once(client: Client) -> None:
 
 @pytest.mark.shared
 @pytest.mark.skipif(not CHRONOLOGIES.exists(), reason="the public chronologies are not here")
-def test_the_flood_of_the_vesdre_is_played_in_two_hours() -> None:
-    scenario = plan_active_factories.scenario()
+def test_the_flood_of_the_vesdre_is_played_in_two_hours(scenario: Scenario) -> None:
     importer = chronologies.ChronologyImporter(scenario, plans.manager(scenario.plan))
     with (CHRONOLOGIES / "vesdre-2021.csv").open("rb") as file:
         sheet = importer.read(file)
@@ -126,8 +128,7 @@ def test_the_flood_of_the_vesdre_is_played_in_two_hours() -> None:
 
 
 @pytest.mark.parametrize("route", ["crisis:board", "crisis:tasks"])
-def test_the_next_inject_is_in_view_and_can_be_played_from_there(client, route):
-    scenario = plan_active_factories.scenario()
+def test_the_next_inject_is_in_view_and_can_be_played_from_there(client, scenario, route):
     inject = plan_active_factories.inject(scenario, title="Le pont cède")
     activation = plan_active_factories.activation(scenario)
     url = reverse(route, args=[activation.situation_id])
@@ -147,8 +148,7 @@ def test_a_player_learns_when_the_next_inject_comes_but_not_what_it_is(client):
     assert "Événement 1 sur 1" in page and "Le pont cède" not in page
 
 
-def test_the_debrief_opens_with_what_was_late_or_missed(client):
-    scenario = plan_active_factories.scenario()
+def test_the_debrief_opens_with_what_was_late_or_missed(client, scenario):
     plan_active_factories.inject(scenario, minutes=0, title="Le pont cède")
     activation = plan_active_factories.activation(scenario, plays_alone=True)
     injects.play_due_injects()

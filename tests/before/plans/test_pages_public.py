@@ -7,7 +7,7 @@ import pytest
 from django.test import Client
 from pytest_django import DjangoAssertNumQueries
 
-from boucle.before.plans.models import Section
+from boucle.before.plans.models import Plan, Section
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
@@ -15,6 +15,7 @@ from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import LinkType
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
+from tests import scenes
 from tests.factories import accounts, contributions, plan_pages, plans, search
 from tests.factories import consultations as consultations_factories
 from tests.roles import read_main
@@ -55,8 +56,12 @@ def test_a_basin_lists_the_public_plans_of_its_communes(client: Client) -> None:
     assert private.name not in page.text
 
 
-def test_a_plan_links_to_the_first_section_about_each_hazard(client: Client) -> None:
-    plan = plans.plan(open_place())
+@scenes.scene
+def plan() -> Plan:
+    return plans.plan(open_place())
+
+
+def test_a_plan_links_to_the_first_section_about_each_hazard(client: Client, plan: Plan) -> None:
     first, _second = (plans.section(plan, hazard="flood") for _ in range(2))
     hazards = read_main(client.get(f"/plans/{plan.slug}/")).get("region", "Ce qui est prévu en cas de")
     assert [(link.name, link["href"]) for link in hazards.all("link")] == [("Inondation", section_url(first))]
@@ -90,8 +95,7 @@ def test_list_query_count_does_not_grow_with_plans(django_assert_num_queries: Dj
         client.get(f"/t/{place.slug}/plans/")
 
 
-def test_the_plan_summarises_its_figures_in_a_sentence() -> None:
-    plan = plans.plan(open_place())
+def test_the_plan_summarises_its_figures_in_a_sentence(plan: Plan) -> None:
     now = clock.now()
     with clock.freeze(now - plan_pages.days(400)):
         late = plans.section(plan, title="Fiche inondation")
@@ -108,8 +112,7 @@ def test_the_plan_summarises_its_figures_in_a_sentence() -> None:
     assert "La section 1.1 a changé le" in staff
 
 
-def test_drafts_are_numbered_so_that_numbers_are_the_same_for_everybody() -> None:
-    plan = plans.plan(open_place())
+def test_drafts_are_numbered_so_that_numbers_are_the_same_for_everybody(plan: Plan) -> None:
     plans.section(plan, title="Alerter")
     draft = plans.draft(plan, title="Risques secrets")
     below = plans.section(plan, title="Fiche délestage", parent=draft)
@@ -120,8 +123,7 @@ def test_drafts_are_numbered_so_that_numbers_are_the_same_for_everybody() -> Non
     assert plan_pages.page(plan_pages.client_for(), section_url(below)).count("2.1 Fiche délestage") >= 2
 
 
-def test_the_section_page_shows_text_marks_tags_measures_and_neighbours() -> None:
-    plan = plans.plan(open_place())
+def test_the_section_page_shows_text_marks_tags_measures_and_neighbours(plan: Plan) -> None:
     first = plans.section(plan, title="Alerter")
     section = plans.section(
         plan,
@@ -155,8 +157,7 @@ def test_the_section_page_shows_text_marks_tags_measures_and_neighbours() -> Non
     assert read_main(plan_pages.client_for().get(section_url(first))).get("link", "2 Eau potable")["rel"] == "next"
 
 
-def test_changes_are_described_and_highlighted() -> None:
-    plan = plans.plan(open_place())
+def test_changes_are_described_and_highlighted(plan: Plan) -> None:
     section = plans.section(plan, text=plan_pages.TEXT)
     sections_actions.revise_section(
         section=section,
@@ -170,8 +171,7 @@ def test_changes_are_described_and_highlighted() -> None:
     assert '<ins><span class="visually-hidden">ajouté : </span>70 minutes.' in html
 
 
-def test_any_two_public_versions_are_compared_and_no_other() -> None:
-    plan = plans.plan(open_place())
+def test_any_two_public_versions_are_compared_and_no_other(plan: Plan) -> None:
     user = plans.manager(plan)
     section = plans.section(plan, text="Première version.")
     section = sections_actions.revise_section(section=section, user=user, content={"text": "Deuxième version."})
@@ -253,8 +253,7 @@ def test_a_plan_in_preparation_does_not_show_that_it_exists() -> None:
     assert "Non public" in plan_pages.page(plan_pages.client_for(plan_pages.staff(plan)), f"/plans/{plan.slug}/")
 
 
-def test_an_archived_section_shows_only_a_notice() -> None:
-    plan = plans.plan(open_place())
+def test_an_archived_section_shows_only_a_notice(plan: Plan) -> None:
     section = plans.section(plan, title="Vieille citerne", text=SECRET)
     sections_actions.archive_section(section=section, user=plans.manager(plan))
     html = plan_pages.page(plan_pages.client_for(), section_url(section), 410)
@@ -272,9 +271,8 @@ def test_anonymous_readers_get_the_cached_page_and_staff_their_own() -> None:
 
 
 def test_section_page_query_count_does_not_grow_with_the_plan(
-    django_assert_num_queries: DjangoAssertNumQueries,
+    django_assert_num_queries: DjangoAssertNumQueries, plan: Plan
 ) -> None:
-    plan = plans.plan(open_place())
     section = plans.section(plan)
     plan_pages.note(section)
     client = plan_pages.client_for()
