@@ -4,7 +4,6 @@ import io
 import zipfile
 from datetime import timedelta
 
-import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.test import Client
 from django.utils.translation import gettext
@@ -18,6 +17,7 @@ from boucle.during.crisis.log.actions import entries
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import Nature
+from tests import scenes
 from tests.factories import accounts, plan_active, rooms, tasks
 
 ANSWERS = {"format": "debrief", "people": 4, "expected": "Une heure.", "happened": "Deux heures.", "why": "La clé."}
@@ -34,8 +34,8 @@ def write_debrief(client, situation_id, **changes):
     return client.post(f"/room/{situation_id}/debrief/", data, follow=True)
 
 
-@pytest.fixture
-def activation(db):
+@scenes.scene
+def activation():
     return plan_active.activation(nature=Nature.REAL)
 
 

@@ -86,6 +86,12 @@ def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> N
     assert "Minutes sans eau : 0, contre 185 avant" in page
 
 
+@scenes.scene
+def by_stage(place: Territory) -> dict[Stage, Lesson]:
+    stages = (Stage.OBSERVED, Stage.ANALYSED, Stage.DECIDED, Stage.UNDER_WAY, Stage.DONE, Stage.REFUSED)
+    return {each: lessons.lesson(each, place) for each in stages}
+
+
 @pytest.mark.parametrize(
     ("at", "step", "form_data", "expected"),
     [
@@ -116,9 +122,9 @@ def test_a_lesson_completes_every_stage_through_its_pages(place: Territory) -> N
     ],
 )
 def test_an_incomplete_step_shows_an_error_and_changes_nothing(
-    place: Territory, at: Stage, step: str, form_data: dict[str, str], expected: str
+    by_stage: dict[Stage, Lesson], at: Stage, step: str, form_data: dict[str, str], expected: str
 ) -> None:
-    row = lessons.lesson(at, place)
+    row = by_stage[at]
     html = post(lesson_pages.client_for(lessons.manager(row)), path(row, step), 422, **form_data)
     assert expected in html
     assert stage(row) == at

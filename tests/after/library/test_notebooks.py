@@ -60,16 +60,21 @@ def filled(place: Territory, coordinator: User) -> Notebook:
     return made
 
 
-def test_a_notebook_gathers_contributions_of_any_kind(place: Territory, coordinator: User) -> None:
-    made = filled(place, coordinator)
+@scenes.scene
+def made(place: Territory, coordinator: User) -> Notebook:
+    return filled(place, coordinator)
+
+
+def test_a_notebook_gathers_contributions_of_any_kind(place: Territory, coordinator: User, made: Notebook) -> None:
     page = Client().get(f"/notebooks/{made.slug}/").content.decode()
     for expected in ("Premier pas", "Mesurer", "Pour commencer.", "La fontaine du Pré"):
         assert expected in page
     assert [entry.contribution.kind for entry in made.entries.all()] == ["sheet", "initiative"]
 
 
-def test_an_entry_that_is_no_longer_public_disappears_from_the_notebook(place: Territory, coordinator: User) -> None:
-    made = filled(place, coordinator)
+def test_an_entry_that_is_no_longer_public_disappears_from_the_notebook(
+    place: Territory, coordinator: User, made: Notebook
+) -> None:
     row = made.entries.all()[0].contribution
     lifecycle_actions.archive(contribution=row, by=rules.Principal(user=coordinator), reason="outdated")
     assert "Pour commencer." not in Client().get(f"/notebooks/{made.slug}/").content.decode()
@@ -129,8 +134,7 @@ def test_exercise_data_cannot_be_added_to_a_notebook(place: Territory, coordinat
         notebooks_actions.add_entry(notebook=made, user=coordinator, reference=row.reference)
 
 
-def test_entries_are_reordered_and_removed_on_the_page(place: Territory, coordinator: User) -> None:
-    made = filled(place, coordinator)
+def test_entries_are_reordered_and_removed_on_the_page(place: Territory, coordinator: User, made: Notebook) -> None:
     first, second = made.entries.all()
     client = Client()
     client.force_login(coordinator)
@@ -153,8 +157,7 @@ def test_a_notebook_is_created_and_edited_through_its_pages(place: Territory, co
 
 
 @pytest.mark.parametrize("name", ["html", "pdf", "docx", "odt", "epub"])
-def test_a_notebook_is_downloaded_in_full(place: Territory, coordinator: User, name: str) -> None:
-    made = filled(place, coordinator)
+def test_a_notebook_is_downloaded_in_full(place: Territory, coordinator: User, made: Notebook, name: str) -> None:
     answer = Client().get(f"/notebooks/{made.slug}/document/{name}/")
     assert answer.status_code == 200
     if name == "epub":
@@ -165,8 +168,9 @@ def test_a_notebook_is_downloaded_in_full(place: Territory, coordinator: User, n
     assert Client().get(f"/notebooks/{made.slug}/document/rtf/").status_code == 404
 
 
-def test_a_lesson_is_exported_with_its_decision_diff_and_evidence(place: Territory, coordinator: User) -> None:
-    made = filled(place, coordinator)
+def test_a_lesson_is_exported_with_its_decision_diff_and_evidence(
+    place: Territory, coordinator: User, made: Notebook
+) -> None:
     section = lessons.changed_section(place, coordinator)
     row = lessons.lesson(Stage.VERIFIED, place, section=section, user=coordinator)
     notebooks_actions.add_entry(
@@ -181,8 +185,9 @@ def test_a_lesson_is_exported_with_its_decision_diff_and_evidence(place: Territo
         assert documents.build_document_response(booklet, name, "notebook").content
 
 
-def test_a_notebook_with_several_licences_shows_each_below_its_text(place: Territory, coordinator: User) -> None:
-    made = filled(place, coordinator)
+def test_a_notebook_with_several_licences_shows_each_below_its_text(
+    place: Territory, coordinator: User, made: Notebook
+) -> None:
     one = notebooks_queries.build_notebook_booklet(made)
     assert one.licence == "Licence Ouverte 2.0" and "Licence" not in one.chapters[1].text
     reference = library.article(territory=place, title="La soif des villes", variety="reference", licence="NOASSERTION")
@@ -199,8 +204,9 @@ def test_two_notebooks_with_the_same_title_have_different_urls(place: Territory,
     assert notebook(place, coordinator).slug != notebook(place, coordinator).slug
 
 
-def test_entries_are_unique_and_a_notebook_requires_a_title(place: Territory, coordinator: User) -> None:
-    made = filled(place, coordinator)
+def test_entries_are_unique_and_a_notebook_requires_a_title(
+    place: Territory, coordinator: User, made: Notebook
+) -> None:
     fields: dict[str, Any] = {"notebook": made, "contribution": made.entries.all()[0].contribution, "position": 9}
     with pytest.raises(IntegrityError), transaction.atomic():
         Entry.objects.create(**fields)
@@ -209,9 +215,8 @@ def test_entries_are_unique_and_a_notebook_requires_a_title(place: Territory, co
 
 
 def test_a_notebook_takes_as_many_queries_for_ten_entries_as_for_two(
-    place: Territory, coordinator: User, django_assert_max_num_queries: Any
+    place: Territory, coordinator: User, django_assert_max_num_queries: Any, made: Notebook
 ) -> None:
-    made = filled(place, coordinator)
     for _time in range(8):
         row = library.article(territory=place).contribution
         notebooks_actions.add_entry(notebook=made, user=coordinator, reference=row.reference)
@@ -229,9 +234,8 @@ def proposed(made: Notebook, **changes: Any) -> Article:
 
 
 def test_a_reader_proposes_an_article_and_the_editors_add_it_to_the_notebook(
-    place: Territory, coordinator: User
+    place: Territory, coordinator: User, made: Notebook
 ) -> None:
-    made = filled(place, coordinator)
     assert f'href="/notebooks/{made.slug}/propose/"' in Client().get(f"/notebooks/{made.slug}/").content.decode()
     article = proposed(made)
     client, address = login_client(coordinator), f"/notebooks/{made.slug}/edit/"
@@ -264,8 +268,9 @@ def test_editors_see_one_page_of_proposals_public_first_and_the_remaining_count(
         assert "3 fiches proposées par des lecteurs" in client.get(f"/notebooks/{made.slug}/").content.decode()
 
 
-def test_what_is_left_out_of_a_notebook_stays_in_the_library(place: Territory, coordinator: User) -> None:
-    made = filled(place, coordinator)
+def test_what_is_left_out_of_a_notebook_stays_in_the_library(
+    place: Territory, coordinator: User, made: Notebook
+) -> None:
     article = proposed(made)
     entry = made.entries.get(is_kept=False)
     assert (
@@ -280,8 +285,9 @@ def test_a_draft_notebook_accepts_no_proposals(place: Territory, coordinator: Us
     assert Client().get(f"/notebooks/{made.slug}/propose/").status_code == 404
 
 
-def test_an_invalid_form_preserves_the_input_and_the_notebook(place: Territory, coordinator: User) -> None:
-    made = filled(place, coordinator)
+def test_an_invalid_form_preserves_the_input_and_the_notebook(
+    place: Territory, coordinator: User, made: Notebook
+) -> None:
     answer = Client().post(f"/notebooks/{made.slug}/propose/", build_form_data(consent=""))
     assert answer.status_code == 422
     page = answer.content.decode()
@@ -289,8 +295,7 @@ def test_an_invalid_form_preserves_the_input_and_the_notebook(place: Territory, 
     assert made.title in page
 
 
-def test_a_notebook_counts_only_its_public_entries(place: Territory, coordinator: User) -> None:
-    made = filled(place, coordinator)
+def test_a_notebook_counts_only_its_public_entries(place: Territory, coordinator: User, made: Notebook) -> None:
     proposed(made)
     assert [each.size for each in notebooks_queries.list_notebooks(place, is_editor=False)] == [2]
 
@@ -327,8 +332,7 @@ def test_a_session_in_a_notebook_includes_all_its_parts(place: Territory, coordi
         assert expected in page
 
 
-def test_an_ebook_starts_with_its_title_page(place: Territory, coordinator: User) -> None:
-    made = filled(place, coordinator)
+def test_an_ebook_starts_with_its_title_page(place: Territory, coordinator: User, made: Notebook) -> None:
     book = zipfile.ZipFile(io.BytesIO(Client().get(f"/notebooks/{made.slug}/document/epub/").content))
     first = book.read("EPUB/title.xhtml").decode()
     assert "<h1>L’eau</h1>" in first

@@ -12,6 +12,7 @@ from boucle.commons.imports.columns import Column
 from boucle.commons.imports.importer import Importer
 from boucle.commons.imports.report import Display
 from boucle.foundation.territories.models import Territory
+from tests import scenes
 from tests.factories import plan_active, plans
 from tests.roles import read_main
 
@@ -19,11 +20,15 @@ pytestmark = pytest.mark.django_db
 EVENTS = b"Date;Fait\n14/07/2021 08:00;Alerte\n14/07/2021 09:00;Repli\n"
 
 
+@scenes.scene
+def saved_scenario():
+    return plan_active.scenario()
+
+
 @pytest.fixture
-def scenario(client):
-    scenario = plan_active.scenario()
-    client.force_login(plans.manager(scenario.plan))
-    return scenario
+def scenario(saved_scenario, client):
+    client.force_login(plans.manager(saved_scenario.plan))
+    return saved_scenario
 
 
 def submit(page, **changes):

@@ -20,13 +20,14 @@ from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
 from config.translations import insert_no_break_spaces
+from tests import scenes
 from tests.factories import contributions
 
 FORMATS = ("json", "csv", "geojson", "atom")
 SECRETS = ("awa@prive.example", "06 11 22 33 44", "Awa Personne", "Question privée", "note de référent")
 
 
-@pytest.fixture
+@scenes.scene
 def fiches(bron: Territory) -> list[Contribution]:
     rows = [
         contributions.contribution(State.PUBLISHED, title=f"Soupe {number}", lat=45.73 + number / 1000, lon=4.91)

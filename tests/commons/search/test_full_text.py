@@ -63,14 +63,25 @@ def test_singular_and_plural_find_each_other(one: str, many: str) -> None:
     assert len(search.titles(contributions.commune(), q=many)) == 2
 
 
-@pytest.mark.parametrize("q", HOSTILE)
-def test_no_input_acts_as_an_operator_or_causes_an_error(q: str) -> None:
+@scenes.scene
+def soup() -> None:
     search.published(title="Soupe chaude", text="Du riz aussi.")
+
+
+@pytest.mark.parametrize("q", HOSTILE)
+def test_no_input_acts_as_an_operator_or_causes_an_error(soup: None, q: str) -> None:
     asked, _ = parser.parse_filter({"q": q}, contributions.commune())
     page = pagination.get_page(asked)
     assert [row.title for row in page.rows] in ([], ["Soupe chaude"])
     assert [row.title for row in pagination.iter_all_rows(asked)] == [row.title for row in page.rows]
     assert len(clusters.list_clusters(asked)) <= 1
+
+
+@scenes.scene
+def phrases() -> None:
+    search.published(title="Citerne", text="De l’eau potable devant le gymnase.")
+    search.published(title="Eau du gymnase", text="Elle est de nouveau potable.")
+    search.published(title="Salariés", text="Ils ont droit au chômage partiel.")
 
 
 @pytest.mark.parametrize(
@@ -84,11 +95,8 @@ def test_no_input_acts_as_an_operator_or_causes_an_error(q: str) -> None:
     ],
 )
 def test_a_phrase_ranks_first_and_excludes_close_matches_only_when_alone(
-    q: str, titles: list[str], is_partial: bool
+    phrases: None, q: str, titles: list[str], is_partial: bool
 ) -> None:
-    search.published(title="Citerne", text="De l’eau potable devant le gymnase.")
-    search.published(title="Eau du gymnase", text="Elle est de nouveau potable.")
-    search.published(title="Salariés", text="Ils ont droit au chômage partiel.")
     page = pagination.get_page(parser.parse_filter({"q": q}, contributions.commune())[0])
     assert ([row.title for row in page.rows], page.has_partial_matches) == (titles, is_partial)
 

@@ -5,6 +5,7 @@ from django.http import QueryDict
 
 from boucle.commons.search.lists import pagination, parser
 from boucle.commons.search.lists.choices import Choice, build_choices, list_choices
+from tests import scenes
 from tests.factories import contributions, search
 
 pytestmark = pytest.mark.django_db
@@ -29,10 +30,14 @@ def test_rows_are_numbered_on_from_page_to_page_and_back() -> None:
     assert (three.first, three.next, three.previous.endswith("&rang=3")) == (5, "", True)
 
 
-@pytest.mark.parametrize("entered", ["x", "-3", "²", "1234567", "0", ""])
-def test_an_invalid_start_number_falls_back_to_one(entered: str) -> None:
+@scenes.scene
+def three_rows() -> None:
     for _time in range(3):
         search.published()
+
+
+@pytest.mark.parametrize("entered", ["x", "-3", "²", "1234567", "0", ""])
+def test_an_invalid_start_number_falls_back_to_one(three_rows: None, entered: str) -> None:
     first, _numbered = open_page("?")
     assert open_page(f"{first.next}&rang={entered}")[1].first == 1
 

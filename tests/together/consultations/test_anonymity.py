@@ -18,6 +18,7 @@ from boucle.together.consultations.models import Attendance, Consultation, Group
 from boucle.together.consultations.panel import actions as panel_actions
 from boucle.together.consultations.panel import turnout
 from boucle.together.consultations.queries import lookups
+from tests import scenes
 from tests.factories import consultations as consultations_factories
 from tests.renamed_models import FormerApps
 from tests.together.consultations.anonymity_helpers import panel
@@ -32,6 +33,7 @@ def answer(round_: Round, invitation: panel_actions.Invitation) -> None:
     answers.submit_ballot(participant=participant, code=invitation.code)
 
 
+@scenes.scene
 def two_rounds() -> tuple[Consultation, list[panel_actions.Invitation]]:
     """Six carers answer both rounds; the one rescuer answers the first, then stops."""
     row = consultations_factories.consultation(access=Access.PANEL)
@@ -50,8 +52,10 @@ def two_rounds() -> tuple[Consultation, list[panel_actions.Invitation]]:
     return row, carers + rescuer
 
 
-def test_a_closed_round_has_counts_by_family_and_nobody_in_them() -> None:
-    row, _people = two_rounds()
+def test_a_closed_round_has_counts_by_family_and_nobody_in_them(
+    two_rounds: tuple[Consultation, list[panel_actions.Invitation]],
+) -> None:
+    row, _people = two_rounds
     assert Attendance.objects.count() == 6  # of the open round: its reminders need them
     consultations_factories.close(row)
     assert Attendance.objects.count() == 0
@@ -59,9 +63,11 @@ def test_a_closed_round_has_counts_by_family_and_nobody_in_them() -> None:
     assert list(turnouts) == [(1, "Soins", 6), (1, None, 1), (2, "Soins", 6)]
 
 
-def test_after_the_close_the_leaver_is_like_the_others_but_for_having_stopped() -> None:
+def test_after_the_close_the_leaver_is_like_the_others_but_for_having_stopped(
+    two_rounds: tuple[Consultation, list[panel_actions.Invitation]],
+) -> None:
     """No column of the panel tells in which round somebody came, was late, or stopped."""
-    row, _people = two_rounds()
+    row, _people = two_rounds
     consultations_factories.close(row)
     days = Panellist.objects.values_list("invited_on", "came_on", "reminded_on", "has_said").distinct().order_by()
     assert list(days) == [(clock.today(), clock.today(), None, True)]
@@ -69,9 +75,11 @@ def test_after_the_close_the_leaver_is_like_the_others_but_for_having_stopped() 
     assert OutgoingEmail.objects.filter(template=Template.PANEL_REMINDER).count() == 0
 
 
-def test_a_ballot_that_races_with_the_close_leaves_no_row_behind() -> None:
+def test_a_ballot_that_races_with_the_close_leaves_no_row_behind(
+    two_rounds: tuple[Consultation, list[panel_actions.Invitation]],
+) -> None:
     """The round was open when it was read, and is closed when the ballot is counted."""
-    row, people = two_rounds()
+    row, people = two_rounds
     second = row.rounds.get(number=2)
     consultations_factories.close_round(row.rounds.get(number=2))
     with pytest.raises(NotAllowedError):
@@ -89,17 +97,21 @@ def test_attendances_stay_when_a_linking_key_is_stored() -> None:
     assert turnout.count_turnout(row, Round.objects.get()).total.sent == 1
 
 
-def test_counts_of_a_closed_round_are_those_that_it_had() -> None:
-    row, _people = two_rounds()
+def test_counts_of_a_closed_round_are_those_that_it_had(
+    two_rounds: tuple[Consultation, list[panel_actions.Invitation]],
+) -> None:
+    row, _people = two_rounds
     first = row.rounds.get(number=1)
     found = turnout.count_turnout(row, first)
     assert (found.total.invited, found.total.sent, found.others) == (7, 7, 0)
     assert [(str(line.group), line.invited, line.sent) for line in found.lines] == [("Soins", 6, 6), ("Secours", 1, 0)]
 
 
-def test_a_family_of_one_is_never_revealed_nor_found_by_subtraction() -> None:
+def test_a_family_of_one_is_never_revealed_nor_found_by_subtraction(
+    two_rounds: tuple[Consultation, list[panel_actions.Invitation]],
+) -> None:
     """Whether the one rescuer answered (round 1) or not (round 2), the same is shown."""
-    row, _people = two_rounds()
+    row, _people = two_rounds
     for number in (1, 2):
         shown = turnout.get_display_turnout(row, row.rounds.get(number=number))
         assert [(str(line.group), line.invited, line.sent) for line in shown.lines] == [
@@ -173,8 +185,8 @@ def test_the_facilitator_strikes_somebody_and_sees_it_but_not_who_stopped_alone(
     assert [one.is_struck for one in Panellist.objects.order_by("pk")] == [False, True, False]
 
 
-def test_a_reminder_reveals_no_count() -> None:
-    row, _people = two_rounds()
+def test_a_reminder_reveals_no_count(two_rounds: tuple[Consultation, list[panel_actions.Invitation]]) -> None:
+    row, _people = two_rounds
     with clock.freeze(clock.now() + timedelta(days=12)):
         page = (
             client_for(consultations_factories.facilitator(row))
@@ -206,8 +218,10 @@ def test_a_reissued_letter_is_the_same_for_whoever_answered_and_counts_nobody_tw
     assert answers.get_or_create_participant(code=first) != answers.get_or_create_participant(code=people[0].code)
 
 
-def test_the_same_family_is_counted_once_in_a_round() -> None:
-    row, _people = two_rounds()
+def test_the_same_family_is_counted_once_in_a_round(
+    two_rounds: tuple[Consultation, list[panel_actions.Invitation]],
+) -> None:
+    row, _people = two_rounds
     first = row.rounds.get(number=1)
     for group in (Group.objects.get(name="Soins"), None):
         with pytest.raises(IntegrityError), transaction.atomic():
@@ -223,8 +237,10 @@ def test_nobody_is_struck_who_has_not_left() -> None:
         somebody.save()
 
 
-def test_what_was_anonymous_before_is_reduced_by_the_migration() -> None:
-    row, people = two_rounds()
+def test_what_was_anonymous_before_is_reduced_by_the_migration(
+    two_rounds: tuple[Consultation, list[panel_actions.Invitation]],
+) -> None:
+    row, people = two_rounds
     consultations_factories.close(row)
     first = row.rounds.get(number=1)
     Turnout.objects.all().delete()

@@ -16,7 +16,8 @@ from boucle.together.consultations.delphi import downloads, verdicts
 from boucle.together.consultations.delphi import queries as delphi_queries
 from boucle.together.consultations.enums import ItemType
 from boucle.together.consultations.management.recompute import delphi as recompute_delphi
-from boucle.together.consultations.models import Consultation
+from boucle.together.consultations.models import Consultation, Item
+from tests import scenes
 from tests.factories import consultations, delphi
 
 pytestmark = pytest.mark.django_db
@@ -41,8 +42,15 @@ def test_a_row_has_an_anonymous_participant_the_round_the_answer_and_the_family(
     assert {line["group"] for line in found} == {"Soins"}
 
 
-def test_a_participant_has_one_number_that_is_neither_their_id_nor_their_rank() -> None:
-    row, _items = delphi.two_rounds()
+@scenes.scene
+def two_rounds() -> tuple[Consultation, list[Item]]:
+    return delphi.two_rounds()
+
+
+def test_a_participant_has_one_number_that_is_neither_their_id_nor_their_rank(
+    two_rounds: tuple[Consultation, list[Item]],
+) -> None:
+    row, _items = two_rounds
 
     found = lines(row)
 
@@ -83,17 +91,24 @@ def test_the_command_prints_the_same_results_as_the_page(client: Client, tmp_pat
         assert printed[number]["stability"]["histogram"] == judged.last.stability.histogram
 
 
-def test_the_rule_is_published_to_the_byte(client: Client) -> None:
-    row, _items = delphi.two_rounds()
+def test_the_rule_is_published_to_the_byte(client: Client, two_rounds: tuple[Consultation, list[Item]]) -> None:
+    row, _items = two_rounds
 
     content = client.get(consultation_url(row, "rule_json")).content
 
     assert hashlib.sha256(content).hexdigest() == row.rule_hash
 
 
+@scenes.scene
+def unfinished() -> tuple[Consultation, list[Item]]:
+    return delphi.two_rounds(is_closed=False)
+
+
 @pytest.mark.parametrize("name", ["answers_csv", "answers_json", "rule_json", "report", "report_pdf", "report_json"])
-def test_nothing_is_exported_before_the_close(client: Client, name: str) -> None:
-    row, _items = delphi.two_rounds(is_closed=False)
+def test_nothing_is_exported_before_the_close(
+    client: Client, unfinished: tuple[Consultation, list[Item]], name: str
+) -> None:
+    row, _items = unfinished
 
     assert client.get(consultation_url(row, name)).status_code == 403
 

@@ -38,7 +38,7 @@ def upload(row, route, content, **data):
     return import_pages.confirm(client, client.post(url, {"file": file}), **data)
 
 
-@pytest.fixture
+@scenes.scene
 def opened(row):
     upload(row, "projects_import", PROJECTS)
     consultations.open_round(row, list(row.items.all()))

@@ -18,6 +18,7 @@ from boucle.together.consultations.enums import ItemType, Method
 from boucle.together.consultations.models import Consultation, Group, Item, Participant
 from boucle.together.consultations.queries import small_cells
 from boucle.together.consultations.setup.actions import consultation
+from tests import scenes
 from tests.factories import consultations
 from tests.roles import read_main
 from tests.together.consultations.tabs import read_every_tab
@@ -79,8 +80,12 @@ def test_a_long_ranking_is_cut_and_leads_to_the_whole_of_it() -> None:
     assert len(whole.get("region", "ligne par ligne").all("listitem")) == 14
 
 
-def test_the_most_voted_win_and_a_tie_is_broken_by_voter_count_and_reported() -> None:
-    row = dotted()
+@scenes.scene
+def row() -> Consultation:
+    return dotted()
+
+
+def test_the_most_voted_win_and_a_tie_is_broken_by_voter_count_and_reported(row: Consultation) -> None:
     consultations.close(row)
     found = results.compute_budget(row)
     assert [line.item.number for line in found.winners] == [1, 2]
@@ -90,8 +95,7 @@ def test_the_most_voted_win_and_a_tie_is_broken_by_voter_count_and_reported() ->
     assert "Non retenue : personne n’a voté pour elle." in page
 
 
-def test_an_empty_last_round_leaves_what_was_counted_before() -> None:
-    row = dotted()
+def test_an_empty_last_round_leaves_what_was_counted_before(row: Consultation) -> None:
     consultations.close_round(row.rounds.get())
     consultations.open_round(row, list(row.items.all()))
     consultations.close(row)
@@ -196,8 +200,7 @@ def test_a_small_family_is_hidden_and_cannot_be_found_by_subtraction() -> None:
     assert families == {groups[0].pk: None, groups[1].pk: None, groups[2].pk: {"1": 5}}
 
 
-def test_hidden_results_give_nothing_before_the_close_and_no_order_either() -> None:
-    row = dotted()
+def test_hidden_results_give_nothing_before_the_close_and_no_order_either(row: Consultation) -> None:
     client = Client()
     for name in ("ballots_pb", "ballots_csv"):
         assert client.get(reverse(f"consultations:{name}", args=[row.contribution.reference])).status_code == 403
@@ -251,9 +254,8 @@ def test_a_ranking_counts_places_and_is_exported_as_a_ranking(
 
 
 def test_query_count_does_not_grow_with_ballots(
-    django_assert_max_num_queries: DjangoAssertNumQueries,
+    django_assert_max_num_queries: DjangoAssertNumQueries, row: Consultation
 ) -> None:
-    row = dotted()
     consultations.close(row)
     with django_assert_max_num_queries(17):
         assert Client().get(reverse("consultations:results", args=[row.contribution.reference])).status_code == 200

@@ -13,6 +13,7 @@ from boucle.together.consultations.coding import queries as coding_queries
 from boucle.together.consultations.coding.actions import codebook as codebook_actions
 from boucle.together.consultations.enums import ItemType, Method, Side
 from boucle.together.consultations.models import Answer, Code, Coding, Consultation, Item, Quote, Round
+from tests import scenes
 from tests.factories import accounts, consultations
 
 pytestmark = pytest.mark.django_db
@@ -61,9 +62,13 @@ def consultation_url(item: Item, name: str = "coding", *more: Any) -> str:
     return reverse(f"consultations:{name}", args=[item.consultation.contribution.reference, *more])
 
 
+@scenes.scene
+def item() -> Item:
+    return question()
+
+
 @pytest.mark.parametrize("name", ["coding", "coding_read", "quotes"])
-def test_a_stranger_sees_nothing_of_the_answers(client: Client, name: str) -> None:
-    item = question()
+def test_a_stranger_sees_nothing_of_the_answers(client: Client, item: Item, name: str) -> None:
     url = consultation_url(item, name, *([] if name == "coding" else [item.number]))
 
     assert client.get(url).status_code == 302
@@ -71,8 +76,7 @@ def test_a_stranger_sees_nothing_of_the_answers(client: Client, name: str) -> No
 
 
 @pytest.mark.parametrize("name", ["coding", "coding_read", "quotes"])
-def test_whoever_facilitates_reads_them(client: Client, name: str) -> None:
-    item = question()
+def test_whoever_facilitates_reads_them(client: Client, item: Item, name: str) -> None:
     url = consultation_url(item, name, *([] if name == "coding" else [item.number]))
 
     response = signed_in(client, facilitator(item)).get(url)
@@ -91,8 +95,7 @@ def test_answers_of_an_open_round_are_not_read(client: Client) -> None:
     assert WORDS[0] not in shown
 
 
-def test_a_code_is_added_changed_and_removed_from_the_pages(client: Client) -> None:
-    item = question()
+def test_a_code_is_added_changed_and_removed_from_the_pages(client: Client, item: Item) -> None:
     signed_in(client, facilitator(item))
 
     client.post(consultation_url(item), {"do": "code", "label": "Prévenir", "definition": "Dire avant."})
@@ -107,9 +110,7 @@ def test_a_code_is_added_changed_and_removed_from_the_pages(client: Client) -> N
     assert not Code.objects.exists()
 
 
-def test_a_code_without_a_name_is_refused_beside_its_field(client: Client) -> None:
-    item = question()
-
+def test_a_code_without_a_name_is_refused_beside_its_field(client: Client, item: Item) -> None:
     response = signed_in(client, facilitator(item)).post(
         consultation_url(item), {"do": "code", "definition": "Dire avant."}
     )
@@ -119,16 +120,14 @@ def test_a_code_without_a_name_is_refused_beside_its_field(client: Client) -> No
 
 
 @pytest.mark.parametrize("label", ["prévenir", coding_queries.EMPTY_CODE_LABEL, "  "])
-def test_a_code_has_a_name_of_its_own(label: str) -> None:
-    item = question()
+def test_a_code_has_a_name_of_its_own(item: Item, label: str) -> None:
     code(item)
 
     with pytest.raises(NotAllowedError):
         code(item, label)
 
 
-def test_a_code_in_use_is_not_removed() -> None:
-    item = question()
+def test_a_code_in_use_is_not_removed(item: Item) -> None:
     made = code(item)
     tick(item, facilitator(item), first=[made])
 
@@ -136,8 +135,7 @@ def test_a_code_in_use_is_not_removed() -> None:
         codebook_actions.remove_code(code=made, user=facilitator(item))
 
 
-def test_a_coder_ticks_codes_answer_by_answer(client: Client) -> None:
-    item = question()
+def test_a_coder_ticks_codes_answer_by_answer(client: Client, item: Item) -> None:
     made = code(item)
     first, second = answer(item, WORDS[0]), answer(item, WORDS[1])
     data = {f"codes-{first.pk.hex}": [str(made.pk)], f"codes-{second.pk.hex}": ["none"]}
@@ -151,8 +149,7 @@ def test_a_coder_ticks_codes_answer_by_answer(client: Client) -> None:
     assert found[WORDS[2]].is_read is False
 
 
-def test_ticking_again_replaces_what_the_same_coder_read_and_nobody_elses() -> None:
-    item = question()
+def test_ticking_again_replaces_what_the_same_coder_read_and_nobody_elses(item: Item) -> None:
     made, other = code(item), code(item, "Visiter")
     second = accounts.coordinator(item.consultation.contribution.territory)
     tick(item, second, first=[made])
@@ -163,8 +160,7 @@ def test_ticking_again_replaces_what_the_same_coder_read_and_nobody_elses() -> N
     assert set(Coding.objects.values_list("coder", "code")) == {(second.pk, made.pk), (facilitator(item).pk, other.pk)}
 
 
-def test_two_coders_see_how_far_they_agree_and_not_what_the_other_ticked(client: Client) -> None:
-    item = question()
+def test_two_coders_see_how_far_they_agree_and_not_what_the_other_ticked(client: Client, item: Item) -> None:
     made = code(item)
     second = accounts.coordinator(item.consultation.contribution.territory)
     for user in (facilitator(item), second):
@@ -178,8 +174,7 @@ def test_two_coders_see_how_far_they_agree_and_not_what_the_other_ticked(client:
     assert facilitator(item).email not in shown
 
 
-def test_one_coder_alone_has_no_agreement() -> None:
-    item = question()
+def test_one_coder_alone_has_no_agreement(item: Item) -> None:
     tick(item, facilitator(item), first=[code(item)])
 
     assert coding_queries.measure_agreement(item.consultation) is None
@@ -192,8 +187,7 @@ def test_a_code_of_another_codebook_is_refused() -> None:
         tick(item, facilitator(item), first=[code(other)])
 
 
-def test_an_item_remembers_the_codes_that_it_came_from(client: Client) -> None:
-    item = question()
+def test_an_item_remembers_the_codes_that_it_came_from(client: Client, item: Item) -> None:
     made = code(item)
     tick(item, facilitator(item), first=[made], second=[made])
     text = "La commune prévient chaque foyer la veille."
@@ -208,8 +202,7 @@ def test_an_item_remembers_the_codes_that_it_came_from(client: Client) -> None:
     assert {one.text for one in coding_queries.list_quote_candidates(born)} == set(WORDS[:2])
 
 
-def test_an_item_without_a_code_is_refused(client: Client) -> None:
-    item = question()
+def test_an_item_without_a_code_is_refused(client: Client, item: Item) -> None:
     code(item)
 
     response = signed_in(client, facilitator(item)).post(consultation_url(item), {"do": "item", "text": "Une idée."})
@@ -226,8 +219,7 @@ def create_item_from_codes(item: Item) -> Item:
     )
 
 
-def test_only_quotations_that_their_author_allows_are_offered_and_stored(client: Client) -> None:
-    item = question()
+def test_only_quotations_that_their_author_allows_are_offered_and_stored(client: Client, item: Item) -> None:
     made = create_item_from_codes(item)
     refused = answer(item, WORDS[2])
 
@@ -241,8 +233,7 @@ def test_only_quotations_that_their_author_allows_are_offered_and_stored(client:
         )
 
 
-def test_quotations_are_shown_as_rewritten(client: Client) -> None:
-    item = question()
+def test_quotations_are_shown_as_rewritten(client: Client, item: Item) -> None:
     made = create_item_from_codes(item)
     key = answer(item, WORDS[0]).pk.hex
     data = {f"shown-{key}": "1", f"text-{key}": "Prévenir avant.", f"side-{key}": "against", f"said-{key}": "3"}
@@ -253,8 +244,7 @@ def test_quotations_are_shown_as_rewritten(client: Client) -> None:
     assert (quote.text, quote.side, quote.said) == ("Prévenir avant.", Side.AGAINST, 3)
 
 
-def test_unticked_quotations_are_no_longer_shown(client: Client) -> None:
-    item = question()
+def test_unticked_quotations_are_no_longer_shown(client: Client, item: Item) -> None:
     made = create_item_from_codes(item)
     words = [codebook_actions.QuotedPassage(answer(item, text).pk, text) for text in WORDS[:2]]
     codebook_actions.set_quotes(item=made, user=facilitator(item), passages=words)
@@ -264,8 +254,7 @@ def test_unticked_quotations_are_no_longer_shown(client: Client) -> None:
     assert [quote.text for quote in made.quotes.all()] == [WORDS[0]]
 
 
-def test_an_empty_quotation_is_rejected_and_the_input_preserved(client: Client) -> None:
-    item = question()
+def test_an_empty_quotation_is_rejected_and_the_input_preserved(client: Client, item: Item) -> None:
     made = create_item_from_codes(item)
     first, second = (answer(item, text).pk.hex for text in WORDS[:2])
     data = {f"shown-{first}": "1", f"text-{first}": " ", f"text-{second}": "Passer voir."}
@@ -277,8 +266,7 @@ def test_an_empty_quotation_is_rejected_and_the_input_preserved(client: Client) 
     assert not Quote.objects.exists()
 
 
-def test_a_stranger_writes_nothing() -> None:
-    item = question()
+def test_a_stranger_writes_nothing(item: Item) -> None:
     user = accounts.stranger()
     row: Consultation = item.consultation
 

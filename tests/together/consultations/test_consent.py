@@ -14,6 +14,7 @@ from boucle.together.consultations.consent import process
 from boucle.together.consultations.engine import pseudonyms, word_diff
 from boucle.together.consultations.enums import ConsentStep, Method, ObjectionOutcome
 from boucle.together.consultations.models import Objection, Remark
+from tests import scenes
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.together.consultations import consent_factory
@@ -140,8 +141,13 @@ def test_a_reaction_is_not_answered() -> None:
         )
 
 
-def test_an_objection_that_the_new_text_takes_in_names_its_version() -> None:
-    row, objection, _participant = consent_factory.advance_to_integration()
+@scenes.scene
+def integration():
+    return consent_factory.advance_to_integration()
+
+
+def test_an_objection_that_the_new_text_takes_in_names_its_version(integration) -> None:
+    row, objection, _participant = integration
     user = consultations_factories.facilitator(row)
     with pytest.raises(NotAllowedError, match="Record the outcome of each objection"):
         consent_actions.go_to_next_step(consultation=row, user=user)
@@ -162,8 +168,8 @@ def test_an_objection_that_the_new_text_takes_in_names_its_version() -> None:
     assert consent_actions.go_to_next_step(consultation=row, user=user).step == ConsentStep.DECIDE
 
 
-def test_a_new_text_may_harm_otherwise_and_is_heard_again() -> None:
-    row, objection, participant = consent_factory.advance_to_integration()
+def test_a_new_text_may_harm_otherwise_and_is_heard_again(integration) -> None:
+    row, objection, participant = integration
     user = consultations_factories.facilitator(row)
     consent_actions.amend_proposal(
         consultation=row, user=user, text=consent_factory.MENDED, note="Un agent", integrates={objection.pk: "Oui."}
@@ -173,8 +179,8 @@ def test_a_new_text_may_harm_otherwise_and_is_heard_again() -> None:
     assert (row.step, again.version.number) == (ConsentStep.OBJECT, 2)
 
 
-def test_the_same_text_is_no_new_version_and_a_new_one_says_what_changed() -> None:
-    row, objection, _participant = consent_factory.advance_to_integration()
+def test_the_same_text_is_no_new_version_and_a_new_one_says_what_changed(integration) -> None:
+    row, objection, _participant = integration
     user = consultations_factories.facilitator(row)
     with pytest.raises(NotAllowedError, match="The text is unchanged"):
         consent_actions.amend_proposal(
@@ -189,8 +195,8 @@ def test_the_same_text_is_no_new_version_and_a_new_one_says_what_changed() -> No
     assert row.versions.count() == 1
 
 
-def test_only_whoever_raised_an_objection_lifts_it_and_once() -> None:
-    row, objection, participant = consent_factory.advance_to_integration()
+def test_only_whoever_raised_an_objection_lifts_it_and_once(integration) -> None:
+    row, objection, participant = integration
     other, _code = consultations_factories.participant(row)
     with pytest.raises(ForbiddenError):
         consent_actions.lift_objection(objection=objection, participant=other, resolution="Pour moi, c’est bon.")
@@ -203,8 +209,8 @@ def test_only_whoever_raised_an_objection_lifts_it_and_once() -> None:
         consent_factory.upheld(row, objection)
 
 
-def test_settling_an_objection_needs_a_reason_and_integrating_it_needs_a_text() -> None:
-    row, objection, _participant = consent_factory.advance_to_integration()
+def test_settling_an_objection_needs_a_reason_and_integrating_it_needs_a_text(integration) -> None:
+    row, objection, _participant = integration
     user = consultations_factories.facilitator(row)
     with pytest.raises(NotAllowedError, match="in one sentence"):
         consent_actions.settle_objection(
@@ -216,8 +222,8 @@ def test_settling_an_objection_needs_a_reason_and_integrating_it_needs_a_text() 
         )
 
 
-def test_a_stranger_moves_nothing() -> None:
-    row, objection, _participant = consent_factory.advance_to_integration()
+def test_a_stranger_moves_nothing(integration) -> None:
+    row, objection, _participant = integration
     stranger = accounts.stranger()
     acts = (
         lambda: consent_actions.go_to_next_step(consultation=row, user=stranger),
@@ -244,8 +250,8 @@ def test_three_rules_read_the_same_answers() -> None:
     assert found == (False, False, True, True)
 
 
-def test_an_upheld_objection_stops_what_nobody_refuses() -> None:
-    row, objection, _participant = consent_factory.advance_to_integration()
+def test_an_upheld_objection_stops_what_nobody_refuses(integration) -> None:
+    row, objection, _participant = integration
     consent_factory.upheld(row, objection)
     ending = process.compute_result(consent_factory.decided_by(row, 1, 1, 1, 1, 1))
     assert (ending.is_adopted, ending.compared.consensus.met, ending.upheld) == (False, False, 1)

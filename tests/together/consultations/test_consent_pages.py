@@ -14,6 +14,7 @@ from boucle.foundation.accounts.models import User
 from boucle.together.consultations.consent import actions as consent_actions
 from boucle.together.consultations.enums import ConsentStep, Method, ObjectionOutcome
 from boucle.together.consultations.models import Consultation, Objection, Remark
+from tests import scenes
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.site import axe
@@ -45,8 +46,12 @@ def post_step(client: Client, code: str, step: str, **data: object) -> int:
     return client.post(participant_url(code), {"step": step, **data}).status_code
 
 
-def test_the_holder_of_a_code_is_asked_one_thing_at_each_step() -> None:
-    row = consent_factory.begun()
+@scenes.scene
+def row() -> Consultation:
+    return consent_factory.begun()
+
+
+def test_the_holder_of_a_code_is_asked_one_thing_at_each_step(row: Consultation) -> None:
     _participant, code = consultations_factories.participant(row)
     client = client_for()
     asked = {}
@@ -64,8 +69,7 @@ def test_the_holder_of_a_code_is_asked_one_thing_at_each_step() -> None:
     }
 
 
-def test_a_submission_is_stored_and_confirmed() -> None:
-    row = consent_factory.begun()
+def test_a_submission_is_stored_and_confirmed(row: Consultation) -> None:
     _participant, code = consultations_factories.participant(row)
     client = client_for()
     page = client.post(participant_url(code), {"step": "clarify", "text": "Qui ouvre la salle ?"}, follow=True)
@@ -178,15 +182,15 @@ def test_the_facilitator_completes_every_step_by_page() -> None:
         ({"do": "again"}, "now at this step"),
     ],
 )
-def test_an_invalid_facilitator_action_gets_a_message(form_data: dict[str, str], expected: str) -> None:
-    row = consent_factory.begun()
+def test_an_invalid_facilitator_action_gets_a_message(
+    row: Consultation, form_data: dict[str, str], expected: str
+) -> None:
     page = client_for(consultations_factories.facilitator(row)).post(dashboard_url(row), form_data)
     assert page.status_code == 422
     assert expected in page.content.decode()
 
 
-def test_a_stranger_does_not_see_the_facilitator_s_page() -> None:
-    row = consent_factory.begun()
+def test_a_stranger_does_not_see_the_facilitator_s_page(row: Consultation) -> None:
     assert client_for(accounts.stranger()).get(dashboard_url(row)).status_code == 403
     assert "/account/login/" in client_for().get(dashboard_url(row)).headers["Location"]
     vote = consultations_factories.consultation(Method.VOTE)

@@ -21,6 +21,7 @@ from boucle.together.consultations.enums import Access, ItemType, Method, Stage
 from boucle.together.consultations.models import Consultation, Decision, Item, Outcome
 from boucle.together.consultations.opinions import actions as opinions_actions
 from boucle.together.consultations.panel import actions as panel_actions
+from tests import scenes
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.together.consultations.facilitate_helpers import client_for, consultation_url
@@ -46,8 +47,13 @@ def choices(items: list[Item]) -> dict[Item, ItemOutcome]:
     return {item: ItemOutcome(at == 0, f"Parce que {at}.") for at, item in enumerate(items)}
 
 
-def test_a_decision_states_what_is_retained_what_is_not_and_why() -> None:
-    row, items = closed()
+@scenes.scene
+def finished() -> tuple[Consultation, list[Item]]:
+    return closed()
+
+
+def test_a_decision_states_what_is_retained_what_is_not_and_why(finished: tuple[Consultation, list[Item]]) -> None:
+    row, items = finished
     made_decision = decided(row, choices(items))
     assert Consultation.objects.get().stage == Stage.DECIDED
     assert made_decision.decided_by == consultations_factories.facilitator(row)
@@ -135,8 +141,8 @@ def test_one_decides_after_the_close_once_and_not_as_a_stranger(in_english: None
         decided(row, {item: ItemOutcome(True, "Oui.")})
 
 
-def test_the_database_refuses_an_outcome_without_a_reason() -> None:
-    row, items = closed()
+def test_the_database_refuses_an_outcome_without_a_reason(finished: tuple[Consultation, list[Item]]) -> None:
+    row, items = finished
     decision = decided(row, choices(items))
     with pytest.raises(IntegrityError), transaction.atomic():
         Outcome.objects.filter(decision=decision).update(reason="")
@@ -172,8 +178,8 @@ def test_the_page_decides_and_one_reason_serves_every_line_not_retained() -> Non
     assert client.post(consultation_url(row, "decision"), data).status_code == 409
 
 
-def test_the_page_proposes_what_the_rule_settled() -> None:
-    row, items = closed()
+def test_the_page_proposes_what_the_rule_settled(finished: tuple[Consultation, list[Item]]) -> None:
+    row, items = finished
     Item.objects.filter(pk=items[0].pk).update(verdict="agreed")
     Item.objects.filter(pk=items[1].pk).update(verdict="rejected")
     form = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "decision")).context["form"]

@@ -47,8 +47,15 @@ def judged(row: Consultation) -> list[JudgedItem]:
     return verdicts.compute_item_verdicts(delphi_queries.load_answers(row))
 
 
-def test_the_page_shows_every_verdict_with_its_figures(client: Client) -> None:
-    row, items = delphi.two_rounds()
+@scenes.scene
+def two_rounds() -> tuple[Consultation, list[Item]]:
+    return delphi.two_rounds()
+
+
+def test_the_page_shows_every_verdict_with_its_figures(
+    client: Client, two_rounds: tuple[Consultation, list[Item]]
+) -> None:
+    row, items = two_rounds
 
     shown = page(client, row)
 
@@ -60,8 +67,10 @@ def test_the_page_shows_every_verdict_with_its_figures(client: Client) -> None:
 
 
 @pytest.mark.parametrize("query", ["", "?part=unknown", "?part=decision"])
-def test_the_page_opens_with_its_chart_and_offers_only_tabs_with_content(client: Client, query: str) -> None:
-    row, items = delphi.two_rounds()
+def test_the_page_opens_with_its_chart_and_offers_only_tabs_with_content(
+    client: Client, two_rounds: tuple[Consultation, list[Item]], query: str
+) -> None:
+    row, items = two_rounds
 
     main = read_main(client.get(reverse("consultations:results", args=[row.contribution.reference]) + query))
 
@@ -216,8 +225,8 @@ def test_every_type_of_question_has_its_results(
     assert "Des mots." not in shown
 
 
-def test_what_moderation_set_aside_is_no_result(client: Client) -> None:
-    row, items = delphi.two_rounds()
+def test_what_moderation_set_aside_is_no_result(client: Client, two_rounds: tuple[Consultation, list[Item]]) -> None:
+    row, items = two_rounds
     Item.objects.filter(pk=items[0].pk).update(is_withdrawn=True)
 
     assert items[0].text not in page(client, row)
@@ -254,8 +263,8 @@ def test_many_people_take_as_many_queries_as_few(client: Client, django_assert_m
         assert client.get(reverse("consultations:results", args=[row.contribution.reference])).status_code == 200
 
 
-def test_the_table_reads_in_english_too(client: Client) -> None:
-    row, _items = delphi.two_rounds()
+def test_the_table_reads_in_english_too(client: Client, two_rounds: tuple[Consultation, list[Item]]) -> None:
+    row, _items = two_rounds
 
     response = client.get(
         reverse("consultations:results", args=[row.contribution.reference]), headers={"accept-language": "en"}

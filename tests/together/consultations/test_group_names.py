@@ -1,7 +1,6 @@
 """Names of the groups of an opinion map: given by who facilitates, shown everywhere, followed or fallen."""
 
 import json
-from typing import Any
 
 import pytest
 from django.core.cache import cache
@@ -17,6 +16,7 @@ from boucle.together.consultations.enums import Stage
 from boucle.together.consultations.models import Consultation, GroupName, Item
 from boucle.together.consultations.opinions import actions as opinions_actions
 from boucle.together.consultations.opinions import group_names, maps
+from tests import scenes
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.together.consultations import conversations
@@ -32,9 +32,16 @@ def clear_map_cache() -> None:
     cache.clear()
 
 
-def two_groups(**settings: Any) -> tuple[Consultation, list[Item]]:
-    row, items = conversations.opened(**settings)
+@scenes.scene
+def two_camps() -> tuple[Consultation, list[Item]]:
+    row, items = conversations.opened()
     conversations.two_camps(row, items)
+    return row, items
+
+
+@pytest.fixture
+def two_groups(two_camps: tuple[Consultation, list[Item]]) -> tuple[Consultation, list[Item]]:
+    row, items = two_camps
     maps.refresh_map(row)
     return row, items
 
@@ -65,8 +72,10 @@ def shown(row: Consultation, route: str = "results") -> str:
     return read_every_tab(consultation_url(row, route))
 
 
-def test_a_name_given_on_the_page_is_on_the_map_its_table_and_its_file() -> None:
-    row, _items = two_groups()
+def test_a_name_given_on_the_page_is_on_the_map_its_table_and_its_file(
+    two_groups: tuple[Consultation, list[Item]],
+) -> None:
+    row, _items = two_groups
     client = client_for(consultations_factories.facilitator(row))
     form = client.get(consultation_url(row, "groups")).context["groups"][1].form
     sent = {"letter": "B", "seen": form["seen"].value(), "name": NAME, "sentence": SENTENCE}
@@ -93,8 +102,10 @@ def test_the_holder_of_a_code_reads_the_name_of_their_group() -> None:
     assert page.replace("\u00a0", " ").count(f"Groupe A : {NAME}.") == 1
 
 
-def test_a_name_is_stored_with_the_opinions_of_its_group_but_no_members() -> None:
-    row, items = two_groups()
+def test_a_name_is_stored_with_the_opinions_of_its_group_but_no_members(
+    two_groups: tuple[Consultation, list[Item]],
+) -> None:
+    row, items = two_groups
     stored = give(row).leans
     assert set(stored) == {str(item.number) for item in items}
     assert all(-2 <= value <= 2 for value in stored.values())
@@ -113,8 +124,10 @@ def test_a_name_follows_its_group_when_its_letter_changes() -> None:
     assert names(row) == {0: NAME}
 
 
-def test_a_name_lapses_with_its_group_is_reported_and_returns_with_it() -> None:
-    row, items = two_groups()
+def test_a_name_lapses_with_its_group_is_reported_and_returns_with_it(
+    two_groups: tuple[Consultation, list[Item]],
+) -> None:
+    row, items = two_groups
     strange: Profile = {str(item.number): (-1.0) ** (number // 3) for number, item in enumerate(items)}
     opinions_actions.name_group(
         consultation=row, user=consultations_factories.facilitator(row), name=NAME, leans=strange
@@ -127,8 +140,8 @@ def test_a_name_lapses_with_its_group_is_reported_and_returns_with_it() -> None:
     assert names(row) == {0: NAME}
 
 
-def test_a_group_has_one_name_and_two_groups_never_the_same() -> None:
-    row, _items = two_groups()
+def test_a_group_has_one_name_and_two_groups_never_the_same(two_groups: tuple[Consultation, list[Item]]) -> None:
+    row, _items = two_groups
     give(row)
     give(row, name="Un autre nom")
     assert names(row) == {0: "Un autre nom"}
@@ -136,8 +149,8 @@ def test_a_group_has_one_name_and_two_groups_never_the_same() -> None:
         give(row, 1, name="un AUTRE nom")
 
 
-def test_a_name_is_removed() -> None:
-    row, _items = two_groups()
+def test_a_name_is_removed(two_groups: tuple[Consultation, list[Item]]) -> None:
+    row, _items = two_groups
     given = give(row)
     page = client_for(consultations_factories.facilitator(row)).post(
         consultation_url(row, "group_take_back", given.pk), follow=True
@@ -146,8 +159,8 @@ def test_a_name_is_removed() -> None:
     assert GroupName.objects.count() == 0
 
 
-def test_names_are_given_after_the_close_until_it_is_decided() -> None:
-    row, _items = two_groups()
+def test_names_are_given_after_the_close_until_it_is_decided(two_groups: tuple[Consultation, list[Item]]) -> None:
+    row, _items = two_groups
     row = consultations_factories.close(row)
     give(row)
     Consultation.objects.filter(pk=row.pk).update(stage=Stage.DECIDED)
@@ -170,8 +183,10 @@ def test_names_are_given_after_the_close_until_it_is_decided() -> None:
         ({"seen": "faux"}, "Open this page again: it no longer says which group you saw."),
     ],
 )
-def test_an_invalid_group_name_is_rejected_and_the_input_preserved(form_data: dict[str, str], sentence: str) -> None:
-    row, _items = two_groups()
+def test_an_invalid_group_name_is_rejected_and_the_input_preserved(
+    two_groups: tuple[Consultation, list[Item]], form_data: dict[str, str], sentence: str
+) -> None:
+    row, _items = two_groups
     client = client_for(consultations_factories.facilitator(row))
     form = client.get(consultation_url(row, "groups")).context["groups"][0].form
     sent = {"letter": "A", "seen": form["seen"].value(), "name": NAME, "sentence": SENTENCE, **form_data}
@@ -182,7 +197,9 @@ def test_an_invalid_group_name_is_rejected_and_the_input_preserved(form_data: di
 
 
 def test_whoever_facilitates_sees_no_group_before_the_close_where_results_are_hidden() -> None:
-    row, _items = two_groups(is_hidden=True)
+    row, items = conversations.opened(is_hidden=True)
+    conversations.two_camps(row, items)
+    maps.refresh_map(row)
     page = client_for(consultations_factories.facilitator(row)).get(consultation_url(row, "groups")).content.decode()
     assert "Results stay hidden until the close" in page and "Group A" not in page
 
@@ -211,8 +228,8 @@ def test_a_map_that_is_not_open_or_has_no_groups_shows_a_notice() -> None:
     )
 
 
-def test_a_stranger_names_nothing() -> None:
-    row, _items = two_groups()
+def test_a_stranger_names_nothing(two_groups: tuple[Consultation, list[Item]]) -> None:
+    row, _items = two_groups
     given = give(row)
     somebody = accounts.stranger()
     for forbidden in (
@@ -229,15 +246,15 @@ def test_a_stranger_names_nothing() -> None:
     )
 
 
-def test_two_names_of_a_consultation_are_never_the_same() -> None:
-    row, _items = two_groups()
+def test_two_names_of_a_consultation_are_never_the_same(two_groups: tuple[Consultation, list[Item]]) -> None:
+    row, _items = two_groups
     given = give(row)
     with pytest.raises(IntegrityError), transaction.atomic():
         GroupName.objects.create(consultation=row, name=given.name, leans={}, named_at=clock.now())
 
 
-def test_query_count_does_not_grow_with_names() -> None:
-    row, _items = two_groups()
+def test_query_count_does_not_grow_with_names(two_groups: tuple[Consultation, list[Item]]) -> None:
+    row, _items = two_groups
     client = client_for(consultations_factories.facilitator(row))
     client.get(consultation_url(row, "groups"))  # what is looked up once stays known
     found = []

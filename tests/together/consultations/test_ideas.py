@@ -12,12 +12,13 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.together.consultations.ideas import actions, queries
 from boucle.together.consultations.models import Consultation, Idea
 from boucle.together.consultations.rounds.actions import rounds
+from tests import scenes
 from tests.factories import accounts, consultations, mutual_aid
 from tests.together.visits import deliver, read, signed_in, submit
 
 
-@pytest.fixture
-def budget(db):
+@scenes.scene
+def budget():
     place = mutual_aid.place()
     fields = {
         "title": "Budget 1",

@@ -13,11 +13,12 @@ from pytest_django.fixtures import DjangoAssertNumQueries
 
 from boucle.foundation.core import clock
 from boucle.together.consultations.engine.opinions import Why
-from boucle.together.consultations.models import Consultation, Group
+from boucle.together.consultations.models import Consultation, Group, Item
 from boucle.together.consultations.opinions import actions as opinions_actions
 from boucle.together.consultations.opinions import maps
 from boucle.together.consultations.opinions import queries as opinions_queries
 from boucle.together.consultations.setup.actions import consultation
+from tests import scenes
 from tests.factories import accounts, consultations
 from tests.together.consultations import conversations
 from tests.together.consultations.tabs import read_every_tab
@@ -35,9 +36,15 @@ def content(row: Consultation, name: str, client: Client | None = None) -> str:
     return read_every_tab(address, client)
 
 
-def test_two_camps_are_two_groups_and_what_joins_them_is_found() -> None:
+@scenes.scene
+def two_camps() -> tuple[Consultation, list[Item]]:
     row, items = conversations.opened()
     conversations.two_camps(row, items)
+    return row, items
+
+
+def test_two_camps_are_two_groups_and_what_joins_them_is_found(two_camps: tuple[Consultation, list[Item]]) -> None:
+    row, items = two_camps
     found = maps.compute_map(row)
     assert found.clustering.count == 2
     assert found.sizes == [8, 8]
@@ -71,8 +78,15 @@ def opinion_map_command(page: str) -> list[str]:
     return page[start : page.index("</code>", start)].split()
 
 
-def test_the_page_shows_points_groups_and_stability_but_no_pseudonym() -> None:
-    row, items = conversations.opened()
+@scenes.scene
+def conversation() -> tuple[Consultation, list[Item]]:
+    return conversations.opened()
+
+
+def test_the_page_shows_points_groups_and_stability_but_no_pseudonym(
+    conversation: tuple[Consultation, list[Item]],
+) -> None:
+    row, items = conversation
     participants = conversations.two_camps(row, items)
     page = content(row, "results")
     assert "Groupe A" in page and "Groupe B" in page
@@ -83,8 +97,10 @@ def test_the_page_shows_points_groups_and_stability_but_no_pseudonym() -> None:
     )
 
 
-def test_too_few_people_give_a_page_without_any_answer_figures(client: Client) -> None:
-    row, items = conversations.opened()
+def test_too_few_people_give_a_page_without_any_answer_figures(
+    client: Client, conversation: tuple[Consultation, list[Item]]
+) -> None:
+    row, items = conversation
     conversations.person(row, items, conversations.camp(1, 1)[0])
     page = content(row, "results")
     assert "Pas encore assez de votes" in page
@@ -103,8 +119,8 @@ def test_a_group_under_the_minimum_is_not_shown() -> None:
     assert "Pas de groupes nets" in content(row, "results")
 
 
-def test_unanimous_votes_give_no_groups_and_show_what_is_shared() -> None:
-    row, items = conversations.opened()
+def test_unanimous_votes_give_no_groups_and_show_what_is_shared(conversation: tuple[Consultation, list[Item]]) -> None:
+    row, items = conversation
     for _ in range(12):
         conversations.person(row, items, [1] * len(items))
     found = maps.compute_map(row)
@@ -113,15 +129,16 @@ def test_unanimous_votes_give_no_groups_and_show_what_is_shared() -> None:
     assert "Tout le monde vote de la même façon" in content(row, "results")
 
 
-def test_a_conversation_without_a_vote_has_a_page() -> None:
-    row, _items = conversations.opened()
+def test_a_conversation_without_a_vote_has_a_page(conversation: tuple[Consultation, list[Item]]) -> None:
+    row, _items = conversation
     assert "Pas encore assez de votes" in content(row, "results")
     assert maps.compute_map(row).people == 0
 
 
-def test_a_person_who_voted_on_one_statement_is_counted_and_in_no_group() -> None:
-    row, items = conversations.opened()
-    conversations.two_camps(row, items)
+def test_a_person_who_voted_on_one_statement_is_counted_and_in_no_group(
+    two_camps: tuple[Consultation, list[Item]],
+) -> None:
+    row, items = two_camps
     lone = conversations.person(row, items, [1] + [None] * (len(items) - 1))
     found = maps.compute_map(row)
     assert found.unplaced_count == 1
@@ -129,9 +146,10 @@ def test_a_person_who_voted_on_one_statement_is_counted_and_in_no_group() -> Non
     assert mine is not None and mine.group == -1 and mine.seen == 1
 
 
-def test_a_statement_set_aside_stays_in_the_counts_and_loses_its_text() -> None:
-    row, items = conversations.opened()
-    conversations.two_camps(row, items)
+def test_a_statement_set_aside_stays_in_the_counts_and_loses_its_text(
+    two_camps: tuple[Consultation, list[Item]],
+) -> None:
+    row, items = two_camps
     items[0].is_withdrawn = True
     items[0].save()
     page, file = content(row, "results"), content(row, "statements_csv")
@@ -139,9 +157,10 @@ def test_a_statement_set_aside_stays_in_the_counts_and_loses_its_text() -> None:
     assert f"\n{items[0].number},16,0,0,16,0,0,-1,\n" in file
 
 
-def test_the_holder_of_a_code_sees_their_own_place_and_nobody_else_does(client: Client) -> None:
-    row, items = conversations.opened()
-    conversations.two_camps(row, items)
+def test_the_holder_of_a_code_sees_their_own_place_and_nobody_else_does(
+    client: Client, two_camps: tuple[Consultation, list[Item]]
+) -> None:
+    row, items = two_camps
     participant, code = consultations.participant(row)
     for item, value in zip(items, conversations.camp(1, 1)[0], strict=True):
         opinions_actions.cast_vote(participant=participant, item=item, value=value)
@@ -165,9 +184,10 @@ def test_no_route_exposes_hidden_results_before_the_close() -> None:
     assert "Groupe A" in content(row, "results", client)
 
 
-def test_a_new_vote_reaches_the_map_by_the_worker_and_the_page_does_not_wait_for_it() -> None:
-    row, items = conversations.opened()
-    conversations.two_camps(row, items)
+def test_a_new_vote_reaches_the_map_by_the_worker_and_the_page_does_not_wait_for_it(
+    two_camps: tuple[Consultation, list[Item]],
+) -> None:
+    row, items = two_camps
     maps.refresh_map(row)
     conversations.person(row, items, conversations.camp(1, 1)[0])
     assert json.loads(content(row, "map_json"))["people"] == 16
@@ -175,42 +195,41 @@ def test_a_new_vote_reaches_the_map_by_the_worker_and_the_page_does_not_wait_for
     assert json.loads(content(row, "map_json"))["people"] == 17
 
 
-def test_the_last_vote_before_the_close_is_in_the_final_map() -> None:
-    row, items = conversations.opened()
-    conversations.two_camps(row, items)
+def test_the_last_vote_before_the_close_is_in_the_final_map(two_camps: tuple[Consultation, list[Item]]) -> None:
+    row, items = two_camps
     maps.refresh_map(row)
     conversations.person(row, items, conversations.camp(1, 1)[0])
     consultations.close(row)
     assert json.loads(content(row, "map_json"))["people"] == 17
 
 
-def test_a_map_that_counts_every_vote_is_not_computed_again() -> None:
-    row, items = conversations.opened()
-    conversations.two_camps(row, items)
+def test_a_map_that_counts_every_vote_is_not_computed_again(two_camps: tuple[Consultation, list[Item]]) -> None:
+    row, _items = two_camps
     assert maps.list_consultations_to_refresh() == [row]
     maps.refresh_map(row)
     assert maps.list_consultations_to_refresh() == []
 
 
-def test_two_computations_of_one_map_do_not_run_at_once() -> None:
-    row, _items = conversations.opened()
+def test_two_computations_of_one_map_do_not_run_at_once(conversation: tuple[Consultation, list[Item]]) -> None:
+    row, _items = conversation
     cache.add(f"{maps.build_cache_key(row.pk)}:computing", True, 60)
     assert maps.refresh_map(row) is None
     assert maps.get_or_compute_map(row) is None
 
 
 def test_query_count_does_not_grow_with_votes(
-    django_assert_max_num_queries: DjangoAssertNumQueries,
+    django_assert_max_num_queries: DjangoAssertNumQueries, two_camps: tuple[Consultation, list[Item]]
 ) -> None:
-    row, items = conversations.opened()
-    conversations.two_camps(row, items)
+    row, _items = two_camps
     maps.refresh_map(row)
     with django_assert_max_num_queries(16):
         assert Client().get(reverse("consultations:results", args=[row.contribution.reference])).status_code == 200
 
 
-def test_families_of_participants_are_compared_with_the_population() -> None:
-    row, items = conversations.opened()
+def test_families_of_participants_are_compared_with_the_population(
+    conversation: tuple[Consultation, list[Item]],
+) -> None:
+    row, items = conversation
     user = consultations.facilitator(row)
     groups = [
         consultation.add_group(consultation=row, user=user, name=name, population=100) for name in ("Nord", "Sud")
@@ -223,8 +242,10 @@ def test_families_of_participants_are_compared_with_the_population() -> None:
     assert Group.objects.count() == 2
 
 
-def test_the_ballot_page_links_to_ones_position_once_results_are_shown(client: Client) -> None:
-    row, items = conversations.opened()
+def test_the_ballot_page_links_to_ones_position_once_results_are_shown(
+    client: Client, conversation: tuple[Consultation, list[Item]]
+) -> None:
+    row, items = conversation
     participant, code = consultations.participant(row)
     opinions_actions.cast_vote(participant=participant, item=items[0], value=1)
     assert reverse("consultations:own_map", args=[code]) in client.get(f"/take-part/{code}/").content.decode()
@@ -234,9 +255,8 @@ def test_the_ballot_page_links_to_ones_position_once_results_are_shown(client: C
     assert client.get(reverse("consultations:own_map", args=[other])).status_code == 302
 
 
-def test_a_map_that_was_lost_long_after_the_close_is_made_again() -> None:
-    row, items = conversations.opened()
-    conversations.two_camps(row, items)
+def test_a_map_that_was_lost_long_after_the_close_is_made_again(two_camps: tuple[Consultation, list[Item]]) -> None:
+    row, _items = two_camps
     consultations.close(row)
     maps.refresh_map(row)
     with clock.freeze(clock.now() + timedelta(days=40)):

@@ -21,6 +21,7 @@ from boucle.together.consultations.models import Attendance, Consultation, Item,
 from boucle.together.consultations.opinions import actions as opinions_actions
 from boucle.together.consultations.opinions import queries as opinions_queries
 from boucle.together.consultations.queries import lookups
+from tests import scenes
 from tests.factories import consultations as consultations_factories
 
 pytestmark = pytest.mark.django_db
@@ -52,8 +53,15 @@ def post(client: Client, path: str, form_data: dict[str, Any] | None = None, sta
     return answer["Location"] if status == 302 else answer.content.decode()
 
 
-def test_each_vote_leads_to_another_statement_until_all_are_seen(client: Client) -> None:
-    _row, items, participant, page = opinions()
+@scenes.scene
+def three_statements() -> tuple[Consultation, list[Item], Participant, str]:
+    return opinions()
+
+
+def test_each_vote_leads_to_another_statement_until_all_are_seen(
+    client: Client, three_statements: tuple[Consultation, list[Item], Participant, str]
+) -> None:
+    _row, items, participant, page = three_statements
     seen = []
     while (item := opinions_queries.build_voting_queue(participant).item) is not None:
         assert item.text.replace("'", "&#x27;") in get(client, f"{page}vote/")
@@ -76,23 +84,29 @@ def test_two_people_do_not_begin_with_the_same_statement_by_rule() -> None:
     assert len(firsts) > 5
 
 
-def test_a_swapped_page_gets_the_next_statement_alone(client: Client) -> None:
-    _row, items, _participant, page = opinions()
+def test_a_swapped_page_gets_the_next_statement_alone(
+    client: Client, three_statements: tuple[Consultation, list[Item], Participant, str]
+) -> None:
+    _row, items, _participant, page = three_statements
     html = post(client, f"{page}vote/", {"item": items[0].number, "value": "-1"}, 200, hx_request="true")
     assert "<html" not in html
     assert "2 statements left" in html
 
 
-def test_the_last_vote_counts_and_every_vote_is_stored(client: Client) -> None:
-    _row, items, participant, page = opinions()
+def test_the_last_vote_counts_and_every_vote_is_stored(
+    client: Client, three_statements: tuple[Consultation, list[Item], Participant, str]
+) -> None:
+    _row, items, participant, page = three_statements
     for value in ("1", "-1"):
         assert post(client, f"{page}vote/", {"item": items[0].number, "value": value, "back": "1"}) == f"{page}votes/"
     assert opinions_queries.get_latest_votes(participant) == {items[0].pk: -1}
     assert list(Vote.objects.values_list("value", flat=True)) == [1, -1]
 
 
-def test_the_same_vote_sent_twice_is_one_line(client: Client) -> None:
-    _row, items, _participant, page = opinions()
+def test_the_same_vote_sent_twice_is_one_line(
+    client: Client, three_statements: tuple[Consultation, list[Item], Participant, str]
+) -> None:
+    _row, items, _participant, page = three_statements
     for _ in range(2):
         post(client, f"{page}vote/", {"item": items[0].number, "value": "0"})
     assert Vote.objects.count() == 1
@@ -107,14 +121,21 @@ def test_the_same_vote_sent_twice_is_one_line(client: Client) -> None:
         ({"item": "1"}, "is not a number"),
     ],
 )
-def test_an_invalid_vote_is_rejected_with_a_message(client: Client, form_data: dict[str, str], sentence: str) -> None:
-    _row, _items, _participant, page = opinions()
+def test_an_invalid_vote_is_rejected_with_a_message(
+    client: Client,
+    three_statements: tuple[Consultation, list[Item], Participant, str],
+    form_data: dict[str, str],
+    sentence: str,
+) -> None:
+    _row, _items, _participant, page = three_statements
     assert sentence in post(client, f"{page}vote/", form_data, 422)
     assert Vote.objects.count() == 0
 
 
-def test_a_statement_that_was_set_aside_takes_no_vote_and_keeps_those_it_had(client: Client) -> None:
-    row, items, participant, page = opinions()
+def test_a_statement_that_was_set_aside_takes_no_vote_and_keeps_those_it_had(
+    client: Client, three_statements: tuple[Consultation, list[Item], Participant, str]
+) -> None:
+    row, items, participant, page = three_statements
     opinions_actions.cast_vote(participant=participant, item=items[0], value=1)
     Item.objects.filter(pk=items[0].pk).update(is_withdrawn=True)
     other, code = consultations_factories.participant(row)
@@ -125,8 +146,10 @@ def test_a_statement_that_was_set_aside_takes_no_vote_and_keeps_those_it_had(cli
     assert items[0].text not in get(client, f"{page}votes/")
 
 
-def test_after_the_close_votes_are_not_taken_and_stay(client: Client) -> None:
-    row, items, participant, page = opinions()
+def test_after_the_close_votes_are_not_taken_and_stay(
+    client: Client, three_statements: tuple[Consultation, list[Item], Participant, str]
+) -> None:
+    row, items, participant, page = three_statements
     opinions_actions.cast_vote(participant=participant, item=items[0], value=1)
     consultations_factories.close(row)
     assert "closed" in post(client, f"{page}vote/", {"item": items[1].number, "value": "1"}, 422)
@@ -135,15 +158,19 @@ def test_after_the_close_votes_are_not_taken_and_stay(client: Client) -> None:
     assert Vote.objects.count() == 1
 
 
-def test_a_statement_of_another_consultation_takes_no_vote() -> None:
-    _row, _items, participant, _page = opinions()
+def test_a_statement_of_another_consultation_takes_no_vote(
+    three_statements: tuple[Consultation, list[Item], Participant, str],
+) -> None:
+    _row, _items, participant, _page = three_statements
     _other, others, _participant, _address = opinions()
     with pytest.raises(NotAllowedError):
         opinions_actions.cast_vote(participant=participant, item=others[0], value=1)
 
 
-def test_where_results_are_hidden_the_order_reveals_nothing_of_them() -> None:
-    row, items, _participant, _page = opinions()
+def test_where_results_are_hidden_the_order_reveals_nothing_of_them(
+    three_statements: tuple[Consultation, list[Item], Participant, str],
+) -> None:
+    row, items, _participant, _page = three_statements
     keys = [item.pk for item in items]
     for number in range(6):
         participant, _code = consultations_factories.participant(row)
@@ -155,8 +182,10 @@ def test_where_results_are_hidden_the_order_reveals_nothing_of_them() -> None:
     assert np.array_equal(opinions_queries.count_by_statement(row, keys).agree, [6, 0, 0])
 
 
-def test_incremental_counting_matches_a_full_count() -> None:
-    row, items, participant, _page = opinions()
+def test_incremental_counting_matches_a_full_count(
+    three_statements: tuple[Consultation, list[Item], Participant, str],
+) -> None:
+    row, items, participant, _page = three_statements
     opinions_actions.cast_vote(participant=participant, item=items[0], value=1)
     first = opinions_queries.add_new_votes(row.pk, opinions_queries.CachedTally())
     opinions_actions.cast_vote(participant=participant, item=items[0], value=-1)

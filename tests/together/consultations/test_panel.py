@@ -23,7 +23,7 @@ from boucle.together.consultations.panel import imports, paper_letters, turnout
 from boucle.together.consultations.panel.import_views import PanelImporter
 from boucle.together.consultations.queries import lookups
 from boucle.together.consultations.rounds.actions import rounds
-from tests import import_pages
+from tests import import_pages, scenes
 from tests.factories import accounts, panels
 from tests.factories import consultations as consultations_factories
 from tests.foundation.files.workbooks import mark_xlsx, write_xlsx
@@ -38,8 +38,12 @@ def panel_of(row: Consultation, number: int = 3) -> list[panel_actions.Invitatio
     return consultations_factories.invited(row, number)
 
 
-def test_one_person_is_invited_once_and_the_email_is_sent_with_the_round() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+@scenes.scene
+def row() -> Consultation:
+    return consultations_factories.consultation(access=Access.PANEL)
+
+
+def test_one_person_is_invited_once_and_the_email_is_sent_with_the_round(row: Consultation) -> None:
     client = client_for(consultations_factories.facilitator(row))
     sent = {"name": "Personne inventée", "email": "un@exemple.fr"}
     for sentence in ("the email is sent when the next round opens", "is invited already"):
@@ -56,8 +60,7 @@ def test_one_person_is_invited_once_and_the_email_is_sent_with_the_round() -> No
     assert client.get(consultation_url(row, "panel")).text.count("message not sent") == 3
 
 
-def test_a_long_panel_is_paged_and_only_the_contacts_shown_are_logged() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_a_long_panel_is_paged_and_only_the_contacts_shown_are_logged(row: Consultation) -> None:
     panel_of(row, 22)
     client = client_for(consultations_factories.facilitator(row))
 
@@ -72,16 +75,16 @@ def test_a_long_panel_is_paged_and_only_the_contacts_shown_are_logged() -> None:
     ("form_data", "sentence"),
     [({}, "Enter a name or an email address."), ({"name": "X", "email": "pas une adresse"}, "Enter a valid email")],
 )
-def test_an_empty_invitation_is_rejected_and_the_input_preserved(form_data: dict[str, str], sentence: str) -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_an_empty_invitation_is_rejected_and_the_input_preserved(
+    row: Consultation, form_data: dict[str, str], sentence: str
+) -> None:
     answer = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "panel"), form_data)
     assert answer.status_code == 422
     assert sentence in answer.content.decode()
     assert all(value in answer.content.decode() for value in form_data.values())
 
 
-def test_somebody_without_an_address_is_led_to_their_letter_and_the_code_opens() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_somebody_without_an_address_is_led_to_their_letter_and_the_code_opens(row: Consultation) -> None:
     client = client_for(consultations_factories.facilitator(row))
     to_letters = client.post(consultation_url(row, "panel"), {"name": "Voisine du 4e"})["Location"]
     somebody = Panellist.objects.get()
@@ -95,8 +98,7 @@ def test_somebody_without_an_address_is_led_to_their_letter_and_the_code_opens()
     assert (lookups.find_panellist_by_code(code), lookups.find_panellist_by_code(again)) == (somebody, somebody)
 
 
-def test_letters_for_nobody_are_refused() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_letters_for_nobody_are_refused(row: Consultation) -> None:
     page = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "letters"), follow=True)
     assert "Tick at least one person." in page.content.decode()
 
@@ -114,8 +116,7 @@ def test_a_preview_invites_nobody_and_unknown_columns_can_be_chosen() -> None:
     assert list(row.panel.values_list("contact__name", "contact__email")) == [("Anne", "anne@exemple.fr")]
 
 
-def test_a_list_import_reports_row_by_row_and_reruns_without_duplicates() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_a_list_import_reports_row_by_row_and_reruns_without_duplicates(row: Consultation) -> None:
     text = "Nom;Courriel;Groupe\nAnne;anne@exemple.fr;Soins\nBob;;Soins\nRien;pas-une-adresse;Secours\n;;Secours\n"
     page = send_list(row, text=text)
     assert import_pages.count(page) == {"new": 2, "left_out": 2}
@@ -127,8 +128,7 @@ def test_a_list_import_reports_row_by_row_and_reruns_without_duplicates() -> Non
     assert row.panel.count() == 2
 
 
-def test_people_who_share_an_address_each_get_an_invitation_and_withdrawn_rows_none() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_people_who_share_an_address_each_get_an_invitation_and_withdrawn_rows_none(row: Consultation) -> None:
     client = client_for(consultations_factories.facilitator(row))
     client.post(consultation_url(row, "panel"), {"email": "bodin@exemple.fr"})
     lines = [["Nom", "Courriel"], *([name, "bodin@exemple.fr"] for name in ("Jean Bodin", "Marie Bodin", "BODIN Jean"))]
@@ -141,8 +141,7 @@ def test_people_who_share_an_address_each_get_an_invitation_and_withdrawn_rows_n
     assert len({code_in(email) for email in OutgoingEmail.objects.filter(template=Template.PANEL_INVITATION)}) == 2
 
 
-def test_a_file_of_windows_is_read_like_what_is_pasted() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_a_file_of_windows_is_read_like_what_is_pasted(row: Consultation) -> None:
     file = SimpleUploadedFile("gens.csv", "nom,mail\nÉlodie,e@exemple.fr\n".encode("cp1252"))
     send_list(row, file=file)
     contact = row.panel.get().contact
@@ -158,8 +157,7 @@ def test_a_file_of_windows_is_read_like_what_is_pasted() -> None:
         ("nom;mail\n" + "a;b\n" * 2001, "This list has more than 2000 rows: split it."),
     ],
 )
-def test_an_invalid_list_is_rejected_and_the_input_preserved(text: str, sentence: str) -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_an_invalid_list_is_rejected_and_the_input_preserved(row: Consultation, text: str, sentence: str) -> None:
     answer = client_for(consultations_factories.facilitator(row)).post(
         consultation_url(row, "panel_list"), {"text": text}
     )
@@ -197,15 +195,13 @@ def test_only_the_late_are_reminded_and_once_a_day() -> None:
         assert panel_actions.remind_nonrespondents(round=round_, user=consultations_factories.facilitator(row)) == 1
 
 
-def test_nobody_is_late_before_a_round_opens() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_nobody_is_late_before_a_round_opens(row: Consultation) -> None:
     panel_of(row)
     page = client_for(consultations_factories.facilitator(row)).post(consultation_url(row, "panel_remind"), follow=True)
     assert "No round is open: nobody is late." in page.content.decode()
 
 
-def test_a_renewed_code_opens_beside_the_lost_one() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_a_renewed_code_opens_beside_the_lost_one(row: Consultation) -> None:
     lost = panel_of(row)[0]
     consultations_factories.open_round(row)
     client = client_for(consultations_factories.facilitator(row))
@@ -260,8 +256,7 @@ def test_a_closed_consultation_invites_nobody(in_english: None) -> None:
         )
 
 
-def test_a_stranger_does_none_of_it() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_a_stranger_does_none_of_it(row: Consultation) -> None:
     somebody, panellist = accounts.stranger(), panel_of(row)[0].panellist
     round_ = consultations_factories.open_round(row)
     for forbidden in (
@@ -284,8 +279,7 @@ def test_a_stranger_does_none_of_it() -> None:
         assert client.post(consultation_url(row, route, *rest)).status_code == 403
 
 
-def test_groups_are_counted_against_the_territory() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_groups_are_counted_against_the_territory(row: Consultation) -> None:
     client = client_for(consultations_factories.facilitator(row))
     client.post(consultation_url(row, "panel_group"), {"name": "Soins", "population": "120"})
     assert client.post(consultation_url(row, "panel_group"), {"name": ""}).status_code == 422
@@ -304,8 +298,7 @@ def test_groups_are_counted_against_the_territory() -> None:
     assert (found.total.invited, found.total.sent, found.others) == (3, 1, 0)
 
 
-def test_reading_names_and_addresses_is_logged_and_counting_people_is_not() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_reading_names_and_addresses_is_logged_and_counting_people_is_not(row: Consultation) -> None:
     user = consultations_factories.facilitator(row)
     client = client_for(user)
     named = panel_actions.invite_person(
@@ -323,8 +316,7 @@ def test_reading_names_and_addresses_is_logged_and_counting_people_is_not() -> N
     assert ContactReading.objects.count() == 5
 
 
-def test_query_count_does_not_grow_with_the_panel() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_query_count_does_not_grow_with_the_panel(row: Consultation) -> None:
     client = client_for(consultations_factories.facilitator(row))
     panel_of(row, 2)
     counts = []
@@ -338,8 +330,7 @@ def test_query_count_does_not_grow_with_the_panel() -> None:
     assert counts[0] == counts[1]
 
 
-def test_the_questions_follow_each_letter_and_a_blank_ballot_can_be_copied() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_the_questions_follow_each_letter_and_a_blank_ballot_can_be_copied(row: Consultation) -> None:
     items = [
         consultations_factories.item(
             row, ItemType.SCALE, settings={"scale": [0, 4], "ends": ["pas du tout", "tout à fait"]}
@@ -369,8 +360,7 @@ def test_the_questions_follow_each_letter_and_a_blank_ballot_can_be_copied() -> 
     assert client_for(accounts.stranger()).get(consultation_url(row, "blank_sheet")).status_code == 403
 
 
-def test_a_refusal_in_a_corrected_list_removes_the_panellist_and_a_blank_only_warns() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_a_refusal_in_a_corrected_list_removes_the_panellist_and_a_blank_only_warns(row: Consultation) -> None:
     for answers_given in (("oui", "oui", "oui"), ("non", "", "oui")):
         lines = "Nom;Mail pro;Mail perso;Accord\nIda;;i@example.org;{}\nLuc;l@example.org;;{}\nEva;e@example.org;;{}"
         people = panels.parse_people(io.BytesIO(lines.format(*answers_given).encode()))
@@ -379,8 +369,7 @@ def test_a_refusal_in_a_corrected_list_removes_the_panellist_and_a_blank_only_wa
     assert list(row.panel.filter(is_struck=True).values_list("contact__email", flat=True)) == ["i@example.org"]
 
 
-def test_a_list_is_undone_until_invitations_leave() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_a_list_is_undone_until_invitations_leave(row: Consultation) -> None:
     client, text = client_for(consultations_factories.facilitator(row)), "Nom;Groupe\nAnne;Soins\nBob;Soins"
     import_pages.undo(client, send_list(row, text=text))
     assert not row.panel.exists()
@@ -390,8 +379,7 @@ def test_a_list_is_undone_until_invitations_leave() -> None:
     assert "no longer be undone" in import_pages.undo(client, report).text and row.panel.exists()
 
 
-def test_neither_an_older_list_nor_another_worksheet_overrides_a_refusal() -> None:
-    row = consultations_factories.consultation(access=Access.PANEL)
+def test_neither_an_older_list_nor_another_worksheet_overrides_a_refusal(row: Consultation) -> None:
     for answer in ("oui", "non"):
         send_list(row, text=f"Nom;Mail;Accord\nIda;i@example.org;{answer}")
     head, zoe = ["Nom", "Mail"], ["Zoé", "z@example.org"]

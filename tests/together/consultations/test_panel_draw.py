@@ -18,6 +18,7 @@ from boucle.together.consultations.draw import actions as draw_actions
 from boucle.together.consultations.draw import files as draw_files
 from boucle.together.consultations.enums import Access, DrawState
 from boucle.together.consultations.models import Consultation, Draw
+from tests import scenes
 from tests.factories import accounts
 from tests.factories import consultations as consultations_factories
 from tests.together.consultations.facilitate_helpers import client_for, consultation_url
@@ -65,8 +66,12 @@ def panel_row() -> Consultation:
     return consultations_factories.consultation(access=Access.PANEL)
 
 
-def test_the_page_responds_at_once_a_worker_draws_and_the_list_invites() -> None:
-    row = panel_row()
+@scenes.scene
+def row() -> Consultation:
+    return panel_row()
+
+
+def test_the_page_responds_at_once_a_worker_draws_and_the_list_invites(row: Consultation) -> None:
     client = client_for(consultations_factories.facilitator(row))
     page = request_draw(client, row)
     waiting = client.get(page).content.decode()
@@ -83,8 +88,7 @@ def test_the_page_responds_at_once_a_worker_draws_and_the_list_invites() -> None
     assert row.panel.exclude(contact__email="").count() == 4
 
 
-def test_the_same_draw_asked_for_again_is_the_first_one_and_computes_nothing() -> None:
-    row = panel_row()
+def test_the_same_draw_asked_for_again_is_the_first_one_and_computes_nothing(row: Consultation) -> None:
     client = client_for(consultations_factories.facilitator(row))
     first = request_draw(client, row)
     assert draw_actions.run_pending_draws() == 1
@@ -109,8 +113,7 @@ def test_names_and_addresses_are_found_under_the_usual_column_headings(names: st
     assert draw_files.extract_contact(cells) == ["Anne", "anne@exemple.fr", "Soin"]
 
 
-def test_another_seed_draws_others() -> None:
-    row = panel_row()
+def test_another_seed_draws_others(row: Consultation) -> None:
     client = client_for(consultations_factories.facilitator(row))
     assert len({draw(client, row, seed).context["draw"].people for seed in range(5)}) > 1
 
@@ -129,8 +132,7 @@ def test_infeasible_quotas_are_reported_with_the_smallest_change(in_english: Non
     assert "No panel can be drawn" in page and "The smallest change after which one does" in page
 
 
-def test_a_pool_is_erased_once_it_was_drawn_from_and_the_names_of_the_drawn_a_week_later() -> None:
-    row = panel_row()
+def test_a_pool_is_erased_once_it_was_drawn_from_and_the_names_of_the_drawn_a_week_later(row: Consultation) -> None:
     client = client_for(consultations_factories.facilitator(row))
     page = request_draw(client, row)
     draw_actions.run_pending_draws()
@@ -147,8 +149,7 @@ def test_a_pool_is_erased_once_it_was_drawn_from_and_the_names_of_the_drawn_a_we
     assert set(Draw.objects.get().people) == set(one.found["panel"])
 
 
-def test_a_draw_whose_worker_was_stopped_is_taken_up_again() -> None:
-    row = panel_row()
+def test_a_draw_whose_worker_was_stopped_is_taken_up_again(row: Consultation) -> None:
     one = asked(row)
     taken = draw_actions.claim_draw()
     assert taken == one
@@ -163,8 +164,7 @@ def test_a_draw_whose_worker_was_stopped_is_taken_up_again() -> None:
     assert Draw.objects.get().state == DrawState.DONE
 
 
-def test_a_worker_that_was_thought_to_be_lost_changes_nothing_when_it_comes_back() -> None:
-    row = panel_row()
+def test_a_worker_that_was_thought_to_be_lost_changes_nothing_when_it_comes_back(row: Consultation) -> None:
     asked(row)
     lost = draw_actions.claim_draw()
     assert lost is not None
@@ -224,8 +224,7 @@ def test_two_workers_never_take_the_same_draw() -> None:
     assert sorted(taken) == sorted(Draw.objects.values_list("pk", flat=True))
 
 
-def test_the_polling_page_is_redirected_to_the_result() -> None:
-    row = panel_row()
+def test_the_polling_page_is_redirected_to_the_result(row: Consultation) -> None:
     client = client_for(consultations_factories.facilitator(row))
     page = request_draw(client, row)
     waiting = client.get(page, headers={"HX-Request": "true"})
@@ -234,8 +233,7 @@ def test_the_polling_page_is_redirected_to_the_result() -> None:
     assert client.get(page, headers={"HX-Request": "true"})["HX-Redirect"] == page
 
 
-def test_without_a_worker_the_page_shows_a_notice_after_a_while() -> None:
-    row = panel_row()
+def test_without_a_worker_the_page_shows_a_notice_after_a_while(row: Consultation) -> None:
     client = client_for(consultations_factories.facilitator(row))
     page = request_draw(client, row)
     assert "no worker seems to be running" not in client.get(page).content.decode()
@@ -243,8 +241,7 @@ def test_without_a_worker_the_page_shows_a_notice_after_a_while() -> None:
     assert "no worker seems to be running" in client.get(page).content.decode()
 
 
-def test_draws_are_listed_with_their_state_in_constant_queries() -> None:
-    row = panel_row()
+def test_draws_are_listed_with_their_state_in_constant_queries(row: Consultation) -> None:
     client = client_for(consultations_factories.facilitator(row))
     counts = []
     for seed in (1, 2, 3):
@@ -256,8 +253,7 @@ def test_draws_are_listed_with_their_state_in_constant_queries() -> None:
     assert page.count("4 people among 12, seed") == 3
 
 
-def test_a_stranger_asks_for_no_draw_and_sees_none() -> None:
-    row = panel_row()
+def test_a_stranger_asks_for_no_draw_and_sees_none(row: Consultation) -> None:
     one = asked(row)
     read = draw_files.parse_draw_files(*(file.file for file in files().values()), size=None)
     with pytest.raises(ForbiddenError):

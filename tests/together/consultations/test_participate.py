@@ -27,6 +27,7 @@ from boucle.together.consultations.models import (
 )
 from boucle.together.consultations.rounds.actions import rounds
 from boucle.together.consultations.setup.actions import consultation
+from tests import scenes
 from tests.factories import consultations as consultations_factories
 
 pytestmark = pytest.mark.django_db
@@ -119,23 +120,29 @@ def test_a_network_that_joins_too_often_is_throttled(client: Client, monkeypatch
     assert Participant.objects.count() == 2
 
 
+@scenes.scene
+def one_scale() -> tuple[Consultation, list[Item], str]:
+    return delphi()
+
+
 @pytest.mark.parametrize(
     "step", ["", "link/", "leave/", "vote/", "votes/", "ballot/", "statement/", "1/", "receipt/1/"]
 )
-def test_a_strangers_code_opens_no_page(client: Client, step: str) -> None:
-    delphi()
+def test_a_strangers_code_opens_no_page(
+    client: Client, one_scale: tuple[Consultation, list[Item], str], step: str
+) -> None:
     assert "Unknown code: check what you entered" in get(client, f"/take-part/7K4P-92QX-M3TD/{step}", 404)
 
 
-def test_pages_of_a_code_are_never_cached(client: Client) -> None:
-    _row, _items, page = delphi()
+def test_pages_of_a_code_are_never_cached(client: Client, one_scale: tuple[Consultation, list[Item], str]) -> None:
+    _row, _items, page = one_scale
     answer = client.get(page)
     assert "no-store" in answer["Cache-Control"]
     assert (answer["X-Robots-Tag"], answer["Referrer-Policy"]) == ("noindex", "same-origin")
 
 
-def test_a_page_explains_what_forwarding_does(client: Client) -> None:
-    _row, _items, page = delphi()
+def test_a_page_explains_what_forwarding_does(client: Client, one_scale: tuple[Consultation, list[Item], str]) -> None:
+    _row, _items, page = one_scale
     assert "If you forward it, you give away your vote." in get(client, page)
 
 
@@ -151,8 +158,10 @@ def test_the_code_of_a_dropout_shows_a_notice_and_links_to_public_pages(client: 
     assert f"/c/{row.contribution.reference}/" in html
 
 
-def test_whoever_joined_by_themselves_has_nothing_to_leave(client: Client) -> None:
-    _row, _items, page = delphi()
+def test_whoever_joined_by_themselves_has_nothing_to_leave(
+    client: Client, one_scale: tuple[Consultation, list[Item], str]
+) -> None:
+    _row, _items, page = one_scale
     get(client, f"{page}leave/", 404)
 
 
@@ -177,8 +186,8 @@ def test_saving_goes_to_the_next_question_then_back_to_the_ballot(client: Client
     assert [answer.value for answer in Answer.objects.order_by("item__number")] == [7, None]
 
 
-def test_saving_twice_changes_nothing(client: Client) -> None:
-    _row, items, page = delphi()
+def test_saving_twice_changes_nothing(client: Client, one_scale: tuple[Consultation, list[Item], str]) -> None:
+    _row, items, page = one_scale
     for _ in range(2):
         post(client, f"{page}{items[0].number}/", {"value": "7", "reason": "Oui."})
     assert Answer.objects.count() == 1
@@ -248,8 +257,10 @@ def test_each_type_reports_its_errors(
     assert Answer.objects.count() == 0
 
 
-def test_a_question_of_another_round_shows_a_notice_and_the_current_questions(client: Client) -> None:
-    row, items, page = delphi()
+def test_a_question_of_another_round_shows_a_notice_and_the_current_questions(
+    client: Client, one_scale: tuple[Consultation, list[Item], str]
+) -> None:
+    row, items, page = one_scale
     consultations_factories.close_round(row.rounds.get())
     other = consultations_factories.item(row)
     consultations_factories.open_round(row, [other])
@@ -258,8 +269,10 @@ def test_a_question_of_another_round_shows_a_notice_and_the_current_questions(cl
     assert other.text in html
 
 
-def test_an_answer_after_the_close_is_rejected_with_a_message(client: Client) -> None:
-    row, items, page = delphi()
+def test_an_answer_after_the_close_is_rejected_with_a_message(
+    client: Client, one_scale: tuple[Consultation, list[Item], str]
+) -> None:
+    row, items, page = one_scale
     consultations_factories.close(row)
     html = post(client, f"{page}{items[0].number}/", {"value": "7"}, 409)
     assert "answers are no longer accepted" in html
@@ -306,8 +319,10 @@ def test_from_round_two_one_sees_the_group_and_ones_own_former_answer(client: Cl
     assert shown.feedback["own"] == 5
 
 
-def test_in_round_one_nobody_sees_the_answers_of_others(client: Client) -> None:
-    row, items, page = delphi()
+def test_in_round_one_nobody_sees_the_answers_of_others(
+    client: Client, one_scale: tuple[Consultation, list[Item], str]
+) -> None:
+    row, items, page = one_scale
     consultations_factories.answered(row.rounds.get(), 3, reason="Secret de la première heure.")
     html = get(client, f"{page}{items[0].number}/")
     assert "Secret de la première heure." not in html
@@ -334,8 +349,10 @@ def test_sending_counts_gives_a_receipt_and_explains_how_to_check_it(client: Cli
     assert hashlib.sha256(command[1].encode()).hexdigest() == ballot.receipt
 
 
-def test_an_empty_ballot_is_rejected_with_a_message(client: Client) -> None:
-    _row, _items, page = delphi()
+def test_an_empty_ballot_is_rejected_with_a_message(
+    client: Client, one_scale: tuple[Consultation, list[Item], str]
+) -> None:
+    _row, _items, page = one_scale
     assert "Your ballot is empty" in post(client, f"{page}send/", {}, 422)
 
 
@@ -351,27 +368,33 @@ def test_a_ballot_sent_twice_counts_once(client: Client) -> None:
     assert (Ballot.objects.filter(is_sent=True).count(), Attendance.objects.count()) == (1, 1)
 
 
-def test_there_is_no_receipt_of_what_was_not_sent(client: Client) -> None:
-    _row, _items, page = delphi()
+def test_there_is_no_receipt_of_what_was_not_sent(
+    client: Client, one_scale: tuple[Consultation, list[Item], str]
+) -> None:
+    _row, _items, page = one_scale
     get(client, f"{page}receipt/1/", 404)
 
 
-def test_nothing_is_sent_by_opening_a_link(client: Client) -> None:
-    _row, _items, page = delphi()
+def test_nothing_is_sent_by_opening_a_link(client: Client, one_scale: tuple[Consultation, list[Item], str]) -> None:
+    _row, _items, page = one_scale
     get(client, f"{page}send/", 405)
     get(client, f"{page}finish/", 405)
 
 
-def test_between_two_rounds_the_page_shows_what_comes_next(client: Client) -> None:
-    row, items, page = delphi()
+def test_between_two_rounds_the_page_shows_what_comes_next(
+    client: Client, one_scale: tuple[Consultation, list[Item], str]
+) -> None:
+    row, items, page = one_scale
     consultations_factories.close_round(row.rounds.get())
     opens = clock.now() + timedelta(days=3)
     rounds.plan_round(consultation=row, user=consultations_factories.facilitator(row), items=items, opens_at=opens)
     assert "The next round opens on" in get(client, page)
 
 
-def test_after_the_close_the_page_leads_to_the_results(client: Client) -> None:
-    row, _items, page = delphi()
+def test_after_the_close_the_page_leads_to_the_results(
+    client: Client, one_scale: tuple[Consultation, list[Item], str]
+) -> None:
+    row, _items, page = one_scale
     consultations_factories.close(row)
     html = get(client, page)
     assert "See the results" in html

@@ -12,7 +12,7 @@ from django.utils.text import capfirst
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations.enums import ItemType, Method
-from boucle.together.consultations.models import Consultation
+from boucle.together.consultations.models import Consultation, Item
 from tests import scenes
 from tests.factories import accounts, consultations, contributions, delphi
 from tests.together.consultations import consent_factory, conversations
@@ -46,8 +46,15 @@ def test_the_same_report_is_a_page_a_pdf_and_json(client: Client) -> None:
         assert section["title"] in shown.replace("&#x27;", "'")
 
 
-def test_the_checklist_is_filled_from_the_data_and_marks_what_is_unknown(client: Client) -> None:
-    row, _items = delphi.two_rounds()
+@scenes.scene
+def two_rounds() -> tuple[Consultation, list[Item]]:
+    return delphi.two_rounds()
+
+
+def test_the_checklist_is_filled_from_the_data_and_marks_what_is_unknown(
+    client: Client, two_rounds: tuple[Consultation, list[Item]]
+) -> None:
+    row, _items = two_rounds
 
     found = client.get(consultation_url(row, "report_json")).json()["checklist"]
 
@@ -65,8 +72,8 @@ def test_a_report_of_too_few_people_gives_no_figure(client: Client) -> None:
     assert items[0].text not in str(tables)
 
 
-def test_typst_markup_in_user_text_stays_literal(client: Client) -> None:
-    row, _items = delphi.two_rounds()
+def test_typst_markup_in_user_text_stays_literal(client: Client, two_rounds: tuple[Consultation, list[Item]]) -> None:
+    row, _items = two_rounds
     row.contribution.title = '#panic("non") *gras* $x$ @ici'
     row.contribution.save()
 

@@ -17,7 +17,7 @@ from boucle.together.consultations.models import Interview, InterviewAnswer, Pas
 from boucle.together.consultations.surveys import actions, queries
 from boucle.together.consultations.surveys.forms import name_answer_field
 from boucle.together.workshops.lineage import queries as lineage_queries
-from tests import import_pages
+from tests import import_pages, scenes
 from tests.factories import accounts, contributions, mutual_aid, workshops
 from tests.foundation.server.endings_helpers import undo_and_replay
 from tests.together.visits import read, signed_in, submit
@@ -25,18 +25,23 @@ from tests.together.visits import read, signed_in, submit
 NOTES = "Le réseau est tombé. Les voisins sont venus."
 
 
-@pytest.fixture
-def staff(db):
+@scenes.scene
+def surveyor():
     place = mutual_aid.place()
-    client = signed_in(accounts.coordinator(place))
+    user = accounts.coordinator(place)
     submit(
-        client,
+        signed_in(user),
         reverse("consultations:survey_new", args=[place.slug]),
         title="Coupure",
         purpose="Comprendre",
         sites="Centre\nPlateau",
     )
-    return client
+    return user
+
+
+@pytest.fixture
+def staff(surveyor):
+    return signed_in(surveyor)
 
 
 def url(name, *more):

@@ -18,6 +18,7 @@ from boucle.together.consultations.opinions import actions as opinions_actions
 from boucle.together.consultations.opinions import queries as opinions_queries
 from boucle.together.consultations.opinions.queries import VoteLog
 from boucle.together.consultations.opinions.views import results
+from tests import scenes
 from tests.factories import contributions
 from tests.together.consultations import conversations
 from tests.together.consultations.tabs import read_every_tab
@@ -37,6 +38,7 @@ def rows(row: Consultation, name: str) -> list[Row]:
     return list(csv.DictReader(io.StringIO(b"".join(answer).decode())))
 
 
+@scenes.scene
 def changed() -> tuple[Consultation, list[Item]]:
     """Sixteen people; the last one to come changes their mind on the first statement, twice."""
     row, items = conversations.opened()
@@ -46,8 +48,10 @@ def changed() -> tuple[Consultation, list[Item]]:
     return row, items
 
 
-def test_last_votes_hold_one_line_per_person_and_statement_and_all_votes_hold_every_one() -> None:
-    row, items = changed()
+def test_last_votes_hold_one_line_per_person_and_statement_and_all_votes_hold_every_one(
+    changed: tuple[Consultation, list[Item]],
+) -> None:
+    row, items = changed
     last, every = rows(row, "votes_csv"), rows(row, "all_votes_csv")
     assert list(last[0]) == ["timestamp", "comment-id", "voter-id", "vote"]
     assert len(last) == 16 * len(items)
@@ -57,8 +61,8 @@ def test_last_votes_hold_one_line_per_person_and_statement_and_all_votes_hold_ev
     assert [(line["timestamp"], line["vote"]) for line in mine] == [("1", "1"), ("2", "0"), ("3", "-1")]
 
 
-def test_statements_hold_both_counts() -> None:
-    row, items = changed()
+def test_statements_hold_both_counts(changed: tuple[Consultation, list[Item]]) -> None:
+    row, items = changed
     first = rows(row, "statements_csv")[0]
     assert [first[name] for name in ("agrees", "disagrees", "passes")] == ["15", "1", "0"]
     assert [first[name] for name in ("all-agrees", "all-disagrees", "all-passes")] == ["16", "1", "1"]

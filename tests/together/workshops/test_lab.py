@@ -20,6 +20,7 @@ from boucle.together.consultations.enums import Access
 from boucle.together.workshops.enums import LabGroup
 from boucle.together.workshops.lab import actions, queries, representation
 from boucle.together.workshops.models import Lab, LabMember, LabSubject
+from tests import scenes
 from tests.during.crisis.neighbour_sites_helpers import Network
 from tests.factories import accounts, consultations, contributions, mutual_aid, plans, workshops
 from tests.factories.search import work
@@ -27,12 +28,12 @@ from tests.together.visits import deliver, read, signed_in, submit
 from tests.together.workshops.clients import join, press
 
 
-@pytest.fixture
-def user(db):
+@scenes.scene
+def user():
     return accounts.coordinator(mutual_aid.place())
 
 
-@pytest.fixture
+@scenes.scene
 def lab(user):
     submit(
         signed_in(user), reverse("workshops:lab_settings", args=[user.scopes.get().territory.slug]), purpose="Tester"
