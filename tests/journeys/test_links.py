@@ -4,6 +4,7 @@ Covers a running situation, an open exercise, an ended exercise and a closed cri
 """
 
 from collections.abc import Callable, Iterator
+from urllib.parse import urldefrag
 
 import pytest
 from django.test import Client
@@ -34,6 +35,7 @@ from tests.journeys.crawler import INCOMPLETE, Crawler, get_view_name
 from tests.journeys.links_helpers import sign_in
 
 Reader = tuple[User | None, list[str]]
+SIGN_IN = "account_login"
 
 
 def list_entry_urls() -> Iterator[str]:
@@ -146,7 +148,8 @@ def test_no_link_and_no_button_is_dead(role: Callable[[], Reader]) -> None:
     client = Client(headers={"accept-language": "fr"}, raise_request_exception=False)
     if user is not None:
         client.force_login(user)
-    walk = Crawler(client, goes_on=lambda address: is_walked_by(role, address)).through([*own, *list_entry_urls()])
+    entries = [] if role is facilitator else list_entry_urls()  # the coordinator's walk opens them as the same user
+    walk = Crawler(client, goes_on=lambda address: is_walked_by(role, address)).through([*own, *entries])
     assert len(walk.read) > 50
     assert walk.problems == []
 
@@ -166,15 +169,24 @@ def is_walked_by(role: Callable[[], Reader], address: str) -> bool:
     return address.startswith("/room/") == (role is crisis_room)
 
 
+def fetch(page: Page, sent_email: str, address: str) -> Iterator[str]:
+    """Request an email's link with the page's session, and yield any problem."""
+    answer = page.request.get(address)
+    if not answer.ok or get_view_name(answer.url) == SIGN_IN:
+        yield f"{sent_email}: {address} answers {answer.status} at {answer.url}"
+
+
 def follow(page: Page, sent_email: str, address: str) -> Iterator[str]:
     """Open an email's link, press the page's main button, and yield any problem."""
     if address.endswith((".ics", ".pdf")):  # another program takes it
-        if not page.request.get(address).ok:
-            yield f"{sent_email}: {address} gives no file"
+        yield from fetch(page, sent_email, address)
         return
     answer = page.goto(address)
     if answer is None or not answer.ok:
         yield f"{sent_email}: {address} answers {answer and answer.status}"
+        return
+    if get_view_name(page.url) == SIGN_IN:
+        yield f"{sent_email}: {address} stops at the sign-in page"
         return
     if page.locator("[hidden]:visible").count():
         yield f"{sent_email}: {address} shows what is hidden"
@@ -189,7 +201,12 @@ def follow(page: Page, sent_email: str, address: str) -> Iterator[str]:
         expect(button).to_have_text(button.get_attribute("data-done"))
         return
     answers: list[Response] = []
-    page.on("response", lambda each: answers.append(each) if each.request.is_navigation_request() else None)
+
+    def keep_navigation(response: Response) -> None:
+        if response.request.is_navigation_request():
+            answers.append(response)
+
+    page.on("response", keep_navigation)
     if button.evaluate("button => button.form?.matches('[data-outbox=background]:valid')"):
         with page.expect_response(lambda each: each.request.method == "POST") as sent:
             button.click()
@@ -200,6 +217,7 @@ def follow(page: Page, sent_email: str, address: str) -> Iterator[str]:
     else:
         button.click()
     page.wait_for_load_state()
+    page.remove_listener("response", keep_navigation)
     if not answers and not page.locator(":invalid").count():
         yield f"{sent_email}: “{words}” on {address} does nothing"
     wrong = [each.status for each in answers if each.status >= 400 and each.status not in INCOMPLETE]
@@ -232,8 +250,18 @@ def test_every_link_of_every_crisis_room_email_works(page: Page, live_server: Li
     settings.ORIGIN = live_server.url
     written = list(emails.send_room_emails())
     assert {one.kind for one in written} >= ROOM_EMAILS
-    kinds = {link: one.kind for one in written for link in one.links}  # many recipients get the same link
-    assert [problem for link, kind in kinds.items() for problem in follow(page, kind, link)] == []
+    inboxes: dict[User | None, dict[str, str]] = {}
+    for one in written:
+        inboxes.setdefault(one.user, {}).update({urldefrag(link).url: one.kind for link in one.links})
+    problems: list[str] = []
+    pressed: set[str] = set()
+    for user, kinds in inboxes.items():
+        sign_in(page, live_server, user)
+        for link, kind in kinds.items():
+            # Many members get the same link: it must open for each, and the first presses its button.
+            problems += fetch(page, kind, link) if link in pressed else follow(page, kind, link)
+            pressed.add(link)
+    assert problems == []
 
 
 @pytest.mark.usefixtures("demo", "db")
