@@ -4,6 +4,7 @@ Pages of one view are of one kind. One link of each kind (between two kinds of p
 followed, up to a few pages per kind; one form of each kind is submitted as displayed, then rolled back.
 """
 
+import functools
 from collections import Counter, deque
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
@@ -109,10 +110,7 @@ class Crawler:
             return
         address = address.removeprefix(settings.ORIGIN)
         parts = urlsplit(address)
-        try:
-            target = resolve(parts.path).view_name
-        except Resolver404:
-            target = "(nowhere)"
+        target = get_view_name(address)
         kind = (source, target, *sorted(parse_qs(parts.query)))
         is_new = urldefrag(address)[0] not in self.read
         if is_new and (kind in self.followed or self.opened[target] >= self.most):
@@ -156,6 +154,7 @@ def is_ours(address: str) -> bool:
     return address.startswith((settings.ORIGIN, "/")) and not address.startswith(("//", settings.STATIC_URL))
 
 
+@functools.cache  # every page repeats the menu's links
 def get_view_name(address: str) -> str:
     try:
         return resolve(urlsplit(address).path).view_name

@@ -3,6 +3,7 @@
 import re
 from collections import Counter
 from dataclasses import replace
+from functools import cache
 from html import unescape
 from urllib.parse import urlsplit
 from uuid import uuid4
@@ -139,6 +140,7 @@ def crawl(client, urls, per_route=2):
     return pages
 
 
+@cache  # every page repeats the menu's links
 def find_route(link):
     try:
         name = resolve(urlsplit(link).path).view_name
