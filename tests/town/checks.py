@@ -1,6 +1,7 @@
 """What must hold after each step. A failure is a sentence about the town."""
 
 from contextlib import contextmanager
+from functools import cache, partial
 from unittest.mock import patch
 
 from django.test import Client
@@ -21,7 +22,7 @@ ALL_ITEMS = 500
 
 def check_calls_reach_their_commune(town: Town, calls: list[Call]) -> None:
     """Everybody who was named to Boucle is found by their own commune, and is given to no other."""
-    listed = _list_open_urls(town.places) if calls else {}
+    list_open_urls = cache(partial(_list_open_urls, list_sources_with_items() if calls else []))
     for call in calls:
         items = find_items(call.word)
         assert items, f"{call.word} is lost."
@@ -31,7 +32,7 @@ def check_calls_reach_their_commune(town: Town, calls: list[Call]) -> None:
         else:
             assert holders <= {call.owner, town.group}, f"{call.word}, of {call.owner}, went to {holders}."
         finder = call.owner if call.owner in holders or call.owner in town.crises else town.group
-        urls = listed[finder] & {url for item in items for url in _list_urls(item)}
+        urls = list_open_urls(finder) & {url for item in items for url in _list_urls(item)}
         pages = [town.secretaries[finder].get(url) for url in urls]
         was_declined = any(_select_transfers(item, finder).exclude(ended_at=None).exists() for item in items)
         assert was_declined or any(call.word in page.text for page in pages), f"{finder} does not find {call.word}."
@@ -83,13 +84,8 @@ def _select_transfers(item, place: Territory):
     return Transfer.objects.filter(transfers_queries.match_item(item), room__situation__territory=place)
 
 
-def _list_open_urls(places: list[Territory]) -> dict[Territory, set[str]]:
-    sources = list_sources_with_items()
-    urls = {}
-    for place in places:
-        groups = list_groups(sources, None, [place.pk], limit=ALL_ITEMS)
-        urls[place] = {item.url for group in groups for item in group.items}
-    return urls
+def _list_open_urls(sources: list, place: Territory) -> set[str]:
+    return {item.url for group in list_groups(sources, None, [place.pk], limit=ALL_ITEMS) for item in group.items}
 
 
 def _list_urls(item) -> list[str]:

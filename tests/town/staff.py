@@ -5,6 +5,9 @@ from django.urls import reverse
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.models import PublicAlert, Shelter, Transfer
 from boucle.during.crisis.transfers import queries as transfers_queries
+from boucle.during.crisis.workspace import actions as workspace_actions
+from boucle.during.crisis.workspace.forms import StartForm
+from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle import jobs
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.models import Territory
@@ -23,6 +26,15 @@ def start_crisis(town: Town, place: Territory, **answers) -> Situation:
         secretary.submit(page, "nature", **answers, distinct_from=checks.find_value(page, "distinct_from"))
     town.crises[place] = Situation.objects.running().get(territory=place)
     return town.crises[place]
+
+
+def set_up_flood(town: Town, place: Territory) -> None:
+    """Start a crisis without rendering the form and the board, for a test that is about what follows."""
+    form = StartForm({"nature": "real", "event": "inondation"}, territory=place, scenarios=[])
+    assert form.is_valid(), form.errors
+    secretary = User.objects.filter(scopes__territory=place).earliest("pk")
+    town.crises[place] = workspace_actions.start_crisis(territory=place, user=secretary, draft=form.build_draft())
+    town.secretaries[place].cookies["csrftoken"] = "a" * 32  # which the form's page would have set
 
 
 def send_alert(town: Town, place: Territory, query: str = "", **answers) -> PublicAlert:

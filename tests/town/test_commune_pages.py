@@ -27,7 +27,7 @@ COMMUNE_URL = re.compile(r"/t/([\w-]+)/")
 def flooded(town):
     """Lecques and Salinelles each order their residents to leave. Villevieille is dry."""
     for commune in town.communes[:2]:
-        staff.start_crisis(town, commune)
+        staff.set_up_flood(town, commune)
         staff.send_alert(town, commune, event="flood", ready=["leave"])
     return town
 
@@ -197,7 +197,7 @@ def test_a_listing_in_one_commune_leaves_its_neighbour_s_revision_alone(town):
 def test_the_group_s_pages_name_the_village_of_each_order_zone_and_shelter(town):
     lecques, salinelles, _villevieille = town.communes
     for commune in (lecques, salinelles):
-        staff.start_crisis(town, commune)
+        staff.set_up_flood(town, commune)
         staff.evacuate(town, commune)
     staff.open_shelter(town, salinelles, "Salle des Oliviers")
     staff.send_alert(town, lecques, event="flood", ready=["leave"], to="streets", streets="rue du Pont")
@@ -209,7 +209,7 @@ def test_the_group_s_pages_name_the_village_of_each_order_zone_and_shelter(town)
 
 def test_the_feed_corrects_a_closed_shelter_and_a_listing_keeps_its_visitor_s_commune(town):
     lecques = town.communes[0]
-    staff.start_crisis(town, lecques)
+    staff.set_up_flood(town, lecques)
     shelter = staff.open_shelter(town, lecques, "Foyer du Vidourle")
     staff.send_alert(town, lecques, event="flood", steps="Rejoignez le Foyer du Vidourle.")
     visitor = town.front.open()
@@ -221,7 +221,7 @@ def test_the_feed_corrects_a_closed_shelter_and_a_listing_keeps_its_visitor_s_co
 
 def test_an_all_clear_does_not_tell_an_evacuated_street_to_resume(town):
     lecques = town.communes[0]
-    staff.start_crisis(town, lecques)
+    staff.set_up_flood(town, lecques)
     alert = staff.send_alert(town, lecques, **STORM)
     staff.evacuate(town, lecques)
     assert staff.lift_alert(town, alert).texts[0]["steps"] == []

@@ -23,7 +23,7 @@ TRAPPED = {"text": "Mon voisin est coincé dans sa cave", "address": "5 rue du P
 def night(town):
     """Lecques, then Salinelles, start a flood. The group has no crisis."""
     for commune in town.communes[:2]:
-        staff.start_crisis(town, commune)
+        staff.set_up_flood(town, commune)
     return town
 
 
