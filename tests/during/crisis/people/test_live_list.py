@@ -24,8 +24,6 @@ from tests.during.crisis.people import town
 from tests.during.crisis.people.live_list_helpers import register
 from tests.factories import addresses
 
-pytestmark = pytest.mark.django_db
-
 
 def correct(crew, name, address, remarks=""):
     person = RegisteredPerson.objects.get(contact__name=name)
