@@ -11,9 +11,6 @@ GROUP_WALKS = "tests/site/test_group_access.py"
 MORE: dict[str, int] = {
     # a browser reads committed rows, so these tests cannot share scenes
     "tests/journeys/test_find.py::test_a_first_view_weighs_less_than_fifty_kilobytes": 1800,
-    "tests/journeys/test_find.py::test_pages_follow_one_another": 1900,
-    "tests/journeys/test_import.py::test_with_javascript": 3100,
-    "tests/journeys/test_import.py::test_without_javascript": 3100,
     # on PostgreSQL, several statements per table: these two grow with the schema
     "tests/foundation/server/test_backups.py::test_a_restore_returns_the_backed_up_data_and_drops_later_data": 2200,
     "tests/foundation/server/test_backups.py::test_the_commands_report_what_they_did": 2200,

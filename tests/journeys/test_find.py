@@ -88,12 +88,12 @@ def test_the_table_and_the_map_are_one_press_away(page_without_scripts: Page, ly
 
 
 def test_pages_follow_one_another(page: Page, lyon: Territory) -> None:
-    initiatives_factories.several(lyon, 23)
+    initiatives_factories.several(lyon, 14)
     page.goto(LIST)
     page.get_by_role("link", name="Suivante").click()
-    expect(page.get_by_text("13 à 23 sur 23")).to_be_visible()
+    expect(page.get_by_text("13 à 14 sur 14")).to_be_visible()
     page.get_by_role("link", name="Précédente").click()
-    expect(page.get_by_text("1 à 12 sur 23")).to_be_visible()
+    expect(page.get_by_text("1 à 12 sur 14")).to_be_visible()
 
 
 def test_the_moving_map_loads_on_a_press_and_works_by_keyboard(page: Page, lyon: Territory) -> None:
@@ -160,24 +160,20 @@ def test_an_empty_list_offers_suggestions(page_without_scripts: Page, lyon: Terr
     expect(page.get_by_label("Un titre court")).to_have_value("licorne")
 
 
-@pytest.mark.parametrize("query", ["", "?vue=tableau", "?ou=Bron&theme=recharge", "?q=licorne"])
 @pytest.mark.look
-def test_the_list_is_accessible_wide_narrow_and_dark(page: Page, lyon: Territory, query: str) -> None:
+def test_the_list_is_accessible_wide_narrow_and_dark(page: Page, lyon: Territory) -> None:
     initiatives_factories.several(lyon, 3)
     initiatives_factories.published(lyon, title=LONG, hours="", theme="manger")
-    page.goto(LIST + query)
-    axe.assert_accessible(page)
-    page.set_viewport_size({"width": 375, "height": 800})
-    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    for query in ("", "?vue=tableau", "?ou=Bron&theme=recharge", "?q=licorne"):
+        page.goto(LIST + query)
+        axe.assert_accessible_and_fits_a_phone(page)
 
 
 @pytest.mark.look
 def test_the_fiche_is_accessible_wide_narrow_and_dark(page: Page, lyon: Territory) -> None:
     row = initiatives_factories.published(lyon, title=LONG, hours="Mo-Fr 08:00-12:00,14:00-19:00; Sa 10:00-17:00")
     page.goto(f"/f/{row.reference}/")
-    axe.assert_accessible(page)
-    page.set_viewport_size({"width": 375, "height": 800})
-    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    axe.assert_accessible_and_fits_a_phone(page)
 
 
 def test_a_first_view_weighs_less_than_fifty_kilobytes(client: Client, lyon: Territory) -> None:

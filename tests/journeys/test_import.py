@@ -16,7 +16,7 @@ from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
 from tests.factories import accounts, contributions
 
-ROWS = 120
+ROWS = 52  # more than the rows that are sampled to guess the columns
 
 
 @pytest.fixture

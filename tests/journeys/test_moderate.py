@@ -14,9 +14,11 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import ContactReading, Contribution
 from tests.conftest import open_page
 from tests.factories import accounts, contributions
+from tests.journeys.links_helpers import sign_in
 from tests.site import axe
 
 QUEUE = "File d’attente"
+QUEUE_URL = "/moderation/pending/"
 WIDE, NARROW = {"width": 1280, "height": 900}, {"width": 375, "height": 800}
 
 
@@ -42,7 +44,7 @@ def scene(live_server: LiveServer) -> Scene:
     return Scene(one, other, coordinator, rows)
 
 
-def sign_in(page: Page, user: User) -> None:
+def sign_in_and_open_queue(page: Page, user: User) -> None:
     page.goto("/account/login/?next=/moderation/")
     page.fill("input[name=login]", user.email)
     page.fill("input[name=password]", accounts.PASSWORD)
@@ -60,7 +62,7 @@ def state(row: Contribution) -> str:
 def decide_them_all(page: Page, scene: Scene) -> None:
     """The whole round, by links and buttons."""
     soup, double, lamps = scene.rows
-    sign_in(page, scene.one)
+    sign_in_and_open_queue(page, scene.one)
     expect(page.get_by_role("main")).to_contain_text("3 fiches vous attendent")
     page.get_by_role("region", name=QUEUE).get_by_role("link", name=soup.title).click()
     page.get_by_role("button", name="Prendre").click()
@@ -102,7 +104,8 @@ def test_on_a_telephone_the_list_is_a_page_and_the_item_another(
     browser: Browser, live_server: LiveServer, scene: Scene
 ) -> None:
     with open_page(browser, live_server, viewport=NARROW) as page:
-        sign_in(page, scene.one)
+        sign_in(page, live_server, scene.one)
+        page.goto(QUEUE_URL)
         expect(page.locator("#titre")).to_be_hidden()
         page.get_by_role("region", name=QUEUE).get_by_role("link", name=scene.rows[1].title).click()
         expect(page.get_by_role("region", name=QUEUE)).to_be_hidden()
@@ -120,7 +123,8 @@ def test_on_a_telephone_the_list_is_a_page_and_the_item_another(
 def test_everything_is_done_by_keyboard_alone(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
     soup, double, _lamps = scene.rows
     with open_page(browser, live_server, viewport=WIDE) as page:
-        sign_in(page, scene.one)
+        sign_in(page, live_server, scene.one)
+        page.goto(QUEUE_URL)
         title = page.locator("#titre")
         expect(title).to_have_text(soup.title)
         press(page, "j", lambda: expect(title).to_have_text(double.title))
@@ -152,7 +156,8 @@ def press(page: Page, key: str, then: Callable[[], None]) -> None:
 
 def test_the_shortcuts_can_be_switched_off_for_good(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
     with open_page(browser, live_server, viewport=WIDE) as page:
-        sign_in(page, scene.one)
+        sign_in(page, live_server, scene.one)
+        page.goto(QUEUE_URL)
         page.get_by_role("button", name="Désactiver les raccourcis").click()
         page.reload()
         page.keyboard.press("p")
@@ -169,8 +174,8 @@ def test_a_second_referent_sees_who_claimed_it_and_what_happened_meanwhile(
         open_page(browser, live_server, viewport=WIDE) as first,
         open_page(browser, live_server, viewport=WIDE) as second,
     ):
-        sign_in(first, scene.one)
-        sign_in(second, scene.other)
+        sign_in(first, live_server, scene.one)
+        sign_in(second, live_server, scene.other)
         second.goto(f"/moderation/{soup.reference}/")
         first.goto(f"/moderation/{soup.reference}/")
         first.get_by_role("button", name="Prendre").click()
@@ -192,7 +197,7 @@ def test_a_stale_decision_preserves_the_question_and_can_be_resubmitted(
     owner = lifecycle_actions.ContactDetails(email="cafe@example.org")
     made = contributions.proposed(bron, title="Café chaud du quai", contact=owner)
     with open_page(browser, live_server, viewport=WIDE) as page:
-        sign_in(page, scene.one)
+        sign_in(page, live_server, scene.one)
         page.goto(f"/moderation/{made.contribution.reference}/")
         by = rules.Principal(secret=made.secret)
         lifecycle_actions.revise(contribution=made.contribution, content={"address": "12 quai de la Gare"}, by=by)
@@ -219,7 +224,7 @@ def test_a_revision_is_compared_and_published(browser: Browser, live_server: Liv
         address="rue du Ruisseau",
     )
     with open_page(browser, live_server, viewport=WIDE) as page:
-        sign_in(page, scene.one)
+        sign_in(page, live_server, scene.one)
         page.goto(f"/moderation/{row.reference}/")
         expect(page.get_by_role("heading", name="Modifications : 2 champs")).to_be_visible()
         expect(page.locator("ins").first).to_contain_text("fruits.")
@@ -237,7 +242,7 @@ def test_a_revision_is_compared_and_published(browser: Browser, live_server: Liv
 def test_two_duplicates_are_merged(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
     soup, double, _ = scene.rows
     with open_page(browser, live_server, viewport=WIDE) as page:
-        sign_in(page, scene.one)
+        sign_in(page, live_server, scene.one)
         page.goto(f"/moderation/{soup.reference}/")
         page.get_by_role("link", name=f"Fusionner : {double.title}").click()
         expect(page.get_by_role("heading", level=1)).to_have_text("Quelle fiche conserver ?")
@@ -251,7 +256,8 @@ def test_two_duplicates_are_merged(browser: Browser, live_server: LiveServer, sc
 
 def test_several_are_decided_at_once(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
     with open_page(browser, live_server, viewport=WIDE, java_script_enabled=False) as page:
-        sign_in(page, scene.one)
+        sign_in(page, live_server, scene.one)
+        page.goto(QUEUE_URL)
         page.get_by_role("link", name="Traitement par lot").click()
         for row in scene.rows[1:]:
             page.get_by_label(f"Choisir « {row.title} »").check()
@@ -265,7 +271,7 @@ def test_several_are_decided_at_once(browser: Browser, live_server: LiveServer, 
 def test_the_pages_of_moderation_are_accessible(browser: Browser, live_server: LiveServer, scene: Scene) -> None:
     soup, double, _ = scene.rows
     with open_page(browser, live_server, viewport=WIDE) as page:
-        sign_in(page, scene.one)
+        sign_in(page, live_server, scene.one)
         pages = ("", f"{soup.reference}/", f"{soup.reference}/merge/{double.reference}/", "bulk/", "?vue=prises")
         for path in pages:
             page.goto(f"/moderation/{path}")

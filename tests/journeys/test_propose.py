@@ -184,32 +184,22 @@ def test_one_click_confirms_that_a_fiche_is_still_true(page_without_scripts: Pag
     expect(page.get_by_text("votre fiche est notée comme vérifiée aujourd’hui")).to_be_visible()
 
 
-@pytest.mark.parametrize("step", ["propose", "error", "receipt", "follow", "revise", "erase", "message", "claim"])
 @pytest.mark.look
-def test_pages_of_proposing_are_accessible_wide_narrow_and_dark(page: Page, lyon: Territory, step: str) -> None:
+def test_pages_of_proposing_are_accessible_wide_narrow_and_dark(page: Page, lyon: Territory) -> None:
     made = initiatives_factories.proposed(lyon)
     row = initiatives_factories.publish(made, lyon)
-    addresses = {
-        "propose": PROPOSE,
-        "error": PROPOSE,
-        "receipt": PROPOSE,
-        "follow": f"/follow/{made.secret}/",
-        "revise": f"/follow/{made.secret}/revise/",
-        "erase": f"/follow/{made.secret}/erase/",
-        "message": f"/f/{row.reference}/message/",
-        "claim": f"/f/{row.reference}/claim/",
-    }
-    if step == "receipt":
-        fill(page)
-    else:
-        page.goto(addresses[step])
-    if step in {"error", "receipt"}:
-        page.get_by_role("button", name="Envoyer ma fiche").click()
-    if step == "receipt" and page.get_by_role("button", name="Envoyer quand même").is_visible():
-        page.get_by_role("button", name="Envoyer quand même").click()
-    axe.assert_accessible(page)
-    page.set_viewport_size({"width": 375, "height": 800})
-    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
+    private, public = f"/follow/{made.secret}/", f"/f/{row.reference}/"
+    for path in (private, f"{private}revise/", f"{private}erase/", f"{public}message/", f"{public}claim/", PROPOSE):
+        page.goto(path)
+        axe.assert_accessible_and_fits_a_phone(page)
+    page.get_by_role("button", name="Envoyer ma fiche").click()
+    expect(page.get_by_role("alert")).to_be_visible()
+    axe.assert_accessible_and_fits_a_phone(page)
+    fill(page)
+    page.get_by_label("Un titre court").fill("Quatre prises au garage")  # unlike the published fiche
+    page.get_by_role("button", name="Envoyer ma fiche").click()
+    expect(page.get_by_role("heading", level=1)).to_have_text("Merci, nous avons bien reçu votre fiche")
+    axe.assert_accessible_and_fits_a_phone(page)
 
 
 def test_a_point_is_put_on_a_map_by_a_press_or_by_keyboard(page: Page, lyon: Territory) -> None:

@@ -37,7 +37,15 @@ def assert_accessible(page: Page, *, dark: bool = True) -> None:
         if dark:
             findings += [f"dark: {finding}" for finding in list_dark_violations(page) if finding not in findings]
     if findings:
-        raise AssertionError("\n".join(findings))
+        raise AssertionError("\n".join([page.url, *findings]))
+
+
+def assert_accessible_and_fits_a_phone(page: Page) -> None:
+    assert_accessible(page)
+    size = page.viewport_size
+    page.set_viewport_size({"width": 375, "height": 800})
+    assert page.evaluate("document.documentElement.scrollWidth <= innerWidth"), page.url
+    page.set_viewport_size(size)
 
 
 @contextmanager

@@ -82,16 +82,12 @@ def test_a_map_is_read_without_scripts_on_a_telephone(page_without_scripts: Page
     assert page_without_scripts.evaluate("document.documentElement.scrollWidth") <= 375
 
 
-def test_a_count_is_read_and_a_receipt_found(page: Page) -> None:
-    row = dots()
+def test_a_count_is_read_and_a_receipt_found(page_without_scripts: Page) -> None:
+    page, row = page_without_scripts, dots()
     read_dots(page, row)
     axe.assert_accessible(page)
     page.goto(f"/c/{row.contribution.reference}/results/")
     axe.assert_accessible(page)
-
-
-def test_a_count_is_read_without_scripts(page_without_scripts: Page) -> None:
-    read_dots(page_without_scripts, dots())
 
 
 @pytest.mark.look

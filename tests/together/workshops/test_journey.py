@@ -10,19 +10,12 @@ from boucle.together.workshops.cards.actions import cards
 from boucle.together.workshops.models import Card, Table
 from boucle.together.workshops.steps.actions import editing, running
 from tests.conftest import open_page
-from tests.factories import accounts, workshops
+from tests.factories import workshops
+from tests.journeys.links_helpers import sign_in
 from tests.together.workshops.decisions_helpers import Room
 
 pytestmark = pytest.mark.django_db(transaction=True)
 PHONE = {"width": 375, "height": 740}
-
-
-def sign_in(page: Page, email: str) -> None:
-    page.goto("/account/login/")
-    page.fill("input[name=login]", email)
-    page.fill("input[name=password]", accounts.PASSWORD)
-    page.locator("main form").first.get_by_role("button").first.click()
-    page.wait_for_url(lambda address: "login" not in address)
 
 
 def join(page: Page, code: str, nickname: str) -> None:
@@ -47,7 +40,7 @@ def test_cards_appear_on_every_screen_without_reloading(browser: Browser, live_s
         open_page(browser, live_server, viewport=PHONE) as gingko,
         open_page(browser, live_server, viewport=PHONE, java_script_enabled=False) as tilleul,
     ):
-        sign_in(dashboard, user.email)
+        sign_in(dashboard, live_server, user)
         dashboard.goto(f"/workshops/{made.contribution.reference}/lead/")
         join(heron, made.code, "Héron")
         expect(heron.get_by_role("heading", level=1)).to_have_text("Votre inscription est enregistrée")
@@ -79,7 +72,7 @@ def test_cards_are_dragged_onto_one_another_and_into_columns(browser: Browser, l
     workshops.written(workshops.step_under_way(made, user, 1), "Plus d’eau", "Qui prévient les sourds ?")
     workshops.step_under_way(made, user, 2)
     with open_page(browser, live_server) as dashboard:
-        sign_in(dashboard, user.email)
+        sign_in(dashboard, live_server, user)
         dashboard.goto(f"/workshops/{made.contribution.reference}/lead/")
         first, second = (dashboard.locator("[data-card]").nth(place) for place in (0, 1))
         second.drag_to(first)
@@ -128,7 +121,7 @@ def test_the_cnfpt_process_leads_from_a_vote_to_a_table_and_back(browser: Browse
     )
     workshops.step_under_way(made, user, 4)
     with open_page(browser, live_server) as desk, open_page(browser, live_server, viewport=PHONE) as phone:
-        sign_in(desk, user.email)
+        sign_in(desk, live_server, user)
         desk.goto(f"/workshops/{made.contribution.reference}/lead/")
         join(phone, made.code, "Héron")
         for _ in range(2):
