@@ -143,7 +143,7 @@ def django_db_setup(
 
 @pytest.fixture
 def standing_scenes(
-    request: pytest.FixtureRequest, django_db_setup: None, django_db_blocker: DjangoDbBlocker
+    request: pytest.FixtureRequest, django_db_setup: None, django_db_blocker: DjangoDbBlocker, forgotten_places: None
 ) -> dict[str, Any]:
     """The objects created by this test's scenes; see `tests.scenes`."""
     marker = request.node.get_closest_marker("django_db")
