@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from boucle.before.plans.activation.instructions import list_first_instructions
 from boucle.commons.moderation.actions.situation import open_situation
+from boucle.during.crisis.alerts import public_orders
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.engine import responses
 from boucle.during.crisis.enums import AlertChannel, CapMessageType, ZoneKind
@@ -22,7 +23,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.situations.actions.situation import invalidate_pages
 from boucle.foundation.situations.enums import Hazard, Nature
 from boucle.foundation.territories import actions as territories_actions
-from boucle.foundation.territories.models import Within
+from boucle.foundation.territories.models import Territory, Within
 from tests import scenes
 from tests.during.crisis.alert_areas_helpers import EVACUATION, STREETS, publish, submit
 from tests.during.crisis.subscribers.helpers import subscribe, work
@@ -134,6 +135,14 @@ def test_the_exception_of_an_alert_follows_the_evacuation(crew):
     invalidate_pages(crew.room.situation)
     screen = read_first_screen(crew)
     assert "incendie" in screen and "zone évacuée" not in screen
+
+
+def test_an_alert_keeps_its_exception_in_a_commune_that_does_not_show_the_order(crew):
+    zone = evacuate_zone(crew, ["quai Bas"])
+    alert = publish(crew, **FIRE, without=f"zone-{zone.pk}")
+    neighbour = Territory(name="Chassieu", level="commune")
+    [shown] = public_orders.merge(neighbour, [public_orders.Order(zone, None)], [alert])
+    assert "zone évacuée" in shown.scope
 
 
 def test_the_choice_of_recipients_decides_which_area_fields_count(crew):

@@ -301,6 +301,8 @@ def merge(
     shown += others
     if any(each.is_evacuation for each in shown):
         shown = [replace(each, is_beside_evacuation=True) for each in shown]
+    elif any(each.zone.is_evacuation for each in in_force):  # shown elsewhere, it may still hold a house at the border
+        shown = [replace(each, is_beside_evacuation=bool(each.alert and each.alert.exclusions)) for each in shown]
     return sorted(shown, key=lambda each: not each.is_evacuation)
 
 
