@@ -58,5 +58,6 @@ def observer(territory: Territory) -> User:
 
 
 def sees_figures(user: User, territory_id: int) -> bool:
-    covered = queries.list_covered_territories(queries.list_scopes(user), GroupAccess.FIGURES)
+    scopes = queries.list_scopes(user).filter(queries.match_right(Right.SEE))
+    covered = queries.list_covered_territories(scopes, GroupAccess.FIGURES)
     return covered.filter(pk=territory_id).exists()

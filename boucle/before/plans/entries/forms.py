@@ -59,7 +59,7 @@ class CardForm(EntryForm):
         if too_long:
             raise forms.ValidationError(
                 _("“%(line)s…” is too long: %(limit)d characters at most.")
-                % {"line": text.truncate(too_long), "limit": MAX_STEP_LENGTH}
+                % {"line": too_long[:40], "limit": MAX_STEP_LENGTH}
             )
         return steps
 
