@@ -27,7 +27,7 @@ from boucle.foundation.territories.models import Territory, Within
 from tests import scenes
 from tests.during.crisis.alert_areas_helpers import EVACUATION, STREETS, publish, submit
 from tests.during.crisis.subscribers.helpers import subscribe, work
-from tests.factories import accounts, contributions, rooms
+from tests.factories import accounts, contributions, orders, rooms
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main, read_page
 
@@ -143,6 +143,15 @@ def test_an_alert_keeps_its_exception_in_a_commune_that_does_not_show_the_order(
     neighbour = Territory(name="Chassieu", level="commune")
     [shown] = public_orders.merge(neighbour, [public_orders.Order(zone, None)], [alert])
     assert "zone évacuée" in shown.scope
+
+
+def test_the_approver_of_a_return_sees_the_alert_that_awaits_at_home(crew):
+    client = client_for(crew.mayor)
+    order = orders.approve(client, orders.draft_order(client, crew.room, streets="quai Bas"))
+    publish(crew, **FIRE, without=f"alert-{order.pk}")
+    draft = orders.draft_return(client, order.zone)
+    page = read_main(client.get(reverse("crisis:alert", args=[crew.room.pk, draft.pk]))).text
+    assert "Une autre alerte" in page and "Abritez-vous." in page
 
 
 def test_the_choice_of_recipients_decides_which_area_fields_count(crew):

@@ -49,16 +49,16 @@ def list_overlapping(alert: PublicAlert) -> dict[PublicAlert, bool]:
 
     Two alerts conflict if one says to evacuate and the other says to shelter.
     """
-    if alert.type == CapMessageType.CANCEL:
+    is_end = alert.type == CapMessageType.CANCEL
+    if is_end and alert.zone_id is None:  # the end of an order sends people home, where other alerts may apply
         return {}
     if alert.status == CapStatus.ACTUAL:
         shown = list_shown(alert.room.situation.territory)
     else:
         shown = list(filter(is_in_force, list_room_alerts(alert.room)))
     return {
-        each: any(
-            is_evacuation(a) and responses.SHELTER in list_responses(b) for a, b in ((alert, each), (each, alert))
-        )
+        each: not is_end
+        and any(is_evacuation(a) and responses.SHELTER in list_responses(b) for a, b in ((alert, each), (each, alert)))
         for each in shown
         if each.type != CapMessageType.CANCEL
         and each.pk not in (alert.pk, alert.follows_id)
@@ -77,6 +77,8 @@ def is_evacuation(alert: PublicAlert) -> bool:
 
 
 def _leaves_out(alert: PublicAlert, other: PublicAlert) -> bool:
+    if other.type == CapMessageType.CANCEL:  # an area is left out only while it is evacuated
+        return False
     area = {"streets": other.streets, "polygon": other.polygon, "circle": other.circle}
     return any(area.items() <= each.items() for each in alert.exclusions)
 
