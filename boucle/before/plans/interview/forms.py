@@ -167,7 +167,9 @@ class TeamForm(StepForm):
                         label=_("Owner of this address"), choices=choices, required=False
                     )
                 fields[f"{key}_name"] = _build_line(_("First name and surname"), 80)
-            fields[f"{key}_phone"] = PhoneField(label=_("Mobile phone"), initial=person["phone"], required=False)
+            fields[f"{key}_phone"] = PhoneField(
+                label=_("Mobile phone"), initial=person["phone"], max_length=100, required=False
+            )
             if not person["email"]:
                 fields[f"{key}_email"] = EmailField(label=_("Email address"), max_length=254, required=False)
             self.add_group(person["name"] or person["email"], fields)
