@@ -61,6 +61,11 @@ def list_numbers(text: str, country: str = "FR") -> list[str]:
     return list(dict.fromkeys(filter(None, found)))
 
 
+def list_as_written(text: str) -> list[str]:
+    """Return a text's numbers without their labels, even those that lack a digit or two."""
+    return [run for run in _list_digit_runs(text) if len(_keep_digits(run)) >= MIN_DIGITS - 2]
+
+
 def find_mobile(text: str, country: str = "FR") -> str:
     return next(filter(is_mobile, list_numbers(text, country)), "")
 

@@ -219,7 +219,7 @@ def test_a_doubtful_phone_number_is_noted_and_costs_no_row(db: None) -> None:
     text = "Fonction;Tél fixe;Portable\nMaire;04 65;voir sa fille\nGarde;0465710001/0465710002/0465710003;\n"
     report = run_import(plan_entries.section(Content.DIRECTORY), text)
     assert outcomes(report) == ["new"] * 2 and all("Vérifiez le numéro" in row.sentence for row in report.rows)
-    assert {person.public_phone for person in Person.objects.all()} == {"04 65", "04 65 71 00 01, 04 65 71 00 02"}
+    assert {person.public_phone for person in Person.objects.all()} == {"04 65", "0465710001, 0465710002"}
     assert Contact.objects.get().phone == "voir sa fille"
 
 
@@ -404,9 +404,10 @@ def test_a_second_list_says_that_its_people_are_not_in_the_call_order(section: S
     [
         (
             "05 36 49 00 11 (bureau, du lundi au vendredi) / 05 36 49 00 12 (domicile, le soir et le week-end) / ",
-            "05 36 49 00 11, 05 36 49 00 12, 06 39 98 00 13",
+            "0536490011, 0536490012, 0639980013",
         ),
-        ("appeler le cabinet en journée sauf le mercredi " * 3, "06 39 98 00 13"),
+        ("appeler le cabinet en journée sauf le mercredi " * 3, "0639980013"),
+        ("ancien 06 39 98 00 09 à ne plus utiliser depuis son changement d’opérateur en mars dernier, ", "0639980013"),
     ],
 )
 def test_a_long_phone_cell_loses_its_comments_and_keeps_its_mobile(db, cell, stored):
@@ -429,3 +430,11 @@ def test_the_preview_shows_a_deputy_with_its_doubts(db, cell, shown, doubts):
     [row] = run_import(section, f"Fonction;Nom;Suppléant\nMaire;Anne Roy;{cell}", is_dry_run=True).rows
     assert shown in str(row)
     assert [word for word in ("Vérifiez", "plusieurs") if word in str(row)] == doubts
+
+
+@pytest.mark.parametrize("cell", ["06 39 98 00 02 (portable)", "le soir : 06 39 98 00 02, ancien 06 39 98 00 09"])
+def test_a_comment_on_a_deputys_number_is_not_part_of_their_name(db, cell):
+    section = plan_entries.section(Content.DIRECTORY)
+    run_import(section, f"Fonction;Nom;Suppléant;Téléphone suppléant\nMaire;Anne Roy;Paul Vidal;{cell}")
+    contact = section.persons.get(stands_in_for__isnull=False).contact
+    assert (contact.name, contact.phone) == ("Paul Vidal", "06 39 98 00 02")

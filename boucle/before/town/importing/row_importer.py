@@ -29,7 +29,8 @@ from boucle.before.town.records.sets import EntrySet
 from boucle.commons.imports import sheets
 from boucle.commons.imports.report import Display, Outcome, Report
 from boucle.foundation import files
-from boucle.foundation.core import phones, text
+from boucle.foundation.core import text
+from boucle.foundation.files.cells import scalars
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.personal_data.enums import ImportedList
 from boucle.foundation.personal_data.suppressions import SuppressionList
@@ -291,7 +292,7 @@ class RowImporter:
         for name in sorted(PHONE_FIELDS & set(form.errors)):
             note = _("Check the phone number “%(number)s”: it is incomplete or too long.")
             notes.append(note % {"number": data[name][:200]})
-            kept[name] = _fit_phones(data[name], form.fields[name].max_length, self.entry_set.town.country)
+            kept[name] = _fit_phones(data[name], form.fields[name].max_length)
         return self.form_class({**data, **kept}, entry_set=self.entry_set, initial=kept) if kept else form
 
     def offer_publication(self, form: Any, row: files.Row, parsed: ParsedRow) -> bool:
@@ -355,10 +356,10 @@ class RowImporter:
         return [note % {"names": " ; ".join(names[:MAX_MISSING] + ["…"] * (len(names) > MAX_MISSING))}]
 
 
-def _fit_phones(cell: str, limit: int, country: str) -> str:
+def _fit_phones(cell: str, limit: int) -> str:
     """Drop the comments of a cell that is too long, then its last numbers."""
-    if len(cell) > limit and (numbers := phones.list_numbers(cell, country)):
-        cell = ", ".join(phones.format_for_display(each, country) for each in numbers)
+    if len(cell) > limit:
+        cell = scalars.drop_phone_comments(cell) or cell
     if len(cell) <= limit:
         return cell
     return cell[: limit + 1].rsplit(",", 1)[0][:limit]

@@ -203,9 +203,9 @@ class RowParser:
             return ""
         if name == "access":
             return _format_access(column, cell)
-        if name in engine.DEPUTY_FIELDS.values() and not any(map(str.isdigit, cell)):
-            notes.append(_("Check the deputy’s phone number “%(number)s”.") % {"number": text.truncate(cell)})
-        if name in (*PHONE_FIELDS, *engine.DEPUTY_FIELDS.values()):
+        if name in engine.DEPUTY_FIELDS.values():
+            return _parse_deputy_phone(cell, notes)
+        if name in PHONE_FIELDS:
             return scalars.format_phones(cell, max_length=30 if name == "public_phone" else 100)
         if name in self.choices and name not in ("variety", "ownership"):
             return engine.find_choice(cell, self.choices[name]) or cell
@@ -347,6 +347,14 @@ def revise_name(stored: str, parsed: ParsedRow) -> str:
     if set(revised) == set(parts):
         return stored
     return REMARK_SEPARATOR.join(filter(None, [name, ", ".join(revised)]))[:MAX_NAME_LENGTH]
+
+
+def _parse_deputy_phone(cell: str, notes: list[str]) -> str:
+    """The cell is joined to the deputy's name, so a comment would become part of that name."""
+    found = scalars.drop_phone_comments(scalars.format_phones(cell, max_length=100))
+    if not found:
+        notes.append(_("Check the deputy’s phone number “%(number)s”.") % {"number": text.truncate(cell)})
+    return found
 
 
 def _pop_deputy(parsed: ParsedRow, name_field: str, phone_field: str) -> str:

@@ -94,6 +94,13 @@ def restore_phone_prefix(phone: str, country: str) -> str:
     return complete if has_calling_code else phones.format_for_display(complete, country)
 
 
+def drop_phone_comments(cell: str) -> str:
+    """Keep only the numbers. An outdated one goes with its comment, or it would look valid."""
+    parts = (part for each in phones.split(cell) for part in phones.split_after_numbers(each))
+    current = (part for part in parts if not OUTDATED.search(text.fold(part)))
+    return ", ".join(number for part in current for number in phones.list_as_written(part))
+
+
 def _compact(phone: str) -> str:
     has_label = any(map(str.isalpha, phone))
     return re.sub(r"(?<=\d)[\s./-]+(?=\d)" if has_label else r"[\s./()-]", "", _drop_trunk_prefix(phone))
