@@ -155,7 +155,6 @@ def _report(night: Night, options: argparse.Namespace) -> None:
 def _evacuate_district(crew: Any, count: int) -> list[str]:
     """Load the town's addresses and its register, evacuate its first streets, and return the addresses."""
     from boucle.during.crisis.enums import ZoneKind
-    from boucle.during.crisis.maps import address_base
     from boucle.during.crisis.zones import actions
 
     houses = zones.list_houses()[:count]
@@ -163,8 +162,7 @@ def _evacuate_district(crew: Any, count: int) -> list[str]:
     zones.load_addresses(houses, town.code)
     zones.seed_people(houses, int(count * REGISTERED_SHARE), 0, town.code)
     streets = [house[1] for house in houses[: int(count * EVACUATED_SHARE) : zones.HOUSES]]
-    located, _unknown = address_base.locate_streets(town, streets)
-    draft = actions.ZoneDraft(uuid.uuid4(), ZoneKind.EVACUATED, "Bench", streets, located)
+    draft = actions.ZoneDraft(uuid.uuid4(), ZoneKind.EVACUATED, "Bench", streets)
     actions.create_zone(room=crew.room, user=crew.mayor, draft=draft, is_public=False)
     return [f"{number} {street}" for number, street, _lat, _lon in houses]
 

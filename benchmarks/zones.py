@@ -15,9 +15,10 @@ from benchmarks import figures, ground
 from benchmarks.room import create_room
 
 STREETS, HOUSES = 2000, 50
-REGISTERED, SUBSCRIBERS = 2000, 20_000
+REGISTERED, SUBSCRIBERS = 2000, 100_000
 MISSPELT_SHARE = 0.1  # of the register; these addresses need the geocoder
 MAX_SECONDS = 1.0
+MAX_READ_MS = 5
 ORDERED_STREETS, CHECKS, MAX_CHECK_MS = 60, 500, 20
 COMMUNE = "69266"
 DRAWING = "45.752,4.862 45.752,4.89 45.775,4.9 45.78,4.865"
@@ -32,7 +33,9 @@ def main() -> None:
 
     room, houses = create_room(), list_houses()
     load_addresses(houses)
-    seed_people(houses, REGISTERED, SUBSCRIBERS)
+    measure_reading(room.situation.territory, houses)
+    seconds = seed_people(houses, REGISTERED, SUBSCRIBERS)
+    figures.report(f"upgrade of {SUBSCRIBERS:,} subscribers", seconds, "s")
     client = Client()
     client.force_login(room.situation.activated_by)
     url = f"/room/{room.pk}/map/"
@@ -47,21 +50,34 @@ def main() -> None:
     measure_address_check(room, houses)
 
 
+def measure_reading(place: Any, houses: list[House]) -> None:
+    """Each address is written in one of the ways that people use, and read alone, as a form does."""
+    from boucle.foundation.territories.addresses import reader
+    from tests.factories import spellings
+
+    rng, times = random.Random(ground.SEED), []
+    for number, name, _lat, _lon in rng.sample(houses, CHECKS):
+        words = spellings.write(spellings.House(number, "", name, "69100", "Villeurbanne"), rng)
+        started = time.process_time()
+        reader.read_address(words, place)
+        times.append((time.process_time() - started) * 1000)
+    figures.report("reading an address, CPU, mean", statistics.mean(times), "ms", at_most=MAX_READ_MS)
+    figures.report("reading an address, CPU, p99", statistics.quantiles(times, n=100)[-1], "ms")
+
+
 def measure_address_check(room: Any, houses: list[House]) -> None:
     """Time the whole response under two orders. One address in ten is misspelt, and one in ten is unknown."""
     from django.test import Client
 
     from boucle.during.crisis.enums import ZoneKind
-    from boucle.during.crisis.maps import address_base
     from boucle.during.crisis.maps.engine import shapes
     from boucle.during.crisis.zones import actions
 
-    place, user = room.situation.territory, room.situation.activated_by
+    user = room.situation.activated_by
     named = [house[1] for house in houses[: ORDERED_STREETS * HOUSES : HOUSES]]
     drawing, _is_crossed = shapes.parse_drawing(DRAWING, is_line=False)
-    named_houses, _unknown = address_base.locate_streets(place, named)
     for draft in (
-        actions.ZoneDraft(uuid.uuid4(), ZoneKind.EVACUATED, "Bench", named, named_houses),
+        actions.ZoneDraft(uuid.uuid4(), ZoneKind.EVACUATED, "Bench", named),
         actions.ZoneDraft(uuid.uuid4(), ZoneKind.CONFINED, "Bench", shape=drawing, is_drawn=True),
     ):
         actions.create_zone(room=room, user=user, draft=draft, is_public=False)
@@ -92,11 +108,13 @@ def load_addresses(houses: list[House], code: str = COMMUNE) -> None:
     addresses.load([(str(n), "", name, "69100", code, "Villeurbanne", lat, lon) for n, name, lat, lon in houses])
 
 
-def seed_people(houses: list[House], registered: int, subscribers: int, code: str = COMMUNE) -> None:
+def seed_people(houses: list[House], registered: int, subscribers: int, code: str = COMMUNE) -> float:
+    """Insert them without keys, and return the seconds taken to give them theirs."""
     from boucle.during.crisis.models import AlertSubscriber
     from boucle.during.mutual_aid.models import RegisteredPerson
     from boucle.foundation.core import clock
     from boucle.foundation.lifecycle.models import Contact
+    from boucle.foundation.territories.addresses import refresh
     from boucle.foundation.territories.models import Territory
 
     rng, now, commune = random.Random(ground.SEED), clock.now(), Territory.objects.get(code=code)
@@ -119,6 +137,7 @@ def seed_people(houses: list[House], registered: int, subscribers: int, code: st
         AlertSubscriber(destination=f"+33639{index:06}", address=f"{number} {name}", lat=lat, lon=lon, **fields)
         for index, (number, name, lat, lon) in enumerate(rng.sample(houses, subscribers))
     )
+    return figures.time_call(refresh.read_missing)[0]
 
 
 if __name__ == "__main__":

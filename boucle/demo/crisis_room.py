@@ -18,6 +18,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories.addresses import actions as addresses_actions
+from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.models import Territory
 
 DATA_DIR = seed.DATA_DIR / "liege"
@@ -76,6 +77,11 @@ def _seed_shelter(activation: Activation, coordinator: User) -> None:
 def _seed_subscribers(territory: Territory, user: User) -> None:
     for name, channel, destination, address in SUBSCRIBERS:
         details = subscriptions.Details(
-            territory=territory, channel=channel, destination=destination, name=name, address=address, language="fr"
+            territory=territory,
+            channel=channel,
+            destination=destination,
+            name=name,
+            location=reader.read_address(address, territory),
+            language="fr",
         )
         subscriptions.enrol(details, user=user)

@@ -28,8 +28,8 @@ class Crew:
     outsider: User
 
 
-def crew(*, is_exercise: bool = False) -> Crew:
-    here = territories_actions.open_territory(territory=contributions.commune())
+def crew(*, is_exercise: bool = False, place=None) -> Crew:
+    here = place or territories_actions.open_territory(territory=contributions.commune())
     mayor = accounts.coordinator(here, name="Mayor")
     make = situations.exercise if is_exercise else situations.situation
     room = actions.get_or_create_room(make(here, by=mayor))

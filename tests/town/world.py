@@ -9,7 +9,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.engine.places import Place
 from boucle.foundation.territories.models import Territory
-from tests.factories import accounts, situations, territories
+from tests.factories import accounts, address_towns, situations, territories
 from tests.front import Front, Visitor
 
 GROUP = Place(code="243000296", name="CC du Pays de Sommières", level="epci", within=("FR",))
@@ -91,6 +91,14 @@ def build_town(front: Front, seed: int = 0) -> Town:
         secretaries={place: front.open(accounts.coordinator(place)) for place in (group, *communes)},
         mayors={place: front.open(accounts.coordinator(place)) for place in (group, *communes)},
     )
+
+
+def build_belgian_town(front: Front, seed: int) -> Town:
+    """Trooz has a site of its own, and no group."""
+    situations.loaded()
+    trooz = address_towns.open_commune(address_towns.BELGIUM, address_towns.TROOZ)
+    secretary, mayor = (front.open(accounts.coordinator(trooz)) for _role in range(2))
+    return Town(front, random.Random(seed), trooz, [trooz], [], {trooz: secretary}, {trooz: mayor})
 
 
 def _list_households(commune_number: int, commune: Territory) -> list[Household]:

@@ -26,7 +26,7 @@ declare(
     Table("recovery.File", f"address_key insurer needs {FREE_TEXT}", FREE_TEXT, COMMUNE),
     Table("recovery.Note", "text", "text", f"file__{COMMUNE}"),
     Table("recovery.Photo", "name content"),
-    Table("recovery.Door", "address address_key street"),
+    Table("recovery.Door", "address address_parts lat lon address_key street"),
     Table("recovery.Recovery", text="help_desk", territory="territory"),
     Table("recovery.Cost", text="title supplier", territory=COMMUNE),
     Table("recovery.Receipt", "name content"),

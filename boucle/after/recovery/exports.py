@@ -13,6 +13,7 @@ from boucle.after.recovery.models import Cost, File, Recognition, Recovery
 from boucle.after.recovery.queries import deadlines, files
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.documents.blocks import Block, Document, Lines, Paragraph, Part, Table
+from boucle.foundation.territories.addresses import stored
 
 
 def build_certificate(file: File) -> Document:
@@ -22,7 +23,7 @@ def build_certificate(file: File) -> Document:
     values = {"mayor": signatory, "place": commune.name, "day": formatting.format_date(clock.today())}
     facts = {
         _("First name and surname"): file.household.name,
-        _("Address of the damage"): file.household.street,
+        _("Address of the damage"): file.household.full_address,
         _("People in the household"): file.size or "",
         _("Occupancy status"): file.get_tenure_display(),
         _("Event"): recovery,
@@ -73,7 +74,7 @@ def iter_victim_rows(rows: Iterable[File]) -> Iterator[list[Any]]:
     columns: dict[str, Callable[[File], Any]] = {
         _("File number"): lambda file: file.pk,
         _("First name and surname"): lambda file: file.household.name if file.contact else _("Erased file"),
-        _("Address of the damage"): lambda file: file.household.street,
+        _("Address of the damage"): lambda file: file.household.full_address,
         _("Telephone"): lambda file: file.household.phone,
         _("Email"): lambda file: file.household.email,
         _("People in the household"): lambda file: file.size,
@@ -112,10 +113,12 @@ def _iter_rows(columns: dict[str, Callable[[Any], Any]], rows: Iterable[Any]) ->
 
 
 def _count_damage(request: Recognition) -> dict[str, Any]:
+    is_doubtful = Q(pk__in=request.recovery.files.filter(stored.match_doubtful("contact__")).values("pk"))
     counts = files.select_victims(request).aggregate(
         households=Count("pk"),
         people=Sum("size", default=0),
-        buildings=Count("address_key", distinct=True, filter=~Q(address_key="")),
+        buildings=Count("address_key", distinct=True, filter=~Q(address_key="") & ~is_doubtful),
+        doubtful=Count("pk", filter=is_doubtful),
         unfit=Count("pk", filter=Q(damage=Damage.UNINHABITABLE)),
         unchecked=Count("pk", filter=files.build_tabs()["check"]),
         unsized=Count("pk", filter=Q(size=None)),
@@ -126,6 +129,7 @@ def _count_damage(request: Recognition) -> dict[str, Any]:
         _("Stricken households"): counts["households"],
         _("People in these households"): counts["people"],
         _("Damaged buildings (distinct addresses)"): counts["buildings"],
+        _("Files whose building is not identified"): counts["doubtful"] or "",
         _("Uninhabitable homes"): counts["unfit"],
         _("Files still to check"): counts["unchecked"] or "",
         _("Files without a number of people"): counts["unsized"] or "",

@@ -18,6 +18,7 @@ from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.addresses.stored import Addressed
 from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
@@ -98,8 +99,8 @@ class File(models.Model):
 
     recovery = models.ForeignKey(Recovery, models.CASCADE, related_name="files")
     case = models.ForeignKey(Case, models.SET_NULL, null=True, blank=True, related_name="files")
-    contact = models.OneToOneField(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
-    address_key = models.CharField(max_length=200, blank=True, db_index=True)  # see `build_address_key`
+    contact = models.OneToOneField(Contact, models.SET_NULL, null=True, blank=True, related_name="victim_file")
+    address_key = models.CharField(max_length=200, blank=True, db_index=True)  # of the building: see `Address.key`
     language = models.CharField(max_length=5, blank=True)
     size = models.PositiveSmallIntegerField(null=True, blank=True)
     tenure = models.CharField(max_length=6, choices=Tenure.choices, blank=True)
@@ -137,7 +138,7 @@ class File(models.Model):
 
     @property
     def title(self) -> str:
-        return self.household.name or self.household.street or str(self)
+        return self.household.name or self.household.full_address or str(self)
 
     @property
     def path(self) -> str:
@@ -210,8 +211,10 @@ class Notice(models.Model):
         return str(self.pk)
 
 
-class Door(models.Model):
+class Door(Addressed):
     """An address of the survey, and what was seen there."""
+
+    TERRITORY_PATHS = ("recovery__territory",)
 
     recovery = models.ForeignKey(Recovery, models.CASCADE, related_name="doors")
     address = models.CharField(max_length=200)

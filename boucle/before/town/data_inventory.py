@@ -44,10 +44,10 @@ def _build_role(model: str) -> Role:
 
 declare(
     PLANS,
-    Table("town.Stake", text="name address need", territory="town"),
+    Table("town.Stake", "address_parts", text="name address need", territory="town"),
     Table("town.Person", text="function organisation public_phone on_call", territory="town"),
-    Table("town.Means", text="name holder place", territory="town"),
-    Table("town.Refuge", text="name address access", territory="town"),
+    Table("town.Means", "address_parts", text="name holder place", territory="town"),
+    Table("town.Refuge", "address_parts", text="name address access", territory="town"),
     Table("town.Reserve", text="name skills meeting_point", territory="town"),
     Table("town.PersonPhoneKey", "key"),
     *map(_build_role, ("Stake", "Means", "Refuge", "Reserve", "Person")),

@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
 from boucle.before.town.models import Entry
+from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.models import Territory
 
 
@@ -14,7 +15,7 @@ class Use(NamedTuple):
 
 USE_FINDERS: list[Callable[[Entry], Iterable[Use]]] = []
 # Each yields the id, the address and the commune's id of a territory's registered people.
-RESIDENT_FINDERS: list[Callable[[Territory], Iterable[tuple[int, str, int]]]] = []
+RESIDENT_FINDERS: list[Callable[[Territory], Iterable[tuple[int, Address, int]]]] = []
 
 
 def list_uses(entry: Entry) -> list[Use]:

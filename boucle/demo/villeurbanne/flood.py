@@ -21,10 +21,12 @@ from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.during.crisis.team.actions import tasks
 from boucle.during.crisis.workspace import actions as workspace_actions
 from boucle.during.crisis.zones import actions as zones_actions
+from boucle.during.crisis.zones.drafts import ZoneDraft
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks.actions import TaskDraft
+from boucle.foundation.territories.addresses import reader
 from boucle.together.workshops.cards.actions import cards
 from boucle.together.workshops.people import actions as people_actions
 from boucle.together.workshops.steps.actions import workshop as workshop_actions
@@ -94,7 +96,7 @@ def _seed_alert(room: Room, mayor: User, content: dict[str, Any]) -> None:
                 channel=AlertChannel.SMS,
                 destination=f"+3363998023{number}",
                 name=name,
-                address=address,
+                location=reader.read_address(address, town),
                 language="fr",
             )
             subscriptions.enrol(details, user=mayor)
@@ -109,7 +111,7 @@ def _start_crisis(scenario: Scenario, mayor: User, content: dict[str, Any]) -> R
 
 def _seed_zone(room: Room, user: User, zone: dict[str, Any]) -> None:
     shape = shapes.load_shape(zone["shape"])
-    draft = zones_actions.ZoneDraft(ids.uuid7(), ZoneKind(zone["kind"]), zone["where"], shape=shape, is_drawn=True)
+    draft = ZoneDraft(ids.uuid7(), ZoneKind(zone["kind"]), zone["where"], shape=shape, is_drawn=True)
     with clock.freeze(minutes_ago(zone["ago"])):
         zones_actions.create_zone(room=room, user=user, draft=draft, is_public=True)
 

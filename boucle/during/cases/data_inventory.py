@@ -29,7 +29,7 @@ declare(
     PEOPLE,
     Table(
         "cases.Case",
-        "key name name_key phones address street counts lat lon",
+        "key name name_key phones address address_parts street door counts lat lon",
         "remarks place",
         "territory",
         holds=[IN_DANGER],

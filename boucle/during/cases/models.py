@@ -8,6 +8,7 @@ from django.db import models
 from boucle.during.cases.enums import LIFTED, CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses.stored import Addressed
 from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
@@ -15,11 +16,12 @@ COMPUTED = (
     "status status_at source place expires_at rival headcount counts evacuated unanswered tried_at visit_at "
     "is_displaced"
 ).split()
+DOOR_FIELDS = ("street", "number", "door")
 RARE_LINKS = ("contact", "similar_to", "merged_into", "split_from", "continued_as", "taken_by")
 RARE: dict[str, Any] = {"null": True, "blank": True, "db_index": False}  # see the partial indexes
 
 
-class Case(models.Model):
+class Case(Addressed):
     """A person, household, site or address to account for.
 
     Each channel that names somebody adds a row. Rows that are the same people are linked into one case through
@@ -40,8 +42,7 @@ class Case(models.Model):
     address = models.CharField(max_length=200, blank=True)
     street = models.CharField(max_length=200, blank=True)  # set if a team must knock at this door
     number = models.PositiveIntegerField(default=0)  # of the house, for sorting
-    lat = models.FloatField(null=True, blank=True)
-    lon = models.FloatField(null=True, blank=True)
+    door = models.TextField(blank=True, default="")  # the key of that house. A linked row's address may have given it.
     remarks = models.TextField(blank=True)
     size = models.PositiveIntegerField(default=1)  # 0 for an address, whose occupants are not known
     is_fragile = models.BooleanField(default=False)

@@ -15,6 +15,8 @@ from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.foundation.core import clock, fast_select
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses import stored
+from boucle.foundation.territories.addresses.values import Precision
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.queries import match_containing, match_granting
 
@@ -160,6 +162,16 @@ def select_open(situation: Situation) -> QuerySet[Any]:
     return select_cases(situation).filter(IS_OPEN).exclude(is_to_notify)
 
 
+def select_unplaced(situation: Situation) -> QuerySet[Case]:
+    """Select those whom a team may have to find, and whose door or zone is not sure."""
+    is_unsure = Q(address_parts__precision=Precision.STREET.value) | Q(is_unlocated=True)
+    has_no_address = Q(address="", lat=None, is_unlocated=True)
+    sought = select_cases(situation).filter(IS_NAMED, IN_EMERGENCY | Q(instruction__in=MUST_BE_FOUND))
+    return sought.filter(
+        stored.match_doubtful() | (is_unsure & ~Q(address="") & ~stored.match_settled()) | has_no_address
+    )
+
+
 def select_unchecked_doors(situation: Situation) -> QuerySet[Case]:
     """Select the doors that no team had cleared when their order was lifted, unless they hold an emergency."""
     is_unchecked = Q(instruction=Instruction.CHECK, status__in=(CaseStatus.TO_WARN, CaseStatus.WARNED))
@@ -220,7 +232,9 @@ def search(situation: Situation, query: str) -> QuerySet[Case]:
     candidates = listed.filter(
         ~Q(IS_ADDRESS, name="") | Q(street__in=[each for each in streets if wanted.may_be_in(each)])
     )
-    rows = candidates.values_list(Coalesce("continued_as", "merged_into", "id"), "name", "address", "phones")
+    rows = candidates.values_list(
+        Coalesce("continued_as", "merged_into", "id"), "name", stored.build_search_text("address"), "phones"
+    )
     found = {pk for pk, *described in rows if wanted.finds(*described)}
     return rank(with_current(Case.objects.filter(pk__in=found), situation).exclude(IS_RELEASED))
 
@@ -293,7 +307,7 @@ def find_sure_match(row: Case) -> Case | None:
         return None
     if row.name and users[0].name:  # two people may share a phone and a house
         return users[0] if mentions.has_same_name(row.name, users[0].name) else None
-    return users[0] if mentions.has_same_address(row.address, users[0].address) else None
+    return users[0] if row.location.is_same_home(users[0].location) else None
 
 
 def list_known_numbers(situation: Situation) -> set[str]:

@@ -69,14 +69,17 @@ def _connect_tasks() -> None:
 
 
 def _connect_subjects() -> None:
+    from boucle.during.cases.models import Case
     from boucle.during.crisis import events
     from boucle.during.crisis.alerts.actions import outdated, publication
-    from boucle.during.crisis.people.actions import calls, orders, stays
-    from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
+    from boucle.during.crisis.people.actions import address_base, calls, orders, stays
+    from boucle.during.crisis.subscribers.actions import dispatch
     from boucle.during.crisis.verification import actions as verification_actions
-    from boucle.foundation.territories.events import addresses_loaded
+    from boucle.foundation.territories.events import addresses_loaded, addresses_read, addresses_upgraded
 
-    addresses_loaded.connect(subscriptions.locate_subscribers)
+    addresses_loaded.connect(address_base.follow_new_base)
+    addresses_upgraded.connect(address_base.store_street_keys)
+    addresses_read.connect(address_base.follow_cases, sender=Case)
     events.denial_reopened.connect(verification_actions.suspend_denial)
     events.emergencies_received.connect(verification_actions.reopen_denials_of_messages)
     events.shelter_placed.connect(orders.place_shelter)

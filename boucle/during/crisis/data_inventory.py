@@ -83,7 +83,7 @@ declare(
 )
 declare(
     PEOPLE,
-    Table("watch.Household", "name name_key phone address needs", "needs", f"shelter__{ROOM}"),
+    Table("watch.Household", "name name_key phone address address_parts lat lon needs", "needs", f"shelter__{ROOM}"),
     Table("watch.Team", text="name", territory="situation__territory"),
     Role(
         "sheltered",
@@ -102,7 +102,7 @@ declare(
 )
 declare(
     MESSAGES,
-    Table("watch.Message", "author address place photo lat lon", "text place", ROOM, holds=[URGENT]),
+    Table("watch.Message", "author address place address_parts photo lat lon", "text place", ROOM, holds=[URGENT]),
     Table("watch.Reply", text="text", territory=f"message__{ROOM}"),
     Table("watch.Observation", "photo"),
     build_author_role(
@@ -131,7 +131,12 @@ declare(
 )
 declare(
     ALERTS,
-    Table("watch.AlertSubscriber", "destination push_keys name other_numbers address lat lon", "remarks", "territory"),
+    Table(
+        "watch.AlertSubscriber",
+        "destination push_keys name other_numbers address address_parts lat lon",
+        "remarks",
+        "territory",
+    ),
     Role(
         "subscriber",
         _("Subscription to alerts"),
@@ -163,11 +168,12 @@ declare_impersonal(
     ResourceRequest="name",
     RequestStep="error",
     MunicipalOrder="reference commune",
-    Shelter="name address link_key",
+    Shelter="name address address_parts link_key",
     Reader="function",
-    PublicAlert="category event responses texts circle centre polygon streets exclusions override_reason proposal",
+    PublicAlert="category event responses texts circle centre polygon streets stretches exclusions"
+    " override_reason proposal",
     AlertSubscriber="language",
-    Zone="title streets geometry hazard",
+    Zone="title streets stretches geometry hazard",
     Team="streets link_key",
     CaseAccess="team case_ids",
 )

@@ -53,7 +53,7 @@ CONTRIBUTION_HOLDS: list[Hold] = []  # added by the packages whose kinds can be 
 
 declare(
     CONTRIBUTIONS,
-    Table("lifecycle.Contact", "name email phone street"),
+    Table("lifecycle.Contact", "name email phone street address_parts lat lon"),
     Table("lifecycle.Contribution", text="title text address", territory="territory", holds=CONTRIBUTION_HOLDS),
     Table("lifecycle.Revision", text="content", territory="contribution__territory"),
     Table("lifecycle.Transition", text="note", territory="contribution__territory"),

@@ -14,6 +14,7 @@ from boucle.foundation.core import ids
 from boucle.foundation.lifecycle.enums import LinkType, Origin, Purpose, Reason, Role, State, Verb
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation, Theme
+from boucle.foundation.territories.addresses.stored import Addressed
 from boucle.foundation.territories.models import Territory
 
 MANAGED_PREFIX = "managed:"  # prefix of `source_key` for a fiche that mirrors another record
@@ -244,11 +245,14 @@ class ContactQuerySet(models.QuerySet["Contact"]):
         return self.exclude(email="")
 
 
-class Contact(models.Model):
+class Contact(Addressed):
     """Personal data, purged after `keep_until`.
 
     It never appears in a public row, an export, an index, a log or a URL.
     """
+
+    WORDS = "street"
+    TERRITORY_PATHS = ("contribution__territory", "registration__territory", "victim_file__recovery__territory")
 
     contribution = models.ForeignKey(Contribution, models.CASCADE, null=True, blank=True, related_name="contacts")
     purpose = models.CharField(max_length=10, choices=Purpose.choices)

@@ -131,7 +131,7 @@ def migrate(*, only: Collection[Migration] | None = None, on_progress: progress.
         run_migrations(executor, wanted, on_progress)
     if only is None:
         ContentType.objects.clear_cache()
-        emit_post_migrate_signal(verbosity=0, interactive=False, db=connection.alias)
+        emit_post_migrate_signal(verbosity=0, interactive=False, db=connection.alias, on_progress=on_progress)
 
 
 @contextmanager

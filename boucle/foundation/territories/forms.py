@@ -12,50 +12,25 @@ from django import forms
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.foundation.core import fast_select, text
+from boucle.foundation.core import text
 from boucle.foundation.core.fields import LineField
 from boucle.foundation.territories import queries
-from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.addresses import reader, tokens
+from boucle.foundation.territories.addresses.fields import AddressField, AddressMixin
+from boucle.foundation.territories.addresses.values import Address, Point
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 MAX_COMMUNE_LENGTH = 120
 MAX_LISTED_COMMUNES = 100
-NO_MATCH_CHOICE = "-"  # "none of these"
 
 
-class GeocodingMixin(forms.BaseForm):
-    """Geocode an address field; pages that include territories/addresses.html let the user choose a match."""
-
-    addresses: tuple[geocoder.Address, ...] = ()  # matches, best first
-    asks_address = False
-
-    def geocode_address(self, field: str, entered: str, around: Territory, chosen: str) -> geocoder.Address | None:
-        """Return the address that the user chose, or the only good match. Add a field error if they must choose.
-
-        `entered` is the text of `field`, and is searched inside `around`. `chosen` is the label of the selected match.
-        """
-        if not geocoder.has_addresses(around):
-            return None
-        result = geocoder.geocode(entered, inside=around)
-        self.addresses = result.addresses
-        if chosen == NO_MATCH_CHOICE:
-            return None
-        for address in result.addresses:
-            if address.label == chosen:
-                return address
-        if self.asks_address and result.addresses and result.only is None:
-            self.add_error(field, _("We are not sure of this address: choose the right one below."))
-        return result.only
-
-
-class PlaceForm(GeocodingMixin, forms.Form):
-    address = LineField(
+class PlaceForm(AddressMixin, forms.Form):
+    address = AddressField(
         label=gettext_lazy("Address"),
         help_text=gettext_lazy("A place open to the public. Never the address of a private home."),
         required=False,
-        max_length=200,
-        widget=forms.TextInput(attrs={"autocomplete": "street-address"}),
+        is_own=True,
     )
     commune = LineField(
         label=gettext_lazy("Commune"),
@@ -78,11 +53,13 @@ class PlaceForm(GeocodingMixin, forms.Form):
     place: Territory  # the resolved territory
     candidates: tuple[queries.Candidate, ...] = ()  # when the commune's name is ambiguous
     page_commune: Territory | None = None  # the place, unless another commune is named
-    reads_commune_in_address = False
+
+    @property
+    def address_territory(self) -> Territory:
+        return self.page_commune or self.home
 
     def accept_whole_group(self, *, lists_communes: bool = True) -> None:
         """On a commune's public page, offer that commune, and accept any other of its group."""
-        self.reads_commune_in_address = True
         if self.home.level == Level.COMMUNE and not self.home.is_open:
             self.page_commune = self.home
             self.home = queries.find_group(self.home)
@@ -95,35 +72,42 @@ class PlaceForm(GeocodingMixin, forms.Form):
         entered = self.cleaned_data
         point = self.resolve_point(entered)
         commune = self.resolve_commune(entered.get("territory") or "", entered.get("commune") or "", point)
-        if self.reads_commune_in_address and commune in (None, self.page_commune):
-            named = queries.find_commune_in_address(entered.get("address", ""), inside=self.home)
-            commune = named or self.page_commune
-        if entered.get("address") and not self.errors and (point is None or self.has_stale_point(entered)):
-            address = self.geocode_address(
-                "address", entered["address"], commune or self.home, entered.get("spot") or ""
-            )
-            if address is not None and address.label == entered.get("spot") and not address.has_extra_text:
-                entered["address"] = address.line
-            if address is not None:
-                point = (address.lat, address.lon)
-                commune = fast_select.get_by_unique_field(Territory, "id", address.territory_id)
+        commune = commune or self.page_commune
+        self.location = Address()
+        if entered.get("address"):
+            commune, point = self.locate_address(commune, point)
         is_wide = self.home.level != Level.COMMUNE  # within a commune, `resolve_point` has already checked the point
         if commune is None and point is not None and is_wide and not self.errors:
             commune = queries.find_commune_at(*point, inside=self.home)
         self.place = commune or self.home
         return point if point is not None else (None, None)
 
+    def locate_address(self, commune: Territory | None, point: Point | None) -> tuple[Territory | None, Point | None]:
+        """Return the commune and the point, completed by the address. Whoever gave a point is asked nothing."""
+        pin = None if self.has_stale_point(self.cleaned_data) else point
+        self.asks_address &= pin is None
+        address = self.read_address("address", commune or self.home)
+        if pin:
+            self.location = address.with_position(*pin)
+        if self.is_point_enough and self.asks_address and _is_respelling(address):
+            self.cleaned_data["address"] = address.short_label  # a contribution stores only its words and its point
+        may_name_commune = commune in (None, self.page_commune) and (self.page_commune or not pin)
+        if address.likeliest.commune and may_name_commune:
+            commune = self.find_inside(address.likeliest.commune) or commune
+        return commune, pin or address.position or point
+
     def has_stale_point(self, entered: dict[str, Any]) -> bool:
         """Return whether the user changed the address but left the old point."""
         point = self.initial.get("point")
         address = self.initial.get("address")
-        return bool(point) and entered.get("point") == point and entered["address"] != address
+        has_changed = entered["address"] != address or bool(entered.get("spot"))
+        return bool(point) and entered.get("point") == point and has_changed
 
     def resolve_point(self, entered: dict[str, Any]) -> tuple[float, float] | None:
         field = "point"
         point = None
         if entered.get("point"):
-            point = geocoder.find_point(entered["point"], inside=self.home)
+            point = reader.find_point(entered["point"], inside=self.home)
             if point is None:
                 self.add_error("point", _("Enter the latitude, then the longitude, such as 45.7712, 4.8803."))
         elif entered.get("lat") is not None and entered.get("lon") is not None:
@@ -180,6 +164,13 @@ class PlaceForm(GeocodingMixin, forms.Form):
         }
 
 
+def _is_respelling(address: Address) -> bool:
+    """Whether the user chose a house for words that say nothing more, such as a venue's name."""
+    return address.is_confirmed and len(tokens.tokenize_street(address.words)) <= len(
+        tokens.tokenize_street(address.line)
+    )
+
+
 def offer_communes(field: forms.Field, group: Territory) -> None:
     """Turn a commune field into a list, in a group small enough to scroll through. It still accepts any text."""
     names = _list_commune_names(group) if group.level != Level.COMMUNE else []
@@ -194,17 +185,24 @@ def _list_commune_names(group: Territory) -> list[str]:
 
 
 def _find_inside(home: Territory, code: str) -> Territory | None:
+    if code == home.code:
+        return home
     found = queries.find_by_code(code)
     return found if found is not None and queries.is_within(found.pk, home.pk) else None
 
 
 class HelpPlaceForm(PlaceForm):
-    """The place of a report or of a call for help, which is never refused for its commune.
+    """The place of a report or of a call for help, which is never refused for its address or its commune.
 
     A commune that cannot be identified is kept in `unknown_commune`, for staff to read.
     """
 
     unknown_commune = ""
+
+    def __init__(self, *args: Any, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.asks_address = False
+        self.checks_address_live = False
 
     def resolve_commune(self, code: str, name: str, point: tuple[float, float] | None) -> Territory | None:
         commune = super().resolve_commune(code, name, point)
@@ -218,7 +216,8 @@ class HelpPlaceForm(PlaceForm):
 
 
 class AddressChoiceForm(forms.Form):
-    """Adds the choice among address matches to a `PlaceForm`; rendered by territories/addresses.html."""
+    """Adds the choice among address matches to a `PlaceForm`."""
 
     spot = LineField(label=gettext_lazy("Exact address"), required=False, max_length=400)
     asks_address = True
+    is_point_enough = True

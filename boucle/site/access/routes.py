@@ -54,7 +54,7 @@ DECLARED = {
         "search": "follow global",
         "site": "about accessibility charter guide guides home language logo rights territory",
         "standby": "procedure",
-        "territories": "address street_tile suggest",
+        "territories": "address street_names street_tile suggest",
         "crisis": (
             "alerts_feed alerts_manifest cap check_address declare notice notice_card notice_clusters notices "
             "offline_worker public_alerts push_worker report_signal sign_up"
@@ -143,7 +143,8 @@ DECLARED = {
         "mutual_aid": "add_registered_person call end_campaign need_command next_call one_call registered_person",
         "crisis": (
             "add_party alert_calls call change_alert confirm_signal deny_signal door_streets field_staff"
-            " import_entries import_messages offers party_correct party_same party_split party_team pass_on round"
+            " import_entries import_messages offers party_correct party_place unplaced"
+            " party_same party_split party_team pass_on round"
             " shelter_settings team_sheet write_alert write_report"
             " change_order end_order give_order escalated hosted_shelter_offers hosted_shelter_settings"
         ),
@@ -171,7 +172,8 @@ ON_LAPTOP = {
         "change_alert change_order check_address confirm_signal confirm_subscription decide_alert declare deny_signal "
         "door door_streets doors end_notice end_order escalated field_staff follow follow_line give_order handover "
         "hosted_shelter hosted_shelter_offers hosted_shelter_settings import_entries join join_team line log map "
-        "next_call offers party party_claim party_correct party_link party_outside party_request party_same "
+        "next_call offers party party_claim party_correct party_link party_outside party_place "
+        "party_request party_same "
         "party_split party_team party_unlink pass_on people readers redact_line release_signal report_signal "
         "resources restore_report retract_decision revise_report role round rule_out_danger send_report shelter "
         "shelter_link shelter_offers shelter_settings shelters sign_report sign_up sort_signal start subscribers "

@@ -80,7 +80,7 @@ COLUMN_LABELS = {
     for name in names.split()
 }
 # Derived from other columns, and unreadable as they are stored.
-HIDDEN_COLUMNS = {"uid", "figures", "to_at", "version", "responses", "category", "ready_at", "number"}
+HIDDEN_COLUMNS = {"address_parts", "uid", "figures", "to_at", "version", "responses", "category", "ready_at", "number"}
 SECRET_ENDINGS = ("_key", "_keys", "hash")  # the keys of private links are never shown
 
 

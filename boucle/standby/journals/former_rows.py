@@ -2,8 +2,12 @@
 
 from typing import Any
 
+from django.apps import apps
+
 from boucle.during.crisis.models import NeighbourSite
+from boucle.during.crisis.models.street_lists import StreetList
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses.stored import COLUMNS, Addressed
 
 MOVED_MODELS = {
     "watch.Party": "cases.Case",
@@ -49,7 +53,7 @@ def upgrade(label: str, row: dict[str, Any]) -> dict[str, Any]:
     if label == "watch.ResourceRequest" and "territory_id" not in row:
         sites = NeighbourSite.objects.filter(pk=row["neighbour_id"])
         kept["territory_id"] = sites.values_list("territory", flat=True).first()
-    return ADDED_COLUMNS.get(label, {}) | kept
+    return _list_address_columns(MOVED_MODELS.get(label, label)) | ADDED_COLUMNS.get(label, {}) | kept
 
 
 def add_teams(stored: list[Any]) -> list[Any]:
@@ -63,3 +67,12 @@ def add_teams(stored: list[Any]) -> list[Any]:
         else:
             changes.append([label, old, new])
     return changes
+
+
+def _list_address_columns(label: str) -> dict[str, Any]:
+    """They are left empty, and the site reads the words after the merge."""
+    model = apps.get_model(label)
+    if issubclass(model, StreetList):
+        return {"stretches": None}
+    columns: dict[str, Any] = dict.fromkeys(COLUMNS) if issubclass(model, Addressed) else {}
+    return columns | {"door": ""} if label == "cases.Case" else columns

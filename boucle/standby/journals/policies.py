@@ -41,6 +41,11 @@ def _union(site: Any, laptop: Any) -> Any:
     return list(dict.fromkeys([*site, *laptop]))
 
 
+def _join_stretches(site: Any, laptop: Any) -> Any:
+    """They are looked up by label, so the keys are there whichever side's streets are kept."""
+    return [*(laptop or ()), *(site or ())]
+
+
 def _prefer_leaving(site: Any, laptop: Any) -> Any:
     return next((each for each in MUST_BE_FOUND if each in (site, laptop)), site or laptop)
 
@@ -144,19 +149,19 @@ POLICIES = {
     "watch.Reply": BOOKKEEPING,
     "watch.SimilarityKey": BOOKKEEPING,
     "watch.SituationReport": Policy({"sent_to": _greatest}, numbered_within="room", published_in="signed_at"),
-    "watch.PublicAlert": Policy(published_in="sent_at"),
+    "watch.PublicAlert": Policy({"stretches": _join_stretches}, published_in="sent_at"),
     "watch.MunicipalOrder": Policy(numbered_within="room"),
     "watch.Shelter": Policy({"occupancy": keep_site, "peak": _greatest, "closed_at": _least, "fiche_id": keep_site}),
     "watch.Household": Policy({"left_at": _least, "needs_met_at": _least, "case_id": _least}, is_deletion_final=True),
     "watch.Commitment": Policy({"released_at": _least}),
     # An order's area is then widened to that of its alerts, from both sides.
-    "watch.Zone": Policy({"ended_at": _least} | _site_wins("title streets geometry"), is_duplicate_same=True),
+    "watch.Zone": Policy({"ended_at": _least} | _site_wins("title streets stretches geometry"), is_duplicate_same=True),
     # A case's status is computed again from the updates of both sides.
     "cases.Case": Policy(
         dict.fromkeys([*COMPUTED, "similar_to_id", "taken_by_id", "taken_until"], keep_site)
         | {"since": _greatest, "size": _greatest, "instruction": _prefer_leaving, "zone_id": _greatest}
         | _site_wins("situation_id territory_id key merged_into_id distinct_ids lent")
-        | _site_wins("street number is_unlocated name name_key phones address"),
+        | _site_wins("street number door is_unlocated name name_key phones address"),
         is_duplicate_same=True,
     ),
     "cases.Listing": Policy({"is_ordered": _greatest}, is_duplicate_same=True),

@@ -4,7 +4,6 @@ import pytest
 from dateutil.relativedelta import relativedelta
 
 from boucle.after.recovery.engine import regimes
-from boucle.after.recovery.engine.addresses import build_address_key
 
 
 @pytest.mark.parametrize(
@@ -26,10 +25,3 @@ def test_a_deadline_falls_on_its_last_day(place, key, origin, last):
 def test_a_plans_delay_is_read_only_if_it_names_a_duration():
     delays = map(regimes.parse_delay, ["Sous 48h", "Sous trois mois", "Dès les dommages recensés"])
     assert list(delays) == [relativedelta(days=2), relativedelta(months=3), None]
-
-
-def test_addresses_are_compared_by_building():
-    same = ["12 av. des Lilas, appt 3", "Avenue des lilas 12 bte 2, 69500 BRON", "12, avenue Lilas, 2e étage (Bron)"]
-    others = ["12 bis avenue des Lilas", "12 impasse des Lilas", "21 avenue des Lilas"]
-    assert len({build_address_key(each, "Bron") for each in same}) == 1
-    assert len({build_address_key(each, "Bron") for each in same + others}) == 4

@@ -111,5 +111,5 @@ def test_a_postal_code_with_an_inexact_name_gives_the_nearest_name_first(sevres)
 def test_address_files_of_version_1_5_or_from_a_spreadsheet_are_read(tmp_path, text):
     (path := tmp_path / "addresses.csv").write_text(text)
     assert list(address_files.read_addresses(path)[1]) == [
-        ("79049", "Bressuire", "", "", ("Rue Basse",), "1bis", "46.8", "-0.4")
+        ("79049", "Bressuire", "", "", ("Rue Basse",), "1bis", "46.8", "-0.4", "")
     ]

@@ -11,7 +11,6 @@ from lxml import html
 from boucle.during.crisis import actions
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps import address_base
 from boucle.during.crisis.models import PublicAlert, Zone
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.situations.actions.situation import invalidate_pages
@@ -28,9 +27,8 @@ def start_crisis(place, name="Feu", **fields):
 def give(room, *streets, kind=ZoneKind.EVACUATED, box=None, shape=None, shelter=None):
     """`box` is a drawing: west, south, east, north."""
     drawing = shapely.box(*box) if box else shape
-    houses = drawing or address_base.locate_streets(room.situation.territory, list(streets))[0]
     where = ", ".join(streets) or "le bas du village"
-    order = zones_actions.ZoneDraft(uuid4(), kind, where, list(streets), houses, is_drawn=bool(drawing))
+    order = zones_actions.ZoneDraft(uuid4(), kind, where, list(streets), drawing, is_drawn=bool(drawing))
     zone = zones_actions.create_zone(room=room, user=room.situation.activated_by, draft=order, is_public=False)
     Zone.objects.filter(pk=zone.pk).update(hazard="fire", shelter=shelter)
     invalidate_pages(room.situation)

@@ -15,6 +15,7 @@ from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import clock
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.addresses import actions as addresses_actions
+from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.engine.places import Place
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import revision_cache
@@ -83,11 +84,10 @@ def test_an_unknown_or_doubtful_address_gets_the_list_of_streets(room, bron, add
 
 
 def test_a_doubtful_address_is_confirmed_in_one_click(room, bron, court_order):
-    [suggestion] = html.fromstring(post(bron, "2 rue des Tilleuls Oullins").text).xpath(
-        "//button[@name='address']/@value"
-    )
+    [suggestion] = html.fromstring(post(bron, "2 rue des Tilleuls Oullins").text).xpath("//button[@name='spot']/@value")
     assert suggestion == "2 Rue des Tilleuls, 69500 Bron"
-    assert ask(bron, suggestion) == "none" and suggestion in read(post(bron, "2 rue des tilleuls"))
+    assert check_address(bron, "2 rue des Tilleuls Oullins", suggestion).verdict == "none"
+    assert suggestion in read(post(bron, "2 rue des tilleuls"))
 
 
 def test_a_drawing_cuts_a_street_and_a_house_that_the_base_lacks_may_be_on_either_side(room, bron):
@@ -109,7 +109,7 @@ def test_it_agrees_with_the_list_of_people(room, bron, area):
     assert {check_address(bron, each).verdict for each in doors} == {"leave"}
     streets = (COURT, "ch de la Cour", GRIMAUD, "Grimaud", "rue des Tilleuls", "impasse Neuve", "rue de la Court")
     for address in (f"{number} {street}".strip() for number in ("", 1, 2, 5, 7) for street in streets):
-        if Impact(zone).contains_address(address, bron) is not False:
+        if Impact(zone).contains(reader.read_address(address, bron)) is not False:
             assert check_address(bron, address).verdict != "none", address
 
 

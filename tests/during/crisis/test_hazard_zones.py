@@ -18,6 +18,7 @@ from boucle.during.crisis.subscribers import audience
 from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import clock
+from boucle.foundation.territories.addresses.values import Address
 from tests import scenes
 from tests.during.crisis.zones_helpers import HOUSES, list_names, post_zone, register
 from tests.factories import accounts, addresses, plan_entries, plans, rooms
@@ -114,12 +115,10 @@ def test_a_street_without_a_number_that_crosses_the_zone_is_never_taken_to_be_ou
     listed = Case.objects.filter(name__regex="Vague|Exact").values_list("name", "is_unlocated")
     assert sorted(listed) == [("Foyer Vague", True), ("Vague", True)]
     write_alert(client, crew, zone)
-    area = audience.Area(PublicAlert.objects.get())
-    recipients = [
-        audience.Recipient(0, zone.town_id, "sms", "", None, "fr", f"{each} rue du Moulin", 45.74, 4.91, "")
-        for each in (93, 91)
-    ]
-    assert list(map(area.includes, recipients)) == [True, False]
+    recipients = audience.list_recipients(AlertSubscriber.objects.filter(name__regex="Vague|Exact"))
+    assert {each.name for each in filter(audience.Audience(PublicAlert.objects.get()).includes, recipients)} == {
+        "Vague"
+    }
 
 
 def test_a_shelter_inside_the_evacuated_zone_is_not_offered_as_ready(client, crew, zone):
@@ -132,7 +131,7 @@ def test_a_shelter_inside_the_evacuated_zone_is_not_offered_as_ready(client, cre
 def test_a_call_passes_to_the_numbers_other_address_when_one_is_removed(client, crew, zone):
     shared = {"territory": zone.town, "channel": "call", "destination": "+33465710012", "language": "fr", "name": "Noé"}
     for number in (1, 3):
-        details = subscriptions.Details(**shared, address=f"{number} rue du Moulin", lat=45.73, lon=4.91)
+        details = subscriptions.Details(**shared, location=Address(f"{number} rue du Moulin", pin=(45.73, 4.91)))
         subscriptions.enrol(details, user=crew.mayor)
     write_alert(client, crew, zone)
     publication.approve_alert(alert=PublicAlert.objects.get(), user=accounts.coordinator(zone.town))

@@ -124,7 +124,8 @@ def test_an_author_is_recognised_whatever_the_spelling_of_their_number(crew: Cre
 
 def test_an_agent_records_a_call_whatever_its_number() -> None:
     assert CallForm(
-        {"text": BRIDGE, "origin": "phone", "phone": "numéro masqué, rappellera de chez sa fille"}
+        {"text": BRIDGE, "origin": "phone", "phone": "numéro masqué, rappellera de chez sa fille"},
+        territory=Territory(),
     ).is_valid()
 
 

@@ -137,7 +137,7 @@ def test_a_named_street_matches_written_addresses_without_an_address_base(client
     register(crew)
     post_zone(client, crew, streets="rue du Moulin entre le pont et la gare")
     people = Impact(Zone.objects.get(), crew.mayor).people
-    assert (list_names(people.inside), list_names(people.unlocated)) == (["Ana", "Bob", "Cléo", "Fred"], ["Eva"])
+    assert (list_names(people.inside), list_names(people.unlocated)) == (["Ana", "Cléo", "Fred"], ["Bob", "Dan", "Eva"])
     assert not Notice.objects.exists()
 
 

@@ -45,8 +45,8 @@ def test_a_stored_invalid_number_does_not_block_a_correction(place):
     mutual_aid.read(Client(), f"/neighbours/need/{secret}/revise/", **CALM, phone="voir ma fille")
     assert Need.objects.get().contribution.text == CALM["text"]
     data = {"name": "Ida Roux", "phones": "04 65 71 20 1, 06 39 98 00 01"}
-    assert PersonForm(data, country="FR", initial={"phones": "04 65 71 20 1"}).is_valid()
-    assert not PersonForm(data, country="FR").is_valid()
+    assert PersonForm(data, territory=Territory(country="FR"), initial={"phones": "04 65 71 20 1"}).is_valid()
+    assert not PersonForm(data, territory=Territory(country="FR")).is_valid()
 
 
 def test_a_request_repeated_with_another_spelling_is_one_need(place):

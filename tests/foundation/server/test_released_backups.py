@@ -23,7 +23,17 @@ from boucle.before.town.models import HELD_MODELS, Holder, Person
 from boucle.before.town.records import types
 from boucle.during.cases.actions import status as cases_status
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Household, LogEntry, Message, PublicAlert, SituationReport, Strike, Team
+from boucle.during.crisis.models import (
+    AlertSubscriber,
+    Household,
+    LogEntry,
+    Message,
+    PublicAlert,
+    SituationReport,
+    Strike,
+    Team,
+    Zone,
+)
 from boucle.during.mutual_aid.calls.in_crisis import actions as in_crisis
 from boucle.during.mutual_aid.models import Callee, Match, Need
 from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE, select_callees
@@ -51,6 +61,7 @@ MOVED_TABLES = {
     "watch_fieldmember": "watch_teammember",
 }
 ADDED = {"django_migrations", "django_content_type", "auth_permission"}  # to, by every version
+ADDED |= {"live_event"}  # open pages are told that an order's streets were read
 RESTORE_NOTICES = {stored_settings.RESTORED_TO, stored_settings.UNCHECKED_SINCE}  # stored by the restore itself
 MIGRATING_CODE = (*databases.MIGRATIONS, "boucle/foundation/server/backups/staging.py")
 ONCE = pytest.mark.skipif(connection.vendor != "sqlite", reason="uses its own SQLite files, whichever the engine")
@@ -89,7 +100,8 @@ def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
         for table in tables:
             cursor.execute(f'SELECT count(*) FROM "{MOVED_TABLES.get(table, table)}"')
             found[table] = cursor.fetchone()[0]
-    found |= count_before_merging(found)
+    if Holder._meta.db_table not in found:
+        found |= count_before_merging(found)
     if not has_card_measures:  # a migration derives them from the action cards
         found["plans_measure"] -= Measure.objects.exclude(card=None).count()
     if "watch_doorteam" in found:  # a migration adds the teams that only members or tasks named
@@ -146,6 +158,14 @@ def check_restored(restored: restore.RestoreResult, *, has_card_measures: bool =
     assert all(found[table] >= rows[table] for table in ADDED)
     assert (restored.broken, diagnostics.list_missing_migrations()) == ([], [])
     check_cases()
+    check_addresses()
+
+
+def check_addresses() -> None:
+    """Every stored address and street has been read."""
+    for model in (Case, AlertSubscriber, Household):
+        assert not model.objects.filter(address_parts__isnull=True).exclude(**{model.WORDS: ""}).exists()
+    assert not Zone.objects.filter(stretches__isnull=True).exists()
 
 
 def check_cases() -> None:
@@ -211,7 +231,8 @@ def check_upgrade(path: Path) -> None:
     lines: list[str] = []
     done = upgrade.upgrade_database(lines.append)
     counted = [f"Migrations de la base de données\xa0: {number} sur {before}" for number in (1, before)]
-    assert [lines[0], lines[1], lines[-1]] == ["Sauvegarde des données actuelles…", *counted]
+    assert lines[:2] == ["Sauvegarde des données actuelles…", counted[0]] and counted[1] in lines
+    assert lines[-1].startswith("Adresses enregistrées relues")
     assert (done.migrations, diagnostics.list_missing_migrations()) == (before, [])
     assert (done.backup is not None) == (before > 0)
     assert read_schema(path) == read_schema(databases.ensure_sqlite_template())
@@ -258,13 +279,14 @@ def test_a_played_exercise_is_restored_with_its_log_still_append_only() -> None:
 
 
 @pytest.mark.shared
-@pytest.mark.parametrize("name", ["demo-2026-12", "demo-6cbb49f", "demo-c0bb95c", "demo-1c0b568"])
+@pytest.mark.parametrize("name", ["demo-2026-12", "demo-6cbb49f", "demo-c0bb95c", "demo-1c0b568", "demo-b1acaaf"])
 def test_the_whole_demo_of_each_release_is_restored(name: str, tmp_path: Path) -> None:
     folder = SHARED / "data" / "released"
     expected = json.loads((folder / f"{name}.counts.json").read_text(encoding="utf-8"))
-    has_card_measures = name in ("demo-c0bb95c", "demo-1c0b568")
+    has_card_measures = name in ("demo-c0bb95c", "demo-1c0b568", "demo-b1acaaf")
     check_restored(restore.restore_backup(source=folder / f"{name}.backup"), has_card_measures=has_card_measures)
-    assert counts(list(expected["tables"]), has_card_measures=has_card_measures) == expected["tables"]
+    tables = {table: count for table, count in expected["tables"].items() if table not in ADDED}
+    assert counts(list(tables), has_card_measures=has_card_measures) == tables
     held = Person.objects.filter(contact__keep_until=date.max)
     listed = set(held.values_list("section", "function", "contact__name", "contact__phone", "contact__email"))
     assert listed == read_directory(folder / f"{name}.backup", tmp_path) != set()

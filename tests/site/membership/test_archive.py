@@ -40,6 +40,7 @@ from boucle.foundation.lifecycle import jobs
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.sms.models import IncomingSms, OptOut
+from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.models import Departure, Territory
 from boucle.site.membership import actions, exports, tables
 from tests import import_pages, scenes
@@ -96,7 +97,7 @@ def unzip(chunks) -> dict[str, bytes]:
 @scenes.scene
 def files(hosting):
     bron = hosting.bron
-    details = {"territory": bron.place, "language": "en", "name": "Ida Roux", "address": "2 rue Haute"}
+    details = {"territory": bron.place, "language": "en", "name": "Ida Roux", "location": Address("2 rue Haute")}
     subscriptions.enrol(subscriptions.Details(channel="email", destination="ida@exemple.fr", **details), user=bron.lead)
     canary.subscribe(bron.place, bron.lead, "Luc Noir", "+33639980009")
     OptOut.objects.create(number="+33639980009", created_at=clock.now())

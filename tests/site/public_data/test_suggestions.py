@@ -152,6 +152,11 @@ def test_a_plan_made_afterwards_prints_who_is_exposed_for_its_staff_only(fetched
     )
     assert "Rue du Quai (2)" in staff and NURSERY in staff and "Rue du Quai (2)" not in public
     assert "Rue du Quai (2)" in fetched.client.get(f"/plans/{fetched.plan.slug}/map/").text
+
+
+def test_a_plan_made_afterwards_leaves_nothing_to_suggest(fetched):
+    fetched.save()
+    fetched.answer(ANSWERS | {"contacts": {}})
     assert Person.objects.filter(public_phone="17").exists() and not fetched.lines()
 
 

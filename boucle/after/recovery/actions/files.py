@@ -9,7 +9,6 @@ from django.utils.translation import gettext as _
 
 from boucle.after.recovery import rules
 from boucle.after.recovery.actions import erasure
-from boucle.after.recovery.engine.addresses import build_address_key
 from boucle.after.recovery.enums import SETTLED, Damage, Lodging
 from boucle.after.recovery.models import File, Photo, Recovery
 from boucle.after.recovery.queries import files as queries
@@ -18,6 +17,7 @@ from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting, phones
+from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.core.attachments import Attachment
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.errors import NotAllowedError
@@ -25,6 +25,7 @@ from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle.actions.contact import RETAIN_INDEFINITELY
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.territories.addresses import reader
 
 DETAILS = ("name", "email", "phone", "street")  # of the contact; any other value is a column of the file
 LODGING = ("lodging", "lodging_place", "lodging_until")
@@ -62,10 +63,24 @@ def follow_case(*, case: Case, report: reports.Report, **kwargs: Any) -> None:
 
 def describe_case(case: Case) -> dict[str, Any]:
     phone = ", ".join(case.phones.splitlines())
-    values = {"name": case.name, "street": case.address, "phone": phone, "size": case.headcount or None}
+    values = {
+        "name": case.name,
+        "street": case.address,
+        "location": case.location,
+        "phone": phone,
+        "size": case.headcount or None,
+    }
     if case.status != CaseStatus.ARRIVED:  # a shelter's register stays the record of who is there
         values["lodging_place"] = case.place
     return values
+
+
+def follow_addresses(*, ids: Sequence[int], **kwargs: Any) -> None:
+    """Give a new building key to the files of these contacts, whose addresses were read again."""
+    files = list(File.objects.filter(contact__in=ids).select_related("contact"))
+    for file in files:
+        file.address_key = fit(File, "address_key", file.household.location.key)
+    bulk_update(files, ["address_key"])
 
 
 def derive_key(*origin: object) -> UUID:
@@ -156,7 +171,7 @@ def _apply(file: File, values: Mapping[str, Any]) -> None:
     if has_moved:  # the place and the date were those of the former lodging
         file.lodging_place = ""
         file.lodging_until = None
-    for name in values.keys() - DETAILS:
+    for name in values.keys() - {*DETAILS, "location"}:
         setattr(file, name, values[name])
     if file.lodging in (Lodging.NOWHERE, Lodging.HOME, *SETTLED):
         file.lodging_until = None
@@ -173,11 +188,14 @@ def _apply_details(file: File, values: Mapping[str, Any]) -> None:
     former_channels = (contact.phone, contact.email)
     for name in values.keys() & DETAILS:
         setattr(contact, name, fit(Contact, name, values[name]))
+    if "street" in values:
+        address = values.get("location") or reader.read_address(contact.street, commune)
+        contact.location = address._replace(words=contact.street)
     contact.phone = phones.format_for_display(contact.phone, phones.get_region(commune.country, commune.code))
     contact.save()
     if file.pk and (contact.phone, contact.email) != former_channels:
         file.notices.filter(is_settled=False).delete()  # the worker notifies them again, where they now are
-    key = build_address_key(contact.street, commune.name)
+    key = fit(File, "address_key", contact.location.key)
     if not file.pk or key != file.address_key:
         file.address_key = key
         file.may_be_duplicate = queries.select_lookalikes(file).filter(recovery=file.recovery).exists()
@@ -189,6 +207,7 @@ def _combine(kept: File, newer: File) -> dict[str, Any]:
     values |= {name: getattr(newer if newer.lodging else kept, name) for name in LODGING}
     if kept.address_key == newer.address_key:  # the longer one may give the flat
         values["street"] = max(kept.household.street, newer.household.street, key=len)
+    values["location"] = (newer if values["street"] == newer.household.street else kept).household.location
     has_other_lookalike = queries.select_lookalikes(kept).filter(recovery=kept.recovery).exclude(pk=newer.pk).exists()
     return values | {
         "damage": max(kept.damage, newer.damage, key=Damage.values.index),

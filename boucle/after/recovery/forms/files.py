@@ -9,9 +9,12 @@ from django.utils.translation import gettext_lazy as _
 from boucle.after.recovery.enums import Damage, Lodging, Need, Tenure
 from boucle.after.recovery.models import Recovery
 from boucle.after.recovery.queries import files, recoveries
-from boucle.foundation.core import phones
+from boucle.foundation.core import clock, phones
 from boucle.foundation.core.fields import DateField, EmailField, IdField, LineField, PhoneField, TextField, textarea
+from boucle.foundation.danger import detector
 from boucle.foundation.guard.forms import GuardedForm, HelpRequestForm
+from boucle.foundation.territories.addresses.fields import AddressField, AddressMixin
+from boucle.foundation.territories.models import Territory
 
 UNKNOWN = [("", _("Not known"))]
 NOT_STORED = (*GuardedForm.base_fields, "seen", "note")
@@ -36,9 +39,9 @@ class FileForm(forms.Form):
         return {name: value for name, value in self.cleaned_data.items() if name not in NOT_STORED}
 
 
-class HouseholdFields(FileForm):
+class HouseholdFields(AddressMixin, FileForm):
     name = LineField(label=_("First name and surname"), max_length=80)
-    street = LineField(label=_("Address of the damage"), help_text=_("Number, street and flat."), max_length=200)
+    street = AddressField(label=_("Address of the damage"), help_text=_("Number, street and flat."))
     phone = PhoneField(label=_("Telephone"), max_length=100, required=False)
     email = EmailField(label=_("Email"), max_length=254, required=False)
     size = forms.IntegerField(label=_("People in the household"), min_value=0, max_value=5000, required=False)
@@ -48,6 +51,13 @@ class HouseholdFields(FileForm):
         None, label=_("Cause of the damage"), empty_label=_("Several, or not known"), required=False
     )
     description = TextField(label=_("What is damaged"), max_length=5000, required=False, widget=textarea(3))
+
+    @property
+    def address_territory(self) -> Territory:
+        return self.recovery.territory
+
+    def _post_clean(self) -> None:
+        self.cleaned_data["location"] = self.read_address("street", self.recovery.territory)
 
 
 class LodgingFields(FileForm):
@@ -80,8 +90,17 @@ class NewFileForm(HouseholdFields, StateFields):
 class DeclarationForm(NewFileForm, HelpRequestForm):
     """It takes no photo, so that no upload can fail with it. They are added on the next page."""
 
+    def _post_clean(self) -> None:
+        """Nothing is asked of a declaration that waited on a phone, or that may be a call for help."""
+        data = self.cleaned_data
+        is_urgent = data.get("lodging") == Lodging.NOWHERE or detector.may_be_in_danger(data.get("description", ""))
+        self.asks_address = not (is_urgent or clock.backdated_to.get())
+        super()._post_clean()
+
 
 class DeskForm(NewFileForm):
+    asks_address = True
+
     key = forms.UUIDField(widget=forms.HiddenInput, initial=uuid4)
     case: forms.Field = forms.ModelChoiceField(None, widget=forms.HiddenInput, required=False)
 
@@ -100,7 +119,10 @@ class EditForm(FileForm):
 
     @property
     def values(self) -> dict[str, Any]:
-        return {name: value for name, value in super().values.items() if name in self.changed_data}
+        edited = set(self.changed_data)
+        if "street" in edited or self.data.get("spot"):
+            edited |= {"street", "location"}
+        return {name: value for name, value in super().values.items() if name in edited}
 
     @property
     def shown_choices(self) -> list[str]:
@@ -113,6 +135,8 @@ class NewsForm(EditForm, LodgingFields):
 
 
 class IdentityForm(EditForm, HouseholdFields):
+    asks_address = True
+
     seen = IdField(widget=forms.HiddenInput)
 
 

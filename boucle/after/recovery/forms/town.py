@@ -19,6 +19,8 @@ from boucle.foundation.territories.models import Territory
 
 MAX_PLACES = 200  # typed at once
 MIN_YEAR = 2000
+CURRENCY = re.compile(r"^€|(€|euros?|eur)?(h\.?t\.?|htva)?$", re.IGNORECASE)  # not TTC: amounts are before tax
+HOURS = re.compile(r"([\d.,]+)(?:h|heures?|:)(?:([0-5]\d)(?:min|mn)?)?", re.IGNORECASE)
 GROUPED_THOUSANDS = re.compile(r"[1-9]\d{0,2}(\.\d{3})+")  # "2.400", as Belgians write it
 
 
@@ -152,12 +154,22 @@ class MoneyField(forms.DecimalField):
         super().__init__(min_value=0, decimal_places=2, required=False, **options)
 
     def to_python(self, value: Any) -> Any:
-        written = "".join(str(value or "").split()).strip("€")
+        written = CURRENCY.sub("", "".join(str(value or "").split()))
         if "," in written and "." in written:
             written = written.replace(min(",", ".", key=written.index), "")
         if GROUPED_THOUSANDS.fullmatch(written):
             written = written.replace(".", "")
         return super().to_python(written.replace(",", "."))
+
+
+class HoursField(MoneyField):
+    """Also accepts "7h30"."""
+
+    def to_python(self, value: Any) -> Any:
+        found = HOURS.fullmatch("".join(str(value or "").split()))
+        if found is None:
+            return super().to_python(value)
+        return super().to_python(found[1]) + round(Decimal(found[2] or 0) / 60, 2)
 
 
 class CostForm(forms.Form):
@@ -167,7 +179,7 @@ class CostForm(forms.Form):
     supplier = LineField(label=_("Supplier or association"), max_length=120, required=False)
     on = DateField(label=_("Date"), initial=clock.today)
     amount = MoneyField(label=_("Amount before tax (€)"), max_digits=12)
-    hours = MoneyField(label=_("Number of hours"), max_digits=8)
+    hours = HoursField(label=_("Number of hours"), max_digits=8)
     receipts = forms.FileField(label=_("Add an invoice or a quote"), required=False)
 
     def clean_hours(self) -> Decimal | None:

@@ -14,6 +14,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Household
 from boucle.foundation.core import clock
 from boucle.foundation.sms.enums import Status
+from boucle.foundation.territories.addresses import stored
 
 LODGING_NOTICE = timedelta(days=7)  # the time that staff get to find the next roof
 MAX_FOUND = 20
@@ -73,7 +74,9 @@ def rank(files: QuerySet[File]) -> QuerySet[File]:
 def search(files: QuerySet[File], typed: str) -> QuerySet[File]:
     """Select by name, address, phone or number of the file."""
     wanted = matching.Query(typed)
-    rows = files.exclude(contact=None).values_list("pk", "contact__name", "contact__street", "contact__phone")
+    rows = files.exclude(contact=None).values_list(
+        "pk", "contact__name", stored.build_search_text("street", "contact__"), "contact__phone"
+    )
     return files.filter(pk__in=[pk for pk, *described in rows if str(pk) == typed or wanted.finds(*described)])
 
 

@@ -212,7 +212,11 @@ def _show(request: MemberRequest, files: list[File]) -> list[File]:
 
 
 def _build_form(request: MemberRequest, form: type[FileForm], file: File) -> FileForm:
-    initial = model_to_dict(file) | model_to_dict(file.household) | {"seen": file.version}
+    initial = (
+        model_to_dict(file)
+        | model_to_dict(file.household)
+        | {"seen": file.version, "location": file.household.location}
+    )
     return form(get_post_data(request), recovery=file.recovery, initial=initial)
 
 

@@ -24,7 +24,7 @@ from boucle.foundation.core import errors, text, tiles
 from boucle.foundation.files.cells import numbers, scalars
 from boucle.foundation.files.cells.confidentiality import is_confidential
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.addresses import geocoder, reader
 from boucle.foundation.territories.models import Territory
 
 SERVICE_ALIASES = reading.HEADER_ALIASES | SOURCE_ALIASES | table_reader.build_aliases({
@@ -256,14 +256,16 @@ def _locate_service(service: Service, territory: Territory, cell: dict[str, str]
     """Geocode a service that has no coordinates. Return a warning if the address is not used, or ""."""
     has_addresses = geocoder.has_addresses(territory)
     commune = f"{cell.get('postcode', '')} {cell.get('place', '')}".strip()
-    found = geocoder.geocode(f"{cell['address']}, {commune}", inside=territory).only if has_addresses else None
+    address = reader.read_address(f"{cell['address']}, {commune}", territory).likeliest
+    found = address.position
     if service.lat is not None:
-        return "" if found and (found.lat, found.lon) == (service.lat, service.lon) else POINT_KEPT
+        return "" if found == (service.lat, service.lon) else POINT_KEPT
     if found is None:
         return UNRESOLVED_ADDRESS if has_addresses else NO_ADDRESS_BASE
-    service.lat, service.lon, service.tile = found.lat, found.lon, tiles.encode(found.lat, found.lon)
+    service.lat, service.lon = found
+    service.tile = tiles.encode(*found)
     if service.place_id is None:
-        service.place_id = found.territory_id
+        service.place_id = reader.find_commune(address, territory).pk
     return ""
 
 

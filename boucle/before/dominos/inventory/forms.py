@@ -18,8 +18,7 @@ from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import DateField, textarea
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.engine import points
-from boucle.foundation.territories.forms import GeocodingMixin
+from boucle.foundation.territories.addresses.fields import AddressMixin
 from boucle.foundation.territories.models import Territory
 
 MAX_HOURS = 366 * 24
@@ -95,8 +94,9 @@ class SourcedForm(forms.Form):
         )
 
 
-class ServiceForm(GeocodingMixin, SourcedForm):
+class ServiceForm(AddressMixin, SourcedForm):
     asks_address = True
+    is_point_enough = True
     expert_names = ("code", "commune", "network", "tranche", "restart")
 
     code = forms.CharField(
@@ -183,10 +183,7 @@ class ServiceForm(GeocodingMixin, SourcedForm):
     def resolve_point(self, entered: str) -> tuple[float, float] | None:
         if not entered:
             return None
-        point = points.parse_point(entered)
-        if point is None:
-            address = self.geocode_address("point", entered, self.inventory.territory, self.data.get("spot", ""))
-            point = (address.lat, address.lon) if address else None
+        point = self.read_address("point", self.inventory.territory).position
         if point is None and not self.addresses:
             self.add_error(
                 "point",

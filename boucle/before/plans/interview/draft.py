@@ -17,7 +17,7 @@ from boucle.before.town.review import queries as review_queries
 from boucle.foundation.core import sms
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_language
-from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.models import Territory
 
 Row = dict[str, Any]  # an entry's fields; `contact` holds a name, a phone and an email
@@ -186,9 +186,8 @@ class Draft:
 
     def _locate(self, address: str) -> Row:
         """Return the address's coordinates, if the territory's address base has a single good match."""
-        can_locate = address and geocoder.has_addresses(self.territory)
-        match = geocoder.geocode(address, inside=self.territory).only if can_locate else None
-        return {"lat": match.lat, "lon": match.lon} if match else {}
+        point = reader.find_point(address, inside=self.territory)
+        return {"lat": point[0], "lon": point[1]} if point else {}
 
     def _list_cards(self) -> list[Row]:
         """Return the model action cards, except for roles that already have a card in the imported plan."""

@@ -6,13 +6,12 @@ from dataclasses import dataclass
 
 from django.utils.translation import gettext as _
 
-from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.models import Territory
 
 LINE = r"(?im)^[-* ]*(?:{})[*\xa0\u202f ]*:[* ]*(\S.*)$"
 MEETING = re.compile(LINE.format("lieu de réunion|poste de commandement|centre de crise|meeting place"))
 FALLBACK = re.compile(LINE.format("(?:lieu|site) de repli|fallback location"))
-MAX_ADDRESS_PARTS = 4
 
 
 @dataclass(frozen=True)
@@ -21,11 +20,7 @@ class CommandPost:
     place: str  # a room and an address, in any order
 
     def locate(self, territory: Territory) -> tuple[float, float] | None:
-        parts = [self.place, *re.findall(r"\d+(?:,\s*)?[^,()]+|[^,()\d]+\d+", self.place)[:MAX_ADDRESS_PARTS]]
-        for part in parts if geocoder.has_addresses(territory) else ():
-            if match := geocoder.geocode(part, inside=territory).only:
-                return match.lat, match.lon
-        return None
+        return reader.find_point(self.place, inside=territory)
 
 
 def find_command_posts(texts: Iterable[str]) -> list[CommandPost]:

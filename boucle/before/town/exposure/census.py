@@ -12,7 +12,9 @@ from boucle.before.town import registry
 from boucle.before.town.enums import StakeType
 from boucle.before.town.models import HazardZone, Refuge, Stake
 from boucle.foundation.core import formatting
-from boucle.foundation.territories.addresses import coverage, geocoder
+from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.addresses.areas import Area
+from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import select_granting_ids
@@ -23,7 +25,6 @@ class Census:
 
     def __init__(self, territory: Territory) -> None:
         self.territory = territory
-        self.gazetteer = coverage.Gazetteer(territory)
 
     @cached_property
     def places(self) -> list[Stake | Refuge]:
@@ -31,11 +32,11 @@ class Census:
         return [*Stake.objects.filter(**inside).exclude(variety=StakeType.VULNERABLE), *Refuge.objects.filter(**inside)]
 
     @cached_property
-    def residents(self) -> dict[int, coverage.Position | None]:
-        """Locate each registered person, by id."""
+    def residents(self) -> dict[int, Address]:
+        """The home of each registered person, by id."""
         counted = set(select_granting_ids([self.territory.pk], GroupAccess.FIGURES))
         rows = [row for find in registry.RESIDENT_FINDERS for row in find(self.territory) if row[2] in counted]
-        return {pk: self.gazetteer.locate(address, commune_id) for pk, address, commune_id in rows}
+        return {pk: address for pk, address, _commune_id in rows}
 
 
 class Exposure:
@@ -44,20 +45,15 @@ class Exposure:
     def __init__(self, zone: HazardZone, census: Census) -> None:
         self.zone = zone
         self.census = census
-        self.area = coverage.Area(shapely.geometry.shape(zone.geometry), census.gazetteer)
+        self.area = Area(census.territory, drawing=shapely.geometry.shape(zone.geometry))
 
     @property
     def streets(self) -> Counter[str]:
-        return self.area.streets
+        return self.area.street_counts
 
     @cached_property
     def _place_verdicts(self) -> list[tuple[Stake | Refuge, bool | None]]:
-        return [(each, self._judge_place(each)) for each in self.census.places]
-
-    def _judge_place(self, place: Stake | Refuge) -> bool | None:
-        if place.lat is None or place.lon is None:
-            return None
-        return self.area.judge_point(place.lat, place.lon, place.address, place.town_id)
+        return [(each, self.area.contains(each.location)) for each in self.census.places]
 
     @property
     def places(self) -> list[Stake | Refuge]:
@@ -65,11 +61,11 @@ class Exposure:
 
     @cached_property
     def resident_ids(self) -> list[int]:
-        return [pk for pk, spot in self.census.residents.items() if spot and self.area.judge_position(spot)]
+        return [pk for pk, home in self.census.residents.items() if self.area.contains(home)]
 
     @cached_property
     def doubtful_ids(self) -> list[int]:
-        return [pk for pk, spot in self.census.residents.items() if not spot or self.area.judge_position(spot) is None]
+        return [pk for pk, home in self.census.residents.items() if self.area.contains(home) is None]
 
     def describe_addresses(self) -> str:
         if not self.streets and not geocoder.has_addresses(self.census.territory):

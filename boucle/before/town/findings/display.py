@@ -19,7 +19,7 @@ from boucle.before.town.models import Finding
 from boucle.foundation.core import formatting
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.situations.enums import Hazard
-from boucle.foundation.territories.addresses import coverage, geocoder
+from boucle.foundation.territories.addresses import coverage, reader
 from boucle.foundation.territories.models import Territory
 
 NEAR_METRES = 120
@@ -65,9 +65,9 @@ class Surroundings:
         elif (
             "address" in facts
             and self.houses.names
-            and (found := geocoder.geocode(facts["address"], inside=self.town).only)
+            and (found := reader.find_point(facts["address"], inside=self.town))
         ):
-            facts["point"] = [found.lat, found.lon]
+            facts["point"] = list(found)
         with site_language():
             kind = capfirst(str(line.kind.label))
             guesses = {"name": f"{kind}, {street}", "address": _("near: %(street)s") % {"street": street}}

@@ -13,6 +13,7 @@ from boucle.before.town.enums import NEVER_OPEN_STAKES, Discipline, MeansType, O
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import Hazard
+from boucle.foundation.territories.addresses.stored import Addressed
 from boucle.foundation.territories.models import Territory
 
 DAYS_IN_YEAR = 365
@@ -80,14 +81,14 @@ class Risk(Record):
         return self.label
 
 
-class Stake(Record):
+class Stake(Record, Addressed):
     """A site or population at risk, such as a school, a care home or a pumping station."""
+
+    TERRITORY_PATHS = ("town",)
 
     variety = models.CharField(max_length=10, choices=StakeType.choices)  # type of site
     name = models.CharField(max_length=160)
     address = models.CharField(max_length=200, blank=True)
-    lat = models.FloatField(null=True, blank=True)
-    lon = models.FloatField(null=True, blank=True)
     people = models.PositiveIntegerField(null=True, blank=True)
     need = models.CharField(max_length=500, blank=True)  # what it needs first: power, water, transport
     contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
@@ -160,8 +161,11 @@ class PersonPhoneKey(models.Model):
         return str(self.pk)
 
 
-class Means(Record):
+class Means(Record, Addressed):
     """A resource that the town can use in a crisis, such as a generator or a bus."""
+
+    WORDS = "place"
+    TERRITORY_PATHS = ("town",)
 
     variety = models.CharField(max_length=9, choices=MeansType.choices)
     name = models.CharField(max_length=160)
@@ -169,8 +173,6 @@ class Means(Record):
     ownership = models.CharField(max_length=7, choices=Ownership.choices, default=Ownership.OWN)
     holder = models.CharField(max_length=120, blank=True)  # owner or supplier
     place = models.CharField(max_length=200, blank=True)
-    lat = models.FloatField(null=True, blank=True)
-    lon = models.FloatField(null=True, blank=True)
     minutes = models.PositiveIntegerField(null=True, blank=True)  # time to arrive
     contact = models.ForeignKey(Contact, models.SET_NULL, null=True, blank=True, related_name="+")
 
@@ -199,13 +201,13 @@ class Means(Record):
         return self.name
 
 
-class Refuge(Record):
+class Refuge(Record, Addressed):
     """A building that can shelter residents."""
+
+    TERRITORY_PATHS = ("town",)
 
     name = models.CharField(max_length=160)
     address = models.CharField(max_length=200, blank=True)
-    lat = models.FloatField(null=True, blank=True)
-    lon = models.FloatField(null=True, blank=True)
     seats = models.PositiveIntegerField(null=True, blank=True)
     beds = models.PositiveIntegerField(null=True, blank=True)
     hours_without_power = models.FloatField(null=True, blank=True)  # hours for which it stays heated and lit

@@ -20,14 +20,15 @@ from boucle.foundation.core.columns import fit
 from boucle.foundation.core.fields import PhoneField
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.territories.addresses.fields import AddressField, AddressMixin
+from boucle.foundation.territories.addresses.stored import Addressed
 from boucle.foundation.territories.engine import points
-from boucle.foundation.territories.forms import GeocodingMixin
 
 ADDRESS_FIELDS = ("address", "place")
 CONTACT_FIELDS = ("contact_name", "contact_phone", "contact_email")
 
 
-class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # no type argument at run time
+class EntryForm(AddressMixin, forms.ModelForm):  # type: ignore[type-arg]  # no type argument at run time
     """Base form for an entry. Its labels come from the entry type.
 
     `required_errors` overrides the error message of empty required fields.
@@ -50,6 +51,9 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         super().__init__(*args, **options)
         if types.has_point(self.type.model):
             self.fields["point"] = _build_point_field()
+            self.address_territory = entry_set.town
+            words = self.instance.WORDS
+            self.fields[words] = AddressField(required=self.fields[words].required)
         if self.type.has_contact:
             self.fields.update(_build_contact_fields())
         self.configure_fields()
@@ -67,6 +71,8 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
             {f"contact_{name}": getattr(contact, name) for name in ("name", "phone", "email")} if contact else {}
         )
         lat, lon = getattr(entry, "lat", None), getattr(entry, "lon", None)
+        if isinstance(entry, Addressed):
+            contact_initial["location"] = entry.location._replace(pin=None)
         return {"seen": entry.version, "point": f"{lat}, {lon}" if lat is not None else "", **contact_initial}
 
     def configure_fields(self) -> None:
@@ -119,9 +125,8 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         is_point_old = bool(data.get("point")) and name in self.changed_data and "point" not in self.changed_data
         if "point" in self.fields and name and not self.errors and (not data["point"] or is_point_old):
             self.asks_address &= any(char.isdigit() for char in data[name])
-            address = self.geocode_address(name, data[name], self.entry_set.town, self.data.get("spot", ""))
-            if address is not None:
-                data["point"] = address.lat, address.lon
+            former_pin = self.instance.location.pin if is_point_old else None
+            data["point"] = self.read_address(name, self.entry_set.town).position or former_pin
         if self.is_typed and not self.errors and self.type.has_contact:
             self.question_inherited_details()
         return data
@@ -158,6 +163,8 @@ class EntryForm(GeocodingMixin, forms.ModelForm):  # type: ignore[type-arg]  # n
         fields = {name: (text.clean(data[name]) if isinstance(data[name], str) else data[name]) for name in names}
         if "point" in self.fields:
             fields["lat"], fields["lon"] = data["point"] or (None, None)
+        if self.is_typed and self.location.words:
+            fields["location"] = self.location.with_position(*(data["point"] or (None, None)))
         return fields
 
     def get_contact_details(self) -> ContactDetails | None:

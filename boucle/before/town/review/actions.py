@@ -4,11 +4,11 @@ from collections.abc import Sequence
 from typing import Any
 
 from django.db import transaction
-from django.db.models import F, Model
+from django.db.models import Model
 
 from boucle.before.town import events
 from boucle.before.town.enums import EntryVerb
-from boucle.before.town.models import Held, Holder, Person, PersonPhoneKey, Record, Refuge, Stake
+from boucle.before.town.models import Held, Holder, Person, PersonPhoneKey, Record
 from boucle.before.town.records import queries as records_queries
 from boucle.before.town.records import types
 from boucle.before.town.records.actions import contacts, editing, locking
@@ -17,7 +17,6 @@ from boucle.before.town.review import queries
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.actions import ContactDetails
-from boucle.foundation.territories.addresses import geocoder
 from boucle.foundation.territories.models import Territory
 
 
@@ -83,23 +82,6 @@ def keep_retired(*, entry_set: TownEntries, record: Record, user: User) -> None:
     locking.lock_for_edit(entry_set, user)
     revive_records([record])
     events.entries_changed.send(type(record), entries=[record], verb=EntryVerb.ADDED, user=user, changed={})
-
-
-def locate_places(**kwargs: Any) -> None:
-    """Give a point to each place that has none, if its address has a single good match."""
-    for model in (Stake, Refuge):
-        for place in queries.select_unlocated(model).exclude(address="").select_related("town"):
-            if geocoder.has_addresses(place.town) and (
-                match := geocoder.geocode(place.address, inside=place.town).only
-            ):
-                _save_point(place, match.lat, match.lon)
-
-
-@transaction.atomic
-def _save_point(place: Stake | Refuge, lat: float, lon: float) -> None:
-    unchanged = type(place).objects.filter(pk=place.pk, version=place.version)
-    if unchanged.update(lat=lat, lon=lon, version=F("version") + 1):
-        _report([place], None, {"lat": ["", str(lat)], "lon": ["", str(lon)]})
 
 
 def _report(records: list[Any], user: User | None, changed: dict[str, list[str]]) -> None:

@@ -14,7 +14,7 @@ from boucle.foundation.lifecycle import registry
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Theme
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.addresses import address_parser, geocoder
+from boucle.foundation.territories.addresses import address_parser, geocoder, reader
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
@@ -122,14 +122,12 @@ class FilterParser:
         """Geocode `12 rue de la Paix` if the territory's addresses are loaded; None if it is not an address."""
         if not address_parser.parse_address(raw).has_street or not geocoder.has_addresses(self.territory):
             return None
-        lookup = geocoder.geocode(raw, inside=self.territory)
-        address = lookup.only or (lookup.addresses[0] if len(lookup.addresses) == 1 else None)
-        if address is not None:
-            place = fast_select.get_by_unique_field(Territory, "id", address.territory_id)
-            return {"place": place, "point": (address.lat, address.lon)}
-        if not lookup.addresses:
+        address = reader.read_address(raw, self.territory).likeliest
+        if address.point:
+            return {"place": reader.find_commune(address, self.territory), "point": address.point}
+        if not address.candidates:
             return None
-        labels = "; ".join(address.label for address in lookup.addresses[:3])
+        labels = "; ".join(each.label for each in address.candidates[:3])
         self.warn(
             _("Several addresses match “%(value)s”: %(addresses)s. Enter yours in full.")
             % {"value": raw, "addresses": labels}

@@ -19,8 +19,8 @@ def erase_cases(cases: QuerySet[Case]) -> None:
     _detach_channels(cases)
     origin = Substr("key", 1, StrIndex("key", Value(":")))
     key = Concat(origin, Value("purged:"), Cast("pk", CharField()))
-    emptied = dict.fromkeys(("name", "name_key", "phones", "address", "street", "remarks", "place"), "")
-    unlinked = dict.fromkeys(("contact", "similar_to", "lat", "lon"))
+    emptied = dict.fromkeys(("name", "name_key", "phones", "address", "street", "door", "remarks", "place"), "")
+    unlinked = dict.fromkeys(("contact", "similar_to", "address_parts", "lat", "lon"))
     cases.update(key=key, number=0, is_fragile=False, **emptied, **unlinked)
 
 

@@ -12,18 +12,20 @@ from boucle.during.cases import events, queries
 from boucle.during.cases.actions import sharing, status
 from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.enums import CaseKind, Instruction
-from boucle.during.cases.models import Case, Listing
+from boucle.during.cases.models import DOOR_FIELDS, Case, Listing
 from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses import stored
+from boucle.foundation.territories.addresses.values import NO_ADDRESS
 
 MAX_SIFTED = 200  # with more new cases, nearly every listed one resembles one of them
 # The words of `Case.lent`.
 ORDER, ALREADY_ORDERED, ADDRESS, FRAGILE, PHONE = "order", "ordered", "address", "fragile", "phone"
 KIND_PRECEDENCE = (CaseKind.SITE, CaseKind.PERSON, CaseKind.HOUSEHOLD)  # for the row that stands for a group
 ORDER_PRECEDENCE = ("", Instruction.RETURN, Instruction.CHECK, Instruction.LEAVE)
-ORDER_FIELDS = ("zone_id", "instruction", "is_unlocated", "street", "number", "lat", "lon")
-BORROWED = ("zone", *ORDER_FIELDS, "phones", "address", "is_fragile")
+ORDER_FIELDS = ("zone_id", "instruction", "is_unlocated", *DOOR_FIELDS)
+BORROWED = ("zone", *ORDER_FIELDS, "phones", "address", *stored.COLUMNS, "is_fragile")
 MAX_LENT_PHONES = 20
 
 
@@ -37,7 +39,10 @@ def propose_links(situation: Situation, cases: Sequence[Case]) -> None:
     if not described:
         return
     entries = [
-        lookalikes.Entry(case.pk, case.root_id, case.origin, case.name, case.phones, case.address) for case in described
+        lookalikes.Entry(
+            case.pk, case.root_id, case.origin, case.name, case.phones, case.address, house=case.location.house_key
+        )
+        for case in described
     ]
     index = lookalikes.Index(_iter_listed(situation, entries))
     new = {case.pk for case in cases}
@@ -50,12 +55,14 @@ def propose_links(situation: Situation, cases: Sequence[Case]) -> None:
 
 def _iter_listed(situation: Situation, wanted: list[lookalikes.Entry]) -> Iterator[lookalikes.Entry]:
     named = queries.select_compared(situation).filter(queries.IS_NAMED, continued_as=None).order_by()
-    columns = ("pk", "merged_into", "key", "kind", "name", "name_key", "phones", "address")
+    columns = ("pk", "merged_into", "key", "kind", "name", "name_key", "phones", "address", "address_parts__house")
     sieve = lookalikes.Sieve(wanted) if len(wanted) <= MAX_SIFTED else None
-    for pk, root_id, key, kind, name, name_key, phones, address in named.values_list(*columns):
+    for pk, root_id, key, kind, name, name_key, phones, address, house in named.values_list(*columns):
         is_site = kind == CaseKind.SITE
-        if is_site or sieve is None or sieve.may_resemble(name_key, phones, address):
-            yield lookalikes.Entry(pk, root_id or pk, key.partition(":")[0], name, phones, address, is_site)
+        if is_site or sieve is None or sieve.may_resemble(name_key, phones, house):
+            yield lookalikes.Entry(
+                pk, root_id or pk, key.partition(":")[0], name, phones, address, is_site, house or ""
+            )
 
 
 def _show_to_those_who_search(cases: list[Case]) -> None:
@@ -122,7 +129,7 @@ def _borrow(kept: Case, merged: Case) -> Iterator[str]:
     elif kept.instruction:
         yield ALREADY_ORDERED
     if merged.address and not kept.address:
-        kept.address = merged.address
+        kept.location = merged.location
         yield ADDRESS
     if merged.is_fragile and not kept.is_fragile:
         kept.is_fragile = True
@@ -145,7 +152,8 @@ def _give_back(kept: Case, merged: Case) -> None:
         copy_order(kept, merged)
     if ORDER in lent:
         copy_order(Case(), kept)
-    kept.address = "" if ADDRESS in lent else kept.address
+    if ADDRESS in lent:
+        kept.location = NO_ADDRESS
     kept.is_fragile = kept.is_fragile and FRAGILE not in lent
     numbers = {number for at, number in enumerate(merged.phones.splitlines()) if f"{PHONE}{at}" in lent}
     kept.phones = "\n".join(number for number in kept.phones.splitlines() if number not in numbers)

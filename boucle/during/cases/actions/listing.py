@@ -16,13 +16,15 @@ from boucle.foundation.core.actions import bulk_insert
 from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses.stored import COLUMNS
+from boucle.foundation.territories.addresses.values import Address
 
-IDENTITY = ("name", "name_key", "phones", "address", "remarks", "is_fragile")
+IDENTITY = ("name", "name_key", "phones", "address", *COLUMNS, "remarks", "is_fragile")
 # Keys made of words, which each commune may have. The others are unique on the site.
 LOCAL_ORIGINS = ("address", "site")
 
 
-def describe(situation: Situation, name: str, numbers: Iterable[str], address: str, remarks: str) -> dict[str, Any]:
+def describe(situation: Situation, name: str, numbers: Iterable[str], address: Address, remarks: str) -> dict[str, Any]:
     """Return the `IDENTITY` fields of a case."""
     country = situation.territory.country
     dialable = (each for written in numbers if written for each in _read_numbers(written, country))
@@ -30,7 +32,7 @@ def describe(situation: Situation, name: str, numbers: Iterable[str], address: s
         "name": fit(Case, "name", text.clean_line(name)),
         "name_key": build_name_key(name) if name else "",
         "phones": "\n".join(dict.fromkeys(dialable)),
-        "address": fit(Case, "address", address),
+        **Case.build_columns(address._replace(words=fit(Case, "address", address.words))),
         "remarks": remarks,
         "is_fragile": bool(remarks and LIFE_SUPPORT.search(text.fold(remarks))),
     }
@@ -44,7 +46,7 @@ def _read_numbers(written: str, country: str) -> list[str]:
 def build_registered(
     situation: Situation, contact: Contact, numbers: Sequence[str], remarks: str, territory_id: int
 ) -> Case:
-    identity = describe(situation, contact.name, numbers, contact.street, remarks)
+    identity = describe(situation, contact.name, numbers, contact.location, remarks)
     return Case(
         key=f"register:{contact.pk}", kind=CaseKind.PERSON, territory_id=territory_id, contact=contact, **identity
     )

@@ -37,7 +37,7 @@ def split(*, case: Case, member: Case | None, name: str, size: int, report: repo
 
 
 def _add_part(root: Case, name: str, size: int, form_key: UUID) -> Case:
-    identity = listing.describe(root.situation, name, [], root.address, "")
+    identity = listing.describe(root.situation, name, [], root.location, "")
     part = Case(key=f"split:{form_key}", kind=CaseKind.HOUSEHOLD, size=size, headcount=size, **identity)
     part.territory_id = root.territory_id
     part.situation_id = root.situation_id

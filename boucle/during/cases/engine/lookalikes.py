@@ -9,7 +9,6 @@ from boucle.during.cases.engine import matching
 from boucle.foundation.core import text
 
 LISTS = ("register", "subscriber", "site")  # origins that say who lives here, and give no news
-LINK_WORDS = frozenset({"de", "du", "des", "la", "le", "les", "l", "d", "au", "a"})
 
 
 @dataclass(frozen=True)
@@ -21,6 +20,7 @@ class Entry:
     phones: str
     address: str
     is_site: bool = False
+    house: str = ""  # see `Address.house_key`
 
     @cached_property
     def spelt(self) -> matching.Name:
@@ -29,12 +29,6 @@ class Entry:
     @cached_property
     def numbers(self) -> frozenset[str]:
         return frozenset(self.phones.splitlines())
-
-    @cached_property
-    def house(self) -> str:
-        """Empty without a number, as a street is not a house."""
-        words = _sort_words(self.address)
-        return words if any(word[0].isdecimal() for word in words.split()) else ""
 
     @cached_property
     def tokens(self) -> set[str]:
@@ -86,16 +80,12 @@ def comes_from(entry: Entry, site: Entry) -> bool:
     """A camper gives the campsite, or its address, as their own."""
     if entry.origin in LISTS or entry.root_id == site.root_id:
         return False
+    if entry.house and entry.house == site.house:
+        return True
     words = set(text.tokenize(f"{entry.name} {entry.address}"))
-    keys = (
-        {word for word in text.tokenize(each) if word[3:] or word.isdecimal()} for each in (site.name, site.address)
-    )
+    names = [site.name] if site.house else [site.name, site.address]
+    keys = ({word for word in text.tokenize(each) if word[3:] or word.isdecimal()} for each in names)
     return any(key and key <= words for key in keys)
-
-
-def _sort_words(address: str) -> str:
-    """Return the words of a number and a street, in an order that does not depend on how they are written."""
-    return " ".join(sorted(set(text.tokenize(address)) - LINK_WORDS))
 
 
 class Sieve:
@@ -107,10 +97,10 @@ class Sieve:
         self.words = {word for entry in entries for word in entry.spelt.words}
         self.joined_names = " ".join("".join(entry.spelt.words) for entry in entries)
 
-    def may_resemble(self, name_key: str, phones: str, address: str) -> bool:
+    def may_resemble(self, name_key: str, phones: str, house: str) -> bool:
         if not self.numbers.isdisjoint(phones.splitlines()) or not name_key.isascii():
             return True
-        if self.houses and _sort_words(address) in self.houses:
+        if house in self.houses:
             return True
         return bool(name_key) and self._shares_a_word(name_key)
 

@@ -75,17 +75,6 @@ def has_same_name(name: str, other: str) -> bool:
     return first.is_within(second) or second.is_within(first)
 
 
-def has_same_address(address: str, other: str) -> bool:
-    """Return whether both name one house. Either may add its commune."""
-    shorter, longer = sorted((text.tokenize(address), text.tokenize(other)), key=len)
-    return names_a_house(" ".join(shorter)) and longer[: len(shorter)] == shorter
-
-
-def names_a_house(address: str) -> bool:
-    words = text.tokenize(address)
-    return len(words) > 1 and any(word[0].isdecimal() for word in words)
-
-
 def may_join_unchecked(status: str, listed_status: str) -> bool:
     """A stranger can type good news with somebody's phone number: it must not take them off the calls and visits."""
     return status in EMERGENCIES or listed_status in GRAVE

@@ -24,10 +24,10 @@ def check_address(request: HttpRequest, slug: str) -> HttpResponseBase:
     if request.method != "POST":
         return redirect("crisis:public_alerts", slug)
     layout.set_page_territory(request, territory)
-    answer = queries.check_address(territory, request.POST.get("address", ""))
-    drawing = public_map.build_map(answer.home.place)
-    found = answer.home.found
+    answer = queries.check_address(territory, request.POST.get("address", ""), request.POST.get("spot", ""))
+    drawing = public_map.build_map(answer.place)
+    point = answer.home.position
     context = {"place": territory, "answer": answer, "order_map": drawing}
-    if drawing and found:
-        context["homes"] = background.project_points(drawing.ground.view, [(found.lat, found.lon)])
+    if drawing and point:
+        context["homes"] = background.project_points(drawing.ground.view, [point])
     return page_cache.mark_private(render(request, "crisis/address_check/answer.html", context))

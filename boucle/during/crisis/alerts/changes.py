@@ -14,6 +14,8 @@ from boucle.during.crisis.models import Notice, PublicAlert, Shelter, Zone
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.addresses import street_lines, tokens
+from boucle.foundation.territories.addresses.values import Stretch
 from boucle.foundation.territories.models import Territory
 
 SHELTER, FULL_SHELTER, EVACUATED_SHELTER = "shelter", "full shelter", "evacuated shelter"
@@ -59,7 +61,7 @@ def list_changes(alert: PublicAlert, steps: Sequence[str] = ()) -> list[Change]:
 def list_named_places(alert: PublicAlert, zone: Zone) -> list[str]:
     """Return the zone's streets that the alert names, or the zone's own name if the alert is about that zone."""
     where = zone.title.partition(":")[2].strip()
-    if streets := [each for each in zone.streets if _is_named(alert, shapes.extract_street_name(each))]:
+    if streets := [each.label for each in zone.list_stretches() if _concerns(alert, each)]:
         return streets
     drawing = shapes.load_shape(zone.geometry) if zone.is_drawn and zone.geometry else None
     is_same_area = drawing is not None and alert.polygon == shapes.format_alert_polygon(drawing)
@@ -116,7 +118,7 @@ def _list_road_notices(territory: Territory, alert: PublicAlert) -> list[tuple[s
         contribution__nature__in=PUBLIC_NATURES,
     )
     rows = notices.values_list("contribution__address", "until")
-    return [(ZoneKind.ROAD, name, end) for name, end in rows if _is_named(alert, shapes.extract_street_name(name))]
+    return [(ZoneKind.ROAD, name, end) for name, end in rows if _is_named(alert, street_lines.cut_qualifiers(name))]
 
 
 def _get_first_written_at(alert: PublicAlert) -> datetime:
@@ -124,8 +126,14 @@ def _get_first_written_at(alert: PublicAlert) -> datetime:
     return _get_first_written_at(alert.follows) if alert.follows else alert.written_at
 
 
+def _concerns(alert: PublicAlert, stretch: Stretch) -> bool:
+    """An alert for one side of a street names that street, and yet says nothing of the other side."""
+    own = [each for each in alert.list_stretches() if each.street_key == stretch.street_key]
+    return any(map(stretch.overlaps, own)) if own else _is_named(alert, stretch.street)
+
+
 def _build_key(name: str) -> str:
-    return named_shelters.normalize(shapes.extract_street_name(name))
+    return tokens.build_street_key(street_lines.cut_qualifiers(name))
 
 
 def _is_named(alert: PublicAlert, name: str) -> bool:

@@ -1,13 +1,13 @@
 """The areas under an order to evacuate, which a later alert may leave out and must not hide."""
 
-from typing import TypedDict
+from typing import Any, TypedDict
 
 from boucle.during.crisis.alerts import display, queries
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps import areas as maps_areas
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import PublicAlert, Room, Zone
 from boucle.during.crisis.queries import is_exercise
-from boucle.foundation.core.text import fold
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
@@ -18,6 +18,7 @@ class Exclusion(TypedDict):
 
     name: str
     streets: list[str]
+    stretches: list[dict[str, Any]]
     polygon: str
     circle: str
     communes: list[int]  # the territories that hold it
@@ -60,15 +61,18 @@ def is_announced(zone: Zone, alerts: list[PublicAlert]) -> bool:
     orders = [each for each in alerts if queries.is_evacuation(each)]
     if area["polygon"]:
         return any(each.polygon == area["polygon"] for each in orders)
-    return {fold(name) for name in area["streets"]} <= {fold(name) for each in orders for name in each.streets}
+    announced = (street for each in orders for street in each.list_stretches())
+    return not maps_areas.list_uncovered(zone.list_stretches(), by=announced)
 
 
 def describe_zone(zone: Zone) -> Exclusion:
     drawing = shapes.load_shape(zone.geometry) if zone.is_drawn and zone.geometry else None
-    streets = [] if drawing else [shapes.extract_street_name(each) for each in zone.streets]
+    stretches = [] if drawing else zone.list_stretches()
+    streets = [each.label for each in stretches]
     return Exclusion(
         name=", ".join(streets) or zone.title.partition(":")[2].strip() or zone.title,
         streets=streets,
+        stretches=[each.serialize() for each in stretches],
         polygon=shapes.format_alert_polygon(drawing) if drawing else "",
         circle="",
         communes=[zone.room.situation.territory_id],
@@ -80,6 +84,7 @@ def _describe_alert(alert: PublicAlert) -> Exclusion:
     return Exclusion(
         name=", ".join(display.list_places(alert, first["language"])) or first["headline"],
         streets=alert.streets,
+        stretches=[each.serialize() for each in alert.list_stretches()],
         polygon=alert.polygon,
         circle=alert.circle,
         communes=[each.pk for each in alert.communes.all()] or [alert.room.situation.territory_id],

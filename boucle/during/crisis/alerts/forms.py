@@ -14,14 +14,15 @@ from boucle.during.crisis.alerts.actions.publication import AlertDraft
 from boucle.during.crisis.alerts.engine import phrases, responses
 from boucle.during.crisis.alerts.evacuations import Exclusion
 from boucle.during.crisis.enums import CapCertainty, CapSeverity, CapUrgency
-from boucle.during.crisis.maps import queries as maps_queries
 from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.maps.fields import add_hazard_zone_field
 from boucle.foundation.core import clock, ids, text
 from boucle.foundation.core.fields import DateTimeField, LineField, TextField
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.addresses import reader
+from boucle.foundation.territories.addresses.fields import StreetsField, StreetsMixin
+from boucle.foundation.territories.addresses.values import Stretch
 from boucle.foundation.territories.engine import points
 from boucle.foundation.territories.models import Territory
 
@@ -50,7 +51,7 @@ class PresetStepsField(forms.MultipleChoiceField):
             super().validate(value)
 
 
-class AlertForm(forms.Form):
+class AlertForm(StreetsMixin, forms.Form):
     uid = forms.UUIDField(widget=forms.HiddenInput, required=False)
     seen = forms.CharField(widget=forms.HiddenInput, required=False, max_length=40)  # the draft's `written_at`
     event = forms.ChoiceField(label=gettext_lazy("Event"))
@@ -109,12 +110,7 @@ class AlertForm(forms.Form):
     radius = forms.FloatField(
         label=gettext_lazy("Radius, in kilometres"), min_value=0.1, max_value=MAX_RADIUS_KM, required=False
     )
-    streets = TextField(
-        label=gettext_lazy("Streets, one per line"),
-        max_length=1000,
-        required=False,
-        widget=forms.Textarea(attrs={"rows": 2}),
-    )
+    streets = StreetsField()
     polygon = LineField(
         label=gettext_lazy("Drawn area"),
         help_text=gettext_lazy("Its corners, as latitude and longitude: 45.771,4.880 45.775,4.884 45.769,4.889"),
@@ -132,7 +128,7 @@ class AlertForm(forms.Form):
         self, *args: Any, place: Territory, evacuated: Mapping[str, Exclusion] | None = None, **options: Any
     ) -> None:
         super().__init__(*args, **options)
-        self.place = place
+        self.place = self.address_territory = place
         self.evacuated = evacuated or {}
         self.main, *self.others = phrases.list_languages(place.country)
         language = initial_data.get_preset_language()
@@ -176,7 +172,8 @@ class AlertForm(forms.Form):
     def list_initial_exclusions(self) -> list[str]:
         """Keep an earlier version's choice. A new order to stay inside leaves out those who were told to leave."""
         if "exclusions" in self.initial:
-            return [key for key, each in self.evacuated.items() if each in self.initial["exclusions"]]
+            names = [each["name"] for each in self.initial["exclusions"]]
+            return [key for key, each in self.evacuated.items() if each["name"] in names]
         ordered = responses.detect_responses([self.initial.get("headline", ""), self.initial.get("steps", "")])
         ordered.update(phrases.list_response_types(self.initial.get("ready", ())))
         is_opposite = responses.SHELTER in ordered and responses.EVACUATE not in ordered
@@ -267,10 +264,9 @@ class AlertForm(forms.Form):
         data["covered_communes"] = []
         if data.get("hazard_zone"):
             data["polygon"] = shapes.format_alert_polygon(shapes.load_hazard_zone(data["hazard_zone"].geometry))
-        data["streets"] = [
-            name for each in re.split(r"[\n;,]", data.get("streets") or "") if (name := text.clean_line(each))
-        ]
-        if sum(map(bool, (data.get("point"), data.get("polygon"), data["streets"]))) > 1:
+        typed = data.get("streets") or ""
+        data["streets"] = []
+        if sum(map(bool, (data.get("point"), data.get("polygon"), typed))) > 1:
             self.add_error(
                 "polygon" if data.get("polygon") else "point", _("Choose only one: streets, a circle or a drawn area.")
             )
@@ -280,8 +276,17 @@ class AlertForm(forms.Form):
             self.validate_circle(data)
         else:
             data["covered_communes"] = self.resolve_communes(data.get("communes") or ())
+            self.validate_streets(data, typed)
         if "streets" not in self.errors:
             self.reject_unnamed_area(data)
+
+    def validate_streets(self, data: dict[str, Any], typed: str) -> None:
+        data["streets"] = self.read_streets(typed, limits=data["covered_communes"], known=self.list_known_streets())
+        if typed and not data["streets"]:  # it must not go to the whole commune instead
+            self.add_error("streets", _("Enter the area to alert."))
+
+    def list_known_streets(self) -> list[Stretch]:
+        return [] if "communes" in self.changed_data else list(self.initial.get("stretches", ()))
 
     def reject_unnamed_area(self, data: dict[str, Any]) -> None:
         has_address = data.get("point") and not points.parse_point(data["point"])
@@ -309,12 +314,12 @@ class AlertForm(forms.Form):
             )
             return
         data["polygon"] = areas.normalize_rings(data["polygon"])
-        data["covered_communes"] = maps_queries.list_communes_in_polygon(self.place, polygon)
+        data["covered_communes"] = territories_queries.list_communes_in_polygon(self.place, polygon)
         if not data["covered_communes"]:
             self.add_error("polygon", _("This place is outside %(place)s.") % {"place": self.place.name})
 
     def validate_circle(self, data: dict[str, Any]) -> None:
-        point = geocoder.find_point(data["point"], inside=self.place)
+        point = reader.find_point(data["point"], inside=self.place)
         if data.get("communes"):
             self.add_error("point", _("Select either communes or a circle around a place."))
         elif point is None:
@@ -379,7 +384,8 @@ class AlertForm(forms.Form):
     def build_text(self, language: str, headline: str, steps: str, description: str) -> dict[str, Any]:
         data = self.cleaned_data
         event = phrases.get_event_label(data["event"], language)
-        places = [self.name_area()] if data["polygon"] and self.name_area() else data["streets"]
+        streets = [each.label for each in data["streets"]]
+        places = [self.name_area()] if data["polygon"] and self.name_area() else streets
         default = initial_data.build_default_headline(event, places, data["covered_communes"], self.place, language)
         return {
             "language": language,

@@ -175,6 +175,7 @@ def build_edit_initial(alert: PublicAlert) -> dict[str, Any]:
         "polygon": alert.polygon,
         "hazard_zone": find_hazard_zone(alert),
         "streets": "\n".join(alert.streets),
+        "stretches": alert.list_stretches(),
         "exclusions": alert.exclusions,
         "is_silent": alert.is_silent,
         "point": (alert.centre or f"{circle.lat}, {circle.lon}") if circle else "",

@@ -9,11 +9,11 @@ from django.db.models import Exists, Q
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.during.crisis.alerts import areas, display, named_shelters, queries
+from boucle.during.crisis.alerts import display, named_shelters, queries
 from boucle.during.crisis.alerts.changes import Change, list_changes
 from boucle.during.crisis.alerts.engine import phrases, responses
 from boucle.during.crisis.enums import ORDER_KINDS, CapMessageType
-from boucle.during.crisis.maps.engine import shapes
+from boucle.during.crisis.maps import areas
 from boucle.during.crisis.models import PublicAlert, Shelter, Zone
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import clock, formatting
@@ -34,7 +34,7 @@ class Order:
     alert: PublicAlert | None  # its latest version, even if it has expired
 
     @cached_property
-    def area(self) -> areas.Area:
+    def area(self) -> areas.ZoneArea:
         return areas.build_zone_area(self.zone)
 
     @property
@@ -48,13 +48,7 @@ class Order:
         return any(each == place or each.level != Level.COMMUNE for each in self.area.communes)
 
     def overlaps(self, other: "Order") -> bool:
-        one = self.area
-        two = other.area
-        if not one.is_drawn:
-            return any(two.touches(one, name) for name in one.streets)
-        if not two.is_drawn:
-            return other.overlaps(self)
-        return one.shape is None or two.shape is None or bool(one.shape.intersects(two.shape))
+        return self.area.overlaps(other.area)
 
 
 @dataclass(frozen=True)
@@ -137,7 +131,11 @@ class LocalizedOrder:
             return self._standalone.scope
         area = self.orders[0].area
         names = [self.zone.where] if area.is_drawn else area.streets
-        others = [each for each in names if shapes.extract_street_name(each).lower() not in self.first.headline.lower()]
+        others = [
+            each
+            for each in names
+            if each.removesuffix(f" ({self.communes})").lower() not in self.first.headline.lower()
+        ]
         if not others:
             return ""
         if len(others) < len(names):
@@ -233,7 +231,7 @@ class Return:
         if area.is_drawn:
             is_held = area.shape is not None and any(_covers(each.area, area) for each in self.held_by)
             return [] if is_held else [self.order.zone.where]
-        return [name for name in area.streets if not any(each.area.touches(area, name) for each in self.held_by)]
+        return [own.label for own in area.stretches if not any(each.area.touches(own) for each in self.held_by)]
 
     @property
     def text(self) -> str:
@@ -323,7 +321,7 @@ def is_about(alert: PublicAlert, order: Order) -> bool:
         return False
     if order.area.is_drawn:
         return bool(alert.polygon) and alert.polygon == order.area.polygon
-    return not order.area.street_keys.isdisjoint(areas.list_street_keys(alert.streets))
+    return any(map(order.area.touches, alert.list_stretches()))
 
 
 def format_communes(order: Order) -> str:
@@ -347,12 +345,12 @@ def _is_overtaken(alert: PublicAlert, orders: Iterable[Order]) -> bool:
     repeated = [each for each in orders if is_about(alert, each) and _repeats(alert, each)]
     ended = [each for each in repeated if each.zone.ended_at and alert.sent_at and each.zone.ended_at >= alert.sent_at]
     known = [*ended, *(each for each in repeated if each.zone.ended_at is None)]
-    covered = {key for each in known for key in each.area.street_keys}
-    return bool(ended) and areas.list_street_keys(alert.streets) <= covered
+    covered = [street for each in known if not each.area.is_drawn for street in each.area.stretches]
+    return bool(ended) and not areas.list_uncovered(alert.list_stretches(), by=covered)
 
 
 def _announces(alert: PublicAlert, order: Order) -> bool:
-    is_whole = order.area.street_keys <= areas.list_street_keys(alert.streets)
+    is_whole = order.area.is_drawn or not areas.list_uncovered(order.area.stretches, by=alert.list_stretches())
     return is_whole and is_about(alert, order) and _repeats(alert, order)
 
 
@@ -366,5 +364,5 @@ def _shares_commune(alert: PublicAlert, order: Order) -> bool:
     return bool(alerted & ordered) or any(each.level != Level.COMMUNE for each in alerted | ordered)
 
 
-def _covers(outer: areas.Area, inner: areas.Area) -> bool:
+def _covers(outer: areas.ZoneArea, inner: areas.ZoneArea) -> bool:
     return outer.is_drawn and outer.shape is not None and bool(outer.shape.covers(inner.shape))

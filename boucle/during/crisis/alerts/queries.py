@@ -1,9 +1,11 @@
 """Queries on a room's alerts, and on the public alerts of a territory."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import timedelta
 from functools import reduce
+from itertools import product, starmap
 from operator import or_
+from typing import Any
 from uuid import UUID, uuid5
 
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
@@ -15,10 +17,10 @@ from boucle.during.crisis.models import LogEntry, Notice, PublicAlert, Room, She
 from boucle.during.crisis.shelters.queries import match_evacuated
 from boucle.during.crisis.sources.queries import list_warnings
 from boucle.foundation.core import clock, tiles
-from boucle.foundation.core.text import fold
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.enums import PUBLIC_NATURES, Nature
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.addresses.values import Stretch
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.models import Outline, Territory, Within
 
@@ -79,15 +81,21 @@ def is_evacuation(alert: PublicAlert) -> bool:
 def _leaves_out(alert: PublicAlert, other: PublicAlert) -> bool:
     if other.type == CapMessageType.CANCEL:  # an area is left out only while it is evacuated
         return False
-    area = {"streets": other.streets, "polygon": other.polygon, "circle": other.circle}
-    return any(area.items() <= each.items() for each in alert.exclusions)
+    area = set(other.list_stretches()), other.polygon, other.circle
+    return any(
+        area == (set(list_excluded_streets(alert, each)), each["polygon"], each["circle"]) for each in alert.exclusions
+    )
+
+
+def list_excluded_streets(alert: PublicAlert, exclusion: Mapping[str, Any]) -> list[Stretch]:
+    return Zone(room=alert.room, streets=exclusion["streets"], stretches=exclusion.get("stretches")).list_stretches()
 
 
 def _may_overlap(one: PublicAlert, other: PublicAlert) -> bool:
     if _leaves_out(one, other) or _leaves_out(other, one):
         return False
     if one.streets and other.streets:
-        return not set(map(fold, one.streets)).isdisjoint(map(fold, other.streets))
+        return any(starmap(Stretch.overlaps, product(one.list_stretches(), other.list_stretches())))
     if one.polygon and other.polygon:
         return bool(areas.parse_polygon(one.polygon).intersects(areas.parse_polygon(other.polygon)))
     communes = set(one.communes.all())
@@ -222,14 +230,18 @@ def list_predecessors(alert: PublicAlert) -> Sequence[PublicAlert]:
 def has_area_of(alert: PublicAlert, zone: Zone) -> bool:
     if zone.is_drawn and zone.geometry:
         return alert.polygon == shapes.format_alert_polygon(shapes.load_shape(zone.geometry))
-    return {fold(name) for name in alert.streets} == {fold(shapes.extract_street_name(name)) for name in zone.streets}
+    return set(alert.list_stretches()) == set(zone.list_stretches())
 
 
 def is_widening(alert: PublicAlert) -> bool:
     before = alert.follows
     if before is None or alert.zone is None:
         return False
-    return (alert.streets, alert.polygon, alert.circle) != (before.streets, before.polygon, before.circle)
+    return (alert.list_stretches(), alert.polygon, alert.circle) != (
+        before.list_stretches(),
+        before.polygon,
+        before.circle,
+    )
 
 
 def find_order(alert: PublicAlert) -> Zone | None:

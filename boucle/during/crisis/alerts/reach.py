@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis.alerts.orders import proposals
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.models import PublicAlert
-from boucle.during.crisis.zones.actions import build_zone
+from boucle.during.crisis.zones.drafts import build_zone
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.territories import queries as territories_queries
@@ -43,8 +43,8 @@ def check_order(alert: PublicAlert) -> None:
     if proposal is None or not refusing:
         return
     zone = build_zone(alert.room, proposals.build_zone_draft(alert, proposal.kind))
-    inside = {house.territory_id for house in Impact(zone).list_houses()}
-    if reached := [each for each in refusing if each.pk in inside]:
+    inside = {house.commune for house in Impact(zone).list_houses()}
+    if reached := [each for each in refusing if each.code in inside]:
         raise _build_refusal(reached)
 
 

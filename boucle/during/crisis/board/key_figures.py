@@ -86,9 +86,7 @@ def _list_safe_refuges(room: Room) -> list[Refuge]:
     """A shelter inside an evacuated zone is not ready to use."""
     refuges = shelters_queries.list_unopened_refuges(room)
     for impact in map(Impact, select_evacuated_zones(room.situation) if refuges else ()):
-        refuges = [
-            each for each in refuges if not impact.contains_place(each.address, each.town_id, each.lat, each.lon)
-        ]
+        refuges = [each for each in refuges if not impact.contains(each.location)]
     return refuges
 
 

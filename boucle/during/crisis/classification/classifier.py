@@ -11,7 +11,8 @@ from boucle.during.crisis.classification.engine import linear_model, place_names
 from boucle.during.crisis.enums import MessageCategory, Topic, Urgency
 from boucle.foundation.danger import detector
 from boucle.foundation.danger.detector import Grade
-from boucle.foundation.territories.addresses import geocoder, lookups
+from boucle.foundation.territories.addresses import geocoder, lookups, reader
+from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.engine import names, points
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
@@ -114,17 +115,20 @@ def geocode_text(text: str, territory: Territory) -> GeocodedPlace | None:
             :MAX_PLACE_NAMES
         ]
         for lines in (place_names.extract_streets(text), named):
-            if address := _find_best_address([f"{line} {around}".strip() for line in lines], territory):
-                return GeocodedPlace(address.label, address.lat, address.lon, is_exact=True)
+            address = _find_best_address([f"{line} {around}".strip() for line in lines], territory)
+            if address and address.point:
+                return GeocodedPlace(address.label, *address.point, is_exact=True)
     if len(communes) != 1 or communes[0] == territory or communes[0].lat is None or communes[0].lon is None:
         return None
     return GeocodedPlace(communes[0].name, communes[0].lat, communes[0].lon, is_exact=False)
 
 
-def geocode_place_field(value: str, territory: Territory) -> GeocodedPlace | None:
-    if point := geocoder.find_point(value, inside=territory):
-        return GeocodedPlace(value, *point, is_exact=True)
-    return geocode_text(f"à {value}", territory)  # the extractor expects a preposition before a name
+def geocode_place_field(address: Address, territory: Territory) -> GeocodedPlace | None:
+    if address.position:
+        return GeocodedPlace(address.words, *address.position, is_exact=True)
+    if address.is_guess:
+        return None
+    return geocode_text(f"à {address.words}", territory)  # the extractor expects a preposition before a name
 
 
 def _match_communes(candidates: list[str], territory: Territory) -> list[Territory]:
@@ -141,12 +145,12 @@ def _match_communes(candidates: list[str], territory: Territory) -> list[Territo
     return list(Territory.objects.filter(pk__in={row[0] for row in longest}, level=Level.COMMUNE).order_by("pk"))
 
 
-def _find_best_address(candidates: list[str], territory: Territory) -> geocoder.Address | None:
-    best: geocoder.Address | None = None
-    for line in candidates:
-        found = geocoder.geocode(line, inside=territory).only
-        if found and (best is None or found.score > best.score):
-            best = found
-        if best and best.score >= geocoder.GOOD_SCORE:
-            break
-    return best
+def _find_best_address(lines: list[str], territory: Territory) -> Address | None:
+    """Return the first line that the reader places, or else its first guess, which is enough for a map."""
+    guess = None
+    for address in map(reader.Reader(territory).read, lines):
+        if address.is_in_base:
+            return address
+        if guess is None and address.point:
+            guess = address.likeliest
+    return guess

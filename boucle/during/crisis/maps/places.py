@@ -18,7 +18,7 @@ from boucle.commons.maps import engine as maps_engine
 from boucle.commons.maps.queries import background, streets
 from boucle.commons.maps.queries.background import Background, Point
 from boucle.during.crisis.enums import Topic, Urgency, VerificationLevel, ZoneKind
-from boucle.during.crisis.maps import address_base
+from boucle.during.crisis.maps import house_dots
 from boucle.during.crisis.maps.engine import shapes as maps_shapes
 from boucle.during.crisis.models import Notice, Room, Shelter, Signal, Zone
 from boucle.during.crisis.queries import is_exercise
@@ -45,6 +45,7 @@ MAX_ZONE_LENGTH = 8_000  # characters: a zone is also drawn on its public notice
 MAX_PUBLIC_LENGTH, MIN_ZONE_LENGTH = 6_000, 300  # characters, for all the orders of a public map, and for its streets
 DOT_LENGTH = len("M480 400h0")
 SHELTER_REACH = 0.03  # degrees
+MAX_HOUSES_LENGTH = 30_000  # characters of an SVG path
 MAX_UNLOCATED, MAX_STREET_LABELS = 15, 12
 OVERLAP = 12  # in map units; a marker this close to another hides it
 IS_CLOSED_ROAD = Q(topic=Topic.ROAD, verification_level=VerificationLevel.CONFIRMED)
@@ -109,7 +110,7 @@ class Map:
     marks: list[Marker]  # in drawing order: the gravest is last
     help: list[Point]
     help_points: list[Point]  # the same, in degrees
-    traced: str  # SVG path of the streets, from the address base, where there is no basemap
+    dots: str  # SVG path of the address base's houses, where there is no basemap
     zones: list[tuple[str, str]]  # kind and SVG path
     has_streets: bool
 
@@ -348,15 +349,18 @@ def build_public_map(territory: Territory, zones: list[Place], shelters: list[Pl
     view = drawing.ground.view
     length = max(MAX_PUBLIC_LENGTH // len(zones), MIN_ZONE_LENGTH)
     paths = [(each.shape, _format_order(shape, view, length)) for each, shape in zip(zones, shapes, strict=True)]
-    traced = drawing.traced  # the longest streets come first
-    if len(traced) > MAX_PUBLIC_LENGTH:
-        traced = traced[:MAX_PUBLIC_LENGTH].rpartition("M")[0]
-    return replace(drawing, zones=paths[::-1], traced=traced)
+    step = len(drawing.dots) // MAX_PUBLIC_LENGTH + 1
+    dots = "".join(f"M{each}" for each in drawing.dots.split("M")[1::step])
+    return replace(drawing, zones=paths[::-1], dots=dots)
 
 
 def _format_order(shape: maps_shapes.Shape, view: outlines.Viewport, max_length: int) -> str:
     if shape.geom_type != "MultiPoint":
         return maps_engine.format_area(maps_engine.project_area(shapely.geometry.mapping(shape), view), max_length)
+    return _format_dots(shape, view, max_length)
+
+
+def _format_dots(shape: maps_shapes.Shape, view: outlines.Viewport, max_length: int) -> str:
     points = view.project(shapely.get_coordinates(shape))
     step = 2
     while len(dots := np.unique(np.rint(points / step).astype(int) * step, axis=0)) * DOT_LENGTH > max_length:
@@ -368,16 +372,16 @@ def _draw_map(territory: Territory, box: tiles.Box, places: list[Place], help_po
     ground = background.build_background(territory, box, WIDTH, HEIGHT)
     has_addresses = geocoder.has_addresses(territory)
     view = ground.view
-    traced = ""
+    dots = ""
     if has_addresses and not ground.tiles:
-        traced, names = get_across_revisions(territory, (_trace_streets, box), lambda: _trace_streets(territory, box))
+        dots, names = get_across_revisions(territory, (_draw_houses, box), lambda: _draw_houses(territory, box))
         ground = replace(ground, names=names)
     return Map(
         ground,
         _place_markers(view, places),
         background.project_points(view, help_points),
         help_points,
-        traced,
+        dots,
         [(place.shape, _format_zone(place.geometry, view)) for place in places if place.geometry],
         has_addresses or bool(tile_source.get_tile_config()["tiles"]),
     )
@@ -389,17 +393,19 @@ def _format_zone(geometry: dict[str, Any], view: outlines.Viewport) -> str:
     return maps_shapes.format_path(shapely.transform(maps_shapes.load_shape(geometry), view.project))
 
 
-def _trace_streets(territory: Territory, box: tiles.Box) -> tuple[str, list[streets.Name]]:
+def _draw_houses(territory: Territory, box: tiles.Box) -> tuple[str, list[streets.Name]]:
     ground = background.build_background(territory, box, WIDTH, HEIGHT)
     reach = background.measure_span(box) / 2
     view = ground.view
-    found = address_base.trace_streets(
+    found = house_dots.list_streets(
         territory, tiles.Box(box.south - reach, box.west - reach, box.north + reach, box.east + reach)
     )
-    lines = shapely.MultiLineString([view.project(np.array(line)[:, ::-1]) for each in found for line in each.lines])
+    houses = shapely.multipoints(np.array([house[::-1] for each in found for house in each.houses]).reshape(-1, 2))
     centres = background.project_points(view, [(each.lat, each.lon) for each in found])
     names = [*ground.names, *(streets.Name(each.name, *centre) for each, centre in zip(found, centres, strict=True))]
-    return maps_shapes.format_path(lines), streets.choose_names(names, view, ground.font_size, MAX_STREET_LABELS)
+    return _format_dots(houses, view, MAX_HOUSES_LENGTH), streets.choose_names(
+        names, view, ground.font_size, MAX_STREET_LABELS
+    )
 
 
 def _place_markers(view: outlines.Viewport, places: list[Place]) -> list[Marker]:

@@ -14,6 +14,7 @@ from boucle.during.crisis.enums import (
     CapUrgency,
 )
 from boucle.during.crisis.models.room import Room
+from boucle.during.crisis.models.street_lists import StreetList
 from boucle.during.crisis.models.zones import Zone
 from boucle.foundation.core import clock, ids
 from boucle.foundation.lifecycle.models import Contact
@@ -88,7 +89,7 @@ class Reader(models.Model):
         return self.function
 
 
-class PublicAlert(models.Model):
+class PublicAlert(StreetList):
     """Instructions to the public. An alert is normally approved by a member other than its writer.
 
     The writer may approve it by giving an `override_reason`.
@@ -113,7 +114,6 @@ class PublicAlert(models.Model):
     circle = models.CharField(max_length=60, blank=True)  # CAP format: "lat,lon km"
     centre = models.CharField(max_length=300, blank=True, default="")  # the circle's address, or the hazard zone
     polygon = models.TextField(blank=True, default="")  # CAP format: "lat,lon lat,lon…"
-    streets = models.JSONField(default=list, blank=True)  # names, as staff wrote them
     exclusions = models.JSONField(
         default=list, blank=True
     )  # evacuated areas left out: see alerts.evacuations.Exclusion
@@ -147,6 +147,9 @@ class PublicAlert(models.Model):
 
     def __str__(self) -> str:
         return self.event
+
+    def list_limits(self) -> list[Territory]:
+        return list(self.communes.all())
 
     @property
     def headline(self) -> str:

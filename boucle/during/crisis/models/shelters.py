@@ -7,10 +7,11 @@ from boucle.before.town.models import Refuge
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models.room import Room
 from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.territories.addresses.stored import Addressed
 from boucle.foundation.territories.models import Territory
 
 
-class Shelter(models.Model):
+class Shelter(Addressed):
     """A place that receives people. It stays open after its crisis is closed, until somebody closes it."""
 
     room = models.ForeignKey(Room, models.CASCADE, related_name="shelters")
@@ -23,8 +24,6 @@ class Shelter(models.Model):
     fiche = models.OneToOneField(Contribution, models.SET_NULL, null=True, blank=True, related_name="+")
     name = models.CharField(max_length=160)
     address = models.CharField(max_length=200, blank=True)
-    lat = models.FloatField(null=True, blank=True)
-    lon = models.FloatField(null=True, blank=True)
     phone = models.CharField(max_length=30, blank=True)  # a public number, never the keyholder's own
     access = models.CharField(max_length=500, blank=True)  # steps, doors, parking
     capacity = models.PositiveIntegerField(null=True, blank=True)  # None: unknown
@@ -55,8 +54,10 @@ class Shelter(models.Model):
         return self.free_places == 0
 
 
-class Household(models.Model):
+class Household(Addressed):
     """One stay of a household in a shelter. `erase_households` later erases its personal fields."""
+
+    TERRITORY_PATHS = ("shelter__room__situation__territory",)
 
     shelter = models.ForeignKey(Shelter, models.CASCADE, related_name="households")
     case = models.ForeignKey(Case, models.SET_NULL, null=True, blank=True, related_name="stays")

@@ -17,6 +17,7 @@ from boucle.foundation.messages.enums import DeliveryState
 from boucle.foundation.messages.models import get_delivery_state
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.addresses.stored import Addressed
 
 USER = settings.AUTH_USER_MODEL
 
@@ -111,8 +112,11 @@ class Signal(models.Model):
         return self.ended_at is None and self.merged_into_id is None and not is_dismissed
 
 
-class Message(models.Model):
+class Message(Addressed):
     """One incoming report. `author` is a hash of the sender's identity, used to recognise repeat senders."""
+
+    WORDS = "place"
+    TERRITORY_PATHS = ("room__situation__territory",)
 
     room = models.ForeignKey(Room, models.PROTECT, related_name="messages")
     signal = models.ForeignKey(Signal, models.PROTECT, related_name="messages")
@@ -129,8 +133,6 @@ class Message(models.Model):
     entered_by = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     address = models.URLField(max_length=500, blank=True)  # link to the original
     place = models.CharField(max_length=200, blank=True)  # as entered in the place field
-    lat = models.FloatField(null=True, blank=True)  # house or street level, never a commune centre
-    lon = models.FloatField(null=True, blank=True)
     said_at = models.DateTimeField()  # when its author sent it
     received_at = models.DateTimeField()
     # The original message, if this one is a duplicate.

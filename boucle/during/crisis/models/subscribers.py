@@ -9,12 +9,13 @@ from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models.publications import PublicAlert
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.sms.enums import Status
+from boucle.foundation.territories.addresses.stored import Addressed
 from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
 
 
-class AlertSubscriber(models.Model):
+class AlertSubscriber(Addressed):
     """A phone number, email address or browser that receives alerts for one street address.
 
     The row is personal data, kept until the subscriber unsubscribes or is removed by staff.
@@ -30,8 +31,6 @@ class AlertSubscriber(models.Model):
     remarks = models.TextField(blank=True, default="")  # imported remarks, shown to staff who phone the subscriber
     other_numbers = models.JSONField(default=list, blank=True)  # landlines in E.164, for the call list
     address = models.CharField(max_length=200, blank=True)
-    lat = models.FloatField(null=True, blank=True)
-    lon = models.FloatField(null=True, blank=True)
     language = models.CharField(max_length=2)
     created_at = models.DateTimeField()
     confirmed_at = models.DateTimeField(null=True, blank=True)

@@ -7,9 +7,10 @@ from boucle.during.crisis.enums import ORDER_KINDS, ZoneKind
 from boucle.during.crisis.models.room import Room
 from boucle.during.crisis.models.shelters import Shelter
 from boucle.during.crisis.models.signals import Notice
+from boucle.during.crisis.models.street_lists import StreetList
 
 
-class Zone(models.Model):
+class Zone(StreetList):
     """A part of the territory that the crisis affects. `notice` is its public announcement.
 
     An evacuated or shelter-in-place zone is an order. Its alerts, the public pages and the list of people derive from
@@ -20,7 +21,6 @@ class Zone(models.Model):
     room = models.ForeignKey(Room, models.CASCADE, related_name="zones")
     kind = models.CharField(max_length=9, choices=ZoneKind.choices)
     title = models.CharField(max_length=120)
-    streets = models.JSONField(default=list)  # as staff named them
     # GeoJSON: the shape that staff drew, or the houses of the named streets.
     geometry = models.JSONField(null=True, blank=True)
     is_drawn = models.BooleanField(default=False)

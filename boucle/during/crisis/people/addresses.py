@@ -1,60 +1,64 @@
-"""Place cases in the streets of an evacuated zone."""
+"""Put cases under the orders that hold their address, and at their door."""
 
-import re
-from collections import defaultdict
-from collections.abc import Iterable
 from functools import cached_property
 
-from django.db.models import Q, QuerySet
+from django.db.models import Min, Q, QuerySet
 
 from boucle.during.cases import queries
 from boucle.during.cases.enums import Instruction
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps import streets
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import text
-from boucle.foundation.privacy import addresses as privacy_addresses
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses import reader
+from boucle.foundation.territories.addresses.areas import Verdict
+from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_containing, match_overlapping
 
-HOUSE_NUMBER = re.compile(r"^\s*(\d{1,5})|\s(\d{1,3})\w?\s*(?:,|$)")  # Belgians write it after the street
-FRENCH_NUMBER = re.compile(r"^\d+ ")
+MAX_STREET_LENGTH = 180  # leaves room for the number
 
 
-class StreetIndex:
-    """Finds which of the listed streets a written address names, so that one team gets all its doors."""
+class Doors:
+    """Gives cases their door. A street has one name on a crisis's list, so that one team gets all of it."""
 
-    def __init__(self, names: Iterable[str]) -> None:
-        self.by_word: dict[str, list[str]] = defaultdict(list)
-        self.found: dict[str, str] = {}
-        for name in sorted(set(names)):
-            self.by_word["".join(streets.list_key_words(name.partition(" (")[0])[-1:])].append(name)
+    def __init__(self, situation: Situation) -> None:
+        self.situation = situation
 
-    @classmethod
-    def load(cls, situation: Situation) -> "StreetIndex":
-        return cls(
-            queries.select_all(situation).exclude(street="").order_by().values_list("street", flat=True).distinct()
-        )
+    def assign(self, case: Case) -> None:
+        """An address that nobody could find gets no door: it waits among those to place. The case is not saved."""
+        address = case.location
+        case.street = self._find_street(address, is_inside=not case.is_unlocated)
+        case.number = address.number if case.street else 0
+        case.door = address.house_key if case.street else ""
 
-    def place(self, case: Case) -> None:
-        case.number = parse_house_number(case.address)
-        written = FRENCH_NUMBER.sub("1 ", case.address)  # so that neighbours share one look-up
-        if written not in self.found:
-            self.found[written] = self._find_street(written)
-        case.street = self.found[written] or privacy_addresses.strip_house_number(case.address)
+    def name_street(self, address: Address) -> str:
+        if address.street_id not in self._names:
+            commune = reader.find_commune(address, self.situation.territory)
+            towns = [address.locality, commune.name if commune != self.situation.territory else ""]
+            self._names[address.street_id] = format_street(address.street, ", ".join(filter(None, towns)))
+        return self._names[address.street_id]
 
-    def _find_street(self, address: str) -> str:
-        """A doubtful address keeps its own street: a team must not look for it in one that only resembles it."""
-        words = text.tokenize(address)
-        names = [name for word in words for name in self.by_word.get(word, ())]
-        if not names:  # perhaps misspelt
-            names = [name for key in self.by_word if streets.is_in_street(words, [key]) for name in self.by_word[key]]
-        named = (name for name in names if streets.names_street(address, name.partition(" (")[0]))
-        return max(named, key=lambda name: len(set(text.tokenize(name)) & set(words)), default="")
+    def _find_street(self, address: Address, *, is_inside: bool) -> str:
+        if address.is_doubtful and not is_inside:
+            return ""
+        if address.is_guess and len({each.street_id for each in address.candidates}) == 1:
+            return self.name_street(address.candidates[0])
+        return self.name_street(address) if address.street_key else address.words
+
+    @cached_property
+    def _names(self) -> dict[tuple[str, str, str], str]:
+        doors = queries.select_all(self.situation).exclude(street="").order_by()
+        first = Case.objects.filter(pk__in=doors.values("street").annotate(first=Min("pk")).values("first"))
+        # The base names its own streets, and other cases may hold a name that an earlier release made up.
+        return {
+            case.location.street_id: case.street
+            for case in first.order_by("-pk")
+            if _is_house_of_base(case) or not case.location.is_in_base
+        }
 
 
 class EvacuatedZones:
@@ -68,24 +72,51 @@ class EvacuatedZones:
         return [Impact(zone) for zone in select_evacuated_zones(self.situation)]
 
     @cached_property
-    def _streets(self) -> StreetIndex:
-        return StreetIndex.load(self.situation)
+    def doors(self) -> Doors:
+        return Doors(self.situation)
 
-    def find(self, address: str) -> Zone | None:
-        impacts = self.impacts if address else ()
-        return next((each.zone for each in impacts if each.contains_address(address, self.situation.territory)), None)
+    def find(self, address: Address, verdict: Verdict = True) -> Zone | None:
+        impacts = self.impacts if address.words or address.pin else ()
+        return next((each.zone for each in impacts if each.contains(address) is verdict), None)
+
+    def find_possible(self, case: Case) -> Zone | None:
+        """Nobody needs to look for the home of those who are in a shelter."""
+        return None if case.origin == "stay" else self.find(case.location, verdict=None)
 
     def place(self, case: Case) -> None:
-        """Put a case under the order that covers its address, if there is one. It is not saved."""
-        if zone := self.find(case.address):
+        """Put a case under the order that holds its address, or else one that may. It is not saved."""
+        address = case.location
+        sure = self.find(address)
+        possible = None if sure or case.is_evacuating else self.find_possible(case)
+        if zone := sure or possible:
             case.zone = zone
             case.instruction = Instruction.LEAVE
-            self._streets.place(case)
+            case.is_unlocated = sure is None
+            self.doors.assign(case)
 
 
-def parse_house_number(address: str) -> int:
-    match = HOUSE_NUMBER.search(address)
-    return int(match[1] or match[2]) if match else 0
+def format_street(name: str, town: str) -> str:
+    return (f"{name} ({town})" if town else name)[:MAX_STREET_LENGTH]
+
+
+def format_house(house: Address, street: str) -> str:
+    """A street that the base lacks has only the words of its order."""
+    return f"{house.number}{house.suffix} {street}" if house.number else house.words or street
+
+
+def identify_door(house: Address) -> str:
+    """Return a door's `Case.door`. Each side of a street that the base lacks has a row of its own."""
+    return house.key if house.is_in_base or house.number else f"{house.commune}|{text.fold(house.words)}"
+
+
+def build_door_key(house: Address) -> str:
+    """Return a door's `Case.key`, which is the same whether the commune or its group lists it."""
+    return f"address:{format_house(house, format_street(house.street, house.locality))}"
+
+
+def is_outside_every_order(case: Case) -> bool:
+    zones = {*select_orders_in_force(case.situation), case.zone}
+    return all(Impact(zone).contains(case.location) is False for zone in zones if zone)
 
 
 def select_evacuated_zones(situation: Situation) -> QuerySet[Zone]:
@@ -102,11 +133,7 @@ def select_orders_in_force(situation: Situation, kind: ZoneKind = ZoneKind.EVACU
     return zones.filter(room__situation__in=real)
 
 
-def find_evacuated_zone(situation: Situation, address: str) -> Zone | None:
-    return EvacuatedZones(situation).find(address)
-
-
-def find_evacuating_situation(place: Territory, address: str) -> Situation | None:
+def find_evacuating_situation(place: Territory, address: Address) -> Situation | None:
     """Of the real crises that cover a place, return the one that evacuates this address, or else any address.
 
     The place's own crisis comes first. Once closed, it still counts for the addresses that it has not let return.
@@ -116,5 +143,9 @@ def find_evacuating_situation(place: Territory, address: str) -> Situation | Non
     found = sorted(
         covering.filter(pk__in=zones).order_by("-pk"), key=lambda each: (each.territory_id != place.pk, each.is_closed)
     )
-    holders = (each for each in found if find_evacuated_zone(each, address))
+    holders = (each for each in found if EvacuatedZones(each).find(address))
     return next(holders, None) or next((each for each in found if not each.is_closed), None)
+
+
+def _is_house_of_base(case: Case) -> bool:
+    return case.origin == "address" and bool(case.number)

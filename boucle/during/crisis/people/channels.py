@@ -46,7 +46,7 @@ def describe_calls(case: Case) -> dict[str, Any]:
 def _list_confinement_alerts(case: Case) -> list[PublicAlert]:
     """Return the alerts of the orders to stay in that may cover the case's address."""
     zones = addresses.select_orders_in_force(case.situation, ZoneKind.CONFINED)
-    covering = (zone for zone in zones if Impact(zone).contains_address(case.address, case.territory) is not False)
+    covering = (zone for zone in zones if Impact(zone).contains(case.location) is not False)
     return list(filter(None, map(find_order_alert, covering)))
 
 

@@ -40,11 +40,11 @@ class Row:
     def title(self) -> str:
         case = self.case
         number = _("Entry no. %(number)s") % {"number": case.pk}
-        return str(case.name or case.address or case.phones.partition("\n")[0] or number)
+        return str(case.name or case.full_address or case.phones.partition("\n")[0] or number)
 
     @property
     def heading(self) -> str:
-        return ", ".join(dict.fromkeys(filter(None, [self.title, self.case.address])))
+        return ", ".join(dict.fromkeys(filter(None, [self.title, self.case.full_address])))
 
     @property
     def origin(self) -> str:

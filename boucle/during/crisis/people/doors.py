@@ -13,7 +13,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.during.cases import engine, queries
-from boucle.during.cases.engine import mentions
 from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import Origin
@@ -22,12 +21,12 @@ from boucle.during.crisis.people.display import UNANSWERED, Row, get_label
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.personal_data.engine import MASK
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses import display
 
 MAX_TEXTS, MAX_TEXT_LENGTH = 3, 300
 USUAL_MARKS = ("left", "warned", UNANSWERED)
 RARE_MARKS = ("transport", "refuses", "help")
 CHECK_MARKS, RARE_CHECK_MARKS = ("left", "well", UNANSWERED), ("help",)  # after the return, nobody is told to leave
-RESIDENT_KINDS = (CaseKind.PERSON, CaseKind.HOUSEHOLD)
 
 
 @dataclass
@@ -35,23 +34,27 @@ class Door:
     row: Row
     residents: list[Case] = field(default_factory=list)  # the other cases at this address
     words: list[tuple[datetime, str]] = field(default_factory=list)  # what was reported, oldest first
+    # The base lacks this house, so it has no case of its own to mark: `row` is only its first household.
+    is_unlisted: bool = False
 
     @property
     def unnamed(self) -> list[Case]:
         """Those who are known only by this address. They have no line of their own, and get the door's mark."""
-        return [each for each in self.residents if not (each.name or each.phones)]
+        return [] if self.is_unlisted else [each for each in self.residents if not (each.name or each.phones)]
 
     @property
     def people(self) -> list[Case]:
-        """The named households of exactly this address. They are shown on the door's line."""
-        named = (each for each in self.residents if each.name or each.phones)
-        return [each for each in named if mentions.has_same_address(self.row.case.address, each.address)]
+        """The households and sites that are shown under the door."""
+        if self.is_unlisted:
+            return self.cases
+        return [each for each in self.residents if each.name or each.phones]
 
     @property
     def household(self) -> Case | None:
         """The door's only named household, which gets the door's mark. In a block of flats, each has its own."""
         people = self.people
-        return people[0] if len(people) == 1 else None
+        is_alone = len(people) == 1 and people[0].kind in (CaseKind.PERSON, CaseKind.HOUSEHOLD)
+        return people[0] if is_alone else None
 
     @property
     def flats(self) -> list["Door"]:
@@ -60,13 +63,19 @@ class Door:
     @property
     def cases(self) -> list[Case]:
         """The rows of the list of people that this line stands for."""
-        return [self.row.case, *self.unnamed, *self.people]
+        return [self.row.case, *self.residents]
 
     @property
     def title(self) -> str:
         case = self.row.case
-        name = self.household.name if self.household else case.name
-        return ", ".join(filter(None, [case.address or case.street, name]))
+        if self.is_unlisted:
+            return str(case.location.line)
+        name = _name_with_unit(self.household) if self.household else case.name
+        return ", ".join(filter(None, [case.full_address or case.street, name]))
+
+    @property
+    def flat_title(self) -> str:
+        return _name_with_unit(self.row.case) or self.row.title
 
     @property
     def settled_household(self) -> Row | None:
@@ -131,7 +140,7 @@ def list_streets(situation: Situation, names: list[str] | None = None) -> list[d
     """As `queries.list_streets`, but a door and its people count once."""
     streets = {each["street"]: each for each in queries.list_streets(situation, names)}
     cases = queries.select_doors(situation, list(streets))
-    for door in _group(_list_neighbours(cases, Q(kind__in=RESIDENT_KINDS))):
+    for door in _group(_list_neighbours(cases, ~Q(queries.IS_ADDRESS, name=""))):
         street = streets[door.row.case.street]
         rows = list(map(Row, door.cases))
         street["doors"] -= len(rows) - 1
@@ -148,17 +157,18 @@ def _list_neighbours(cases: QuerySet[Case], condition: Q) -> list[Case]:
 
 
 def _group(cases: Sequence[Case]) -> list[Door]:
-    doors = [Door(Row(case)) for case in cases]
-    houses = defaultdict(list)
-    for door in doors:
-        if door.row.is_address and door.row.case.number and not door.row.case.name:
-            houses[door.row.case.street, door.row.case.number].append(door)
+    houses: dict[object, list[Case]] = defaultdict(list)
     for case in cases:
-        if case.kind in RESIDENT_KINDS and (found := houses.get((case.street, case.number))):
-            exact = (each for each in found if mentions.has_same_address(each.row.case.address, case.address))
-            next(exact, found[0]).residents.append(case)  # "9" and "9 bis" have one number
-    folded = {case.pk for door in doors for case in door.cases[1:]}
-    return [door for door in doors if door.row.case.pk not in folded]
+        houses[(case.street, case.door) if case.door else case.pk].append(case)
+    doors = []
+    for there in houses.values():
+        first, *others = sorted(there, key=lambda each: (each.origin != "address", each.pk))
+        doors.append(Door(Row(first), others, is_unlisted=bool(others) and first.origin != "address"))
+    return doors
+
+
+def _name_with_unit(case: Case) -> str:
+    return ", ".join(filter(None, [case.name, display.describe_within_house(case.location)]))
 
 
 def _load_words(case_ids: set[int]) -> dict[int, list[tuple[datetime, str]]]:

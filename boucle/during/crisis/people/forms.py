@@ -24,6 +24,10 @@ from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.addresses import coverage, reader
+from boucle.foundation.territories.addresses.fields import KEEP_AS_TYPED, AddressField, AddressForm, AddressMixin
+from boucle.foundation.territories.addresses.values import Address, Precision
+from boucle.foundation.territories.engine import points
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.forms import offer_communes
 from boucle.foundation.territories.models import Territory
@@ -95,7 +99,7 @@ class CountsForm(forms.Form):
         return data
 
 
-class CaseForm(KeyedForm, PickForm):
+class CaseForm(AddressForm, KeyedForm, PickForm):
     name = LineField(label=pgettext_lazy("party", "Name"), max_length=160)
     kind = forms.TypedChoiceField(
         label=gettext_lazy("Who"),
@@ -104,7 +108,7 @@ class CaseForm(KeyedForm, PickForm):
     )
     size = forms.IntegerField(label=gettext_lazy("Number of people"), min_value=1, max_value=MAX_PEOPLE, initial=1)
     status = forms.ChoiceField(label=gettext_lazy("Status"), choices=CaseStatus.choices, initial=CaseStatus.TO_WARN)
-    address = LineField(label=gettext_lazy("Home address"), max_length=200, required=False)
+    address = AddressField(label=gettext_lazy("Home address"), required=False)
     phone = UncheckedPhoneField(label=gettext_lazy("Phone"), required=False)
     place = LineField(label=gettext_lazy("Where they are, or are going"), max_length=200, required=False)
     note = TextField(
@@ -160,7 +164,10 @@ class TeamForm(forms.Form):
         field.choices = [(each, each) for each in streets]
 
 
-class DeclarationForm(HelpRequestForm):
+class DeclarationForm(AddressMixin, HelpRequestForm):
+    checks_address_live = False
+
+    spot = LineField(required=False, widget=forms.HiddenInput)  # the house that was chosen in the address check
     status = forms.ChoiceField(
         label=gettext_lazy("Your situation"),
         choices=[
@@ -171,10 +178,11 @@ class DeclarationForm(HelpRequestForm):
         widget=forms.RadioSelect,
         error_messages={"required": gettext_lazy("Choose one of these answers.")},
     )
-    address = LineField(
+    address = AddressField(
         label=gettext_lazy("Home address"),
         error_messages={"required": gettext_lazy("Give your address or your number, so that you can be found.")},
-        widget=forms.TextInput(attrs={"autocomplete": "street-address"}),
+        max_length=None,
+        is_own=True,
     )
     name = LineField(
         label=gettext_lazy("Your name"), required=False, widget=forms.TextInput(attrs={"autocomplete": "name"})
@@ -188,7 +196,7 @@ class DeclarationForm(HelpRequestForm):
 
     def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.territory = territory
+        self.territory = self.address_territory = territory
         self.group = territories_queries.find_group(territory)
         if self.group.level != Level.COMMUNE:
             initial = territory.name if territory.level == Level.COMMUNE else ""
@@ -196,13 +204,12 @@ class DeclarationForm(HelpRequestForm):
             offer_communes(self.fields["commune"], self.group)
 
     def find_place(self) -> Territory:
-        """Return the commune that was typed or that ends the address, or else the page's territory."""
+        """Read the address, and return the commune that was typed or that it gives, or else the page's territory."""
         typed = self.cleaned_data.get("commune", "")
         named = territories_queries.search_places(typed, inside=self.group).best_inside if typed else []
-        if len(named) == 1 and named[0].territory != self.territory:
-            return named[0].territory
-        in_address = territories_queries.find_commune_in_address(self.cleaned_data["address"], inside=self.group)
-        return in_address or self.territory
+        place = named[0].territory if len(named) == 1 else self.territory
+        address = self.read_address("address", place)
+        return place if place != self.territory else reader.find_commune(address, place)
 
     def describe(self) -> str:
         """Return the answers as a text, for staff who have no list of people. It leaves out the contact details."""
@@ -236,6 +243,7 @@ class DeclarationForm(HelpRequestForm):
             size=self._read_size() or 1,
             phone=fit(Contact, "phone", data["phone"]),
             address=data["address"][:MAX_STREET_LENGTH],
+            location=self.location,
         )
 
     def build_report(self) -> Report:
@@ -283,16 +291,59 @@ class SplitForm(KeyedForm):
         return data
 
 
-class CorrectionForm(forms.Form):
+class CorrectionForm(AddressForm):
+    asks_address = True
+
     name = LineField(label=pgettext_lazy("party", "Name"), max_length=160, required=False)
-    address = LineField(label=gettext_lazy("Home address"), max_length=200, required=False)
+    address = AddressField(label=gettext_lazy("Home address"), required=False)
     size = forms.IntegerField(label=gettext_lazy("Number of people"), min_value=1, max_value=MAX_PEOPLE)
 
     def __init__(self, *args: Any, case: Case, **options: Any) -> None:
-        super().__init__(*args, **options)
-        self.initial = {"name": case.name, "address": case.address, "size": case.headcount}
+        super().__init__(*args, territory=case.territory, **options)
+        self.initial = {"name": case.name, "location": case.location, "address": case.address, "size": case.headcount}
         if case.origin in new_cases.RECORDS:  # its name and address are corrected in its own register
             del self.fields["name"], self.fields["address"]
+
+
+class PlacingForm(AddressMixin, forms.Form):
+    address = AddressField(label=gettext_lazy("Address"), required=False)
+    point = LineField(
+        label=gettext_lazy("Precise point"),
+        help_text=gettext_lazy("Latitude and longitude, for example: 45.7712, 4.8803"),
+        required=False,
+    )
+    is_elsewhere = forms.BooleanField(required=False)
+
+    def __init__(self, *args: Any, case: Case, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.address_territory = case.territory
+        self.initial = {"address": case.address, "location": case.location}
+        group = territories_queries.find_group(case.territory)
+        self.fields["is_elsewhere"].label = _("Lives outside %(place)s") % {"place": group.name}
+        self.fields["address"].is_conditional = True  # type: ignore[attr-defined]  # hides “optional”
+
+    def clean_point(self) -> tuple[float, float] | None:
+        if not self.cleaned_data["point"]:
+            return None
+        point = points.parse_point(self.cleaned_data["point"])
+        if point is None:
+            raise forms.ValidationError(_("Enter the latitude, then the longitude, such as 45.7712, 4.8803."))
+        if not territories_queries.contains_point(territories_queries.find_group(self.address_territory), *point):
+            raise forms.ValidationError(_("This place is outside %(place)s.") % {"place": self.address_territory.name})
+        return point
+
+    def clean(self) -> dict[str, Any]:
+        if self.cleaned_data["is_elsewhere"]:
+            return {"location": Address(precision=Precision.ELSEWHERE.value)}
+        pin = self.cleaned_data.get("point")
+        self.asks_address = pin is None
+        address = self.read_address("address", self.address_territory)
+        is_kept = self.data.get("spot") == KEEP_AS_TYPED
+        if (address.is_doubtful or not address.words) and not (pin or is_kept or self.errors):
+            self.add_error("address", _("This address is not known. Correct it, or place it on the map."))
+        if pin and not address.is_in_base:
+            address = coverage.find_house_at(self.address_territory, pin) or address._replace(candidates=(), point=None)
+        return self.cleaned_data | {"location": address._replace(pin=pin or address.pin)}
 
 
 class ReleaseForm(forms.Form):

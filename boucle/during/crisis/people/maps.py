@@ -7,7 +7,6 @@ from boucle.during.cases import engine, queries
 from boucle.during.cases.models import Case
 from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import Zone
-from boucle.foundation.territories.addresses import geocoder
 
 GRID = 3  # in map units; one dot stands for the doors of a cell, and shows the gravest
 TONES = ("success", "warning", "danger")  # in drawing order
@@ -21,7 +20,7 @@ class DoorMap:
 
 
 def build_door_map(zone: Zone) -> DoorMap | None:
-    doors = queries.select_cases(zone.room.situation).filter(zone=zone).exclude(lat=None)
+    doors = queries.select_cases(zone.room.situation).filter(zone=zone, is_unlocated=False).exclude(lat=None)
     rows = list(doors.values_list("lat", "lon", "status", "instruction"))
     drawing = places.build_zone_map(zone) if rows else None
     if drawing is None:
@@ -41,11 +40,10 @@ def build_door_map(zone: Zone) -> DoorMap | None:
 
 def build_home_map(case: Case) -> places.Map | None:
     """Show where a case lives, in the zone that holds it. An address that the base cannot place has no map."""
-    point = (case.lat, case.lon) if case.lat is not None and case.lon is not None else None
-    point = point or (geocoder.find_point(case.address, inside=case.territory) if case.address else None)
+    point = case.location.position
     if point is None:
         return None
     shape = "danger" if case.status in engine.EMERGENCIES else "signal"
-    home = places.Place(shape, places.SYMBOLS[shape].label, case.address, case.address, *point)
+    home = places.Place(shape, places.SYMBOLS[shape].label, case.full_address, case.full_address, *point)
     zone = places.locate_zone(case.zone) if case.zone and case.is_evacuating and case.zone.is_drawn else None
     return places.build_map(case.territory, [home, *filter(None, [zone])], [])

@@ -73,9 +73,9 @@ def _build_case_item(case: Any) -> OpenItem:
     is_urgent = case.status in engine.EMERGENCIES
     due_at = case.taken_until or (case.status_at if is_urgent else case.status_at + REFUSAL_DELAY)
     need = case.get_status_display()
-    public_part = case.address if case.kind == CaseKind.ADDRESS else case.street
+    public_part = case.full_address if case.kind == CaseKind.ADDRESS else case.street
     is_named = case.kind not in (CaseKind.SITE, CaseKind.ADDRESS)
-    title = _join_title(need, case.name, case.address or case.street)
+    title = _join_title(need, case.name, case.full_address or case.street)
     country = case.situation.territory.country
     numbers = ", ".join(phones.format_for_display(each, country) for each in case.phones.splitlines())
     person = Person(title=title, phone=numbers, record=case)

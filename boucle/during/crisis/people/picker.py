@@ -1,6 +1,5 @@
 """The cases offered to whoever types a name, a phone number or an address."""
 
-import re
 from collections import defaultdict
 from collections.abc import Sequence
 from typing import Any, NamedTuple
@@ -14,10 +13,10 @@ from boucle.during.cases.engine import matching
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.people.display import Row
+from boucle.foundation.territories.addresses import stored
 
 MAX_OFFERS = 5
 MIN_TYPED = 2  # characters
-HOUSE_NUMBER = re.compile(r"\d\w*(?: (?:bis|ter)\b)?[ ,]*")
 
 
 class Offer(NamedTuple):
@@ -39,7 +38,7 @@ def search(offered: QuerySet[Case], typed: Sequence[str]) -> list[Case]:
     """Return the best matches, best first, for the fields of a form."""
     wanted = [matching.Query(each) for each in typed if len(each.strip()) >= MIN_TYPED]
     aliases = list_aliases(offered)
-    rows = offered.values_list("pk", "name", "address", "phones") if wanted else ()
+    rows = offered.values_list("pk", "name", stored.build_search_text("address"), "phones") if wanted else ()
     scores = {pk: matching.count_hits(wanted, name, aliases[pk], *rest) for pk, name, *rest in rows}
     best = sorted(filter(scores.__getitem__, scores), key=lambda pk: (-scores[pk], pk))[:MAX_OFFERS]
     return sorted(offered.filter(pk__in=best), key=lambda case: best.index(case.pk))
@@ -61,7 +60,7 @@ def describe(case: Any, *, is_by_link: bool, aliases: str = "") -> Offer:
         id=case.pk,
         name=row.title,
         aliases=aliases,
-        address=case.address,
+        address=case.full_address,
         phones=case.phones,
         status=row.label,
         tone=row.tone,
@@ -96,5 +95,5 @@ def _count_awaited(case: Case) -> int:
 
 def _withhold(offer: Offer, case: Case) -> Offer:
     """Without an account: no phone, no house number, and no status but one that the check-in would end or repeat."""
-    offer = offer._replace(name=case.name, aliases="", phones="", address=HOUSE_NUMBER.sub("", case.address).strip())
+    offer = offer._replace(name=case.name, aliases="", phones="", address=case.location.street)
     return offer if offer.seen_at or _is_checked_in(case) else offer._replace(status="", tone="")

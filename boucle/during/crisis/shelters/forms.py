@@ -16,6 +16,7 @@ from boucle.during.crisis.shelters.actions.opening import ShelterDraft
 from boucle.during.crisis.shelters.actions.register import HouseholdDraft
 from boucle.foundation.core import phones
 from boucle.foundation.core.fields import LineField, PhoneField, TextField, textarea
+from boucle.foundation.territories.addresses.fields import AddressField, AddressForm
 from boucle.foundation.territories.engine import points
 
 MAX_HOUSEHOLD_SIZE = 500  # high, because a care home is checked in as one household
@@ -25,9 +26,9 @@ MAX_NAME_WORDS = 4  # a longer name may be a sentence
 NO_AUTOCOMPLETE = {"autocomplete": "off"}  # staff's own phones must not store residents' details
 
 
-class ShelterForm(CountryPhoneForm, KeyedForm):
+class ShelterForm(AddressForm, CountryPhoneForm, KeyedForm):
     name = LineField(label=gettext_lazy("Name of the place"), max_length=160)
-    address = LineField(label=gettext_lazy("Address"), max_length=200, required=False)
+    address = AddressField(label=gettext_lazy("Address"), max_length=200, required=False)
     capacity = forms.IntegerField(
         label=gettext_lazy("Number of places"), min_value=1, max_value=100_000, required=False
     )
@@ -52,7 +53,12 @@ class EditShelterForm(ShelterForm):
 
     def __init__(self, data: Any, *, shelter: Shelter) -> None:
         point = "" if shelter.lat is None else f"{shelter.lat}, {shelter.lon}"
-        super().__init__(data, country=shelter.territory.country, initial={**vars(shelter), "point": point})
+        super().__init__(
+            data,
+            territory=shelter.territory,
+            country=shelter.territory.country,
+            initial={**vars(shelter), "location": shelter.location._replace(pin=None), "point": point},
+        )
 
     def clean_point(self) -> tuple[float, float] | None:
         point = points.parse_point(self.cleaned_data["point"])
@@ -61,7 +67,7 @@ class EditShelterForm(ShelterForm):
         return point
 
 
-class HouseholdForm(CountryPhoneForm, KeyedForm, PickForm):
+class HouseholdForm(AddressForm, CountryPhoneForm, KeyedForm, PickForm):
     name = LineField(
         label=gettext_lazy("Surname and first name"),
         max_length=120,
@@ -77,7 +83,7 @@ class HouseholdForm(CountryPhoneForm, KeyedForm, PickForm):
     phone = LineField(
         label=gettext_lazy("Phone"), max_length=60, required=False, widget=forms.TelInput(attrs=NO_AUTOCOMPLETE)
     )
-    address = LineField(
+    address = AddressField(
         label=gettext_lazy("Home address"),
         max_length=200,
         required=False,
@@ -102,7 +108,7 @@ class HouseholdForm(CountryPhoneForm, KeyedForm, PickForm):
         return HouseholdDraft(**{**data, "phone": display})
 
 
-class PaperForm(CountryPhoneForm, KeyedForm):
+class PaperForm(AddressForm, CountryPhoneForm, KeyedForm):
     lines = forms.CharField(
         label=gettext_lazy("One household per line"),
         help_text=gettext_lazy("Name; number of people; phone; address; needs. “Martin Léa 3” is enough."),
@@ -114,7 +120,10 @@ class PaperForm(CountryPhoneForm, KeyedForm):
     @cached_property
     def rows(self) -> list[tuple[str, HouseholdForm]]:
         lines = paper.split_lines(self["lines"].data or "")[:MAX_PAPER_LINES]
-        return [(line, HouseholdForm(paper.parse_line(line), country=self.phone_country)) for line in lines]
+        return [
+            (line, HouseholdForm(paper.parse_line(line), territory=self.address_territory, country=self.phone_country))
+            for line in lines
+        ]
 
     @property
     def digest(self) -> str:

@@ -36,6 +36,7 @@ from boucle.foundation.core import clock, text
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import cache_by_group, match_overlapping, match_within
@@ -56,6 +57,7 @@ class PublicShelter:
     free_places: int | None  # None: unknown
     is_full: bool
     url: str  # of its fiche
+    location: Address
 
 
 def select_real_shelters(territory: Territory) -> QuerySet[Shelter]:
@@ -75,6 +77,7 @@ def list_public_shelters(territory: Territory) -> list[PublicShelter]:
             name=each.name,
             address=format_address(each, territory),
             point=(each.lat, each.lon) if each.lat is not None and each.lon is not None else None,
+            location=each.location,
             phone=each.phone,
             occupancy=each.occupancy,
             free_places=each.free_places,

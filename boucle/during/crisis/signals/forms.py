@@ -10,16 +10,17 @@ from boucle.during.crisis.forms import CaseField
 from boucle.foundation.core import ids
 from boucle.foundation.core.fields import FlagField, IdField, LineField, TextField, UncheckedPhoneField
 from boucle.foundation.core.forms import ButtonForm
+from boucle.foundation.territories.addresses.fields import AddressField, AddressForm
 
 
-class CallForm(forms.Form):
+class CallForm(AddressForm):
     text = TextField(
         label=gettext_lazy("Reason for the call"),
         max_length=2000,
         widget=forms.Textarea(attrs={"rows": 2, "autofocus": True}),
         error_messages={"required": gettext_lazy("Briefly summarise the call.")},
     )
-    place = LineField(label=gettext_lazy("Where is it?"), max_length=200, required=False)
+    place = AddressField(label=gettext_lazy("Where is it?"), max_length=None, required=False)
     phone = UncheckedPhoneField(label=gettext_lazy("Caller’s number"), required=False)
     name = LineField(label=gettext_lazy("Their name"), max_length=80, required=False)
     case = CaseField(label=gettext_lazy("Whom is the call about?"))

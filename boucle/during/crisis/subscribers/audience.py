@@ -11,27 +11,31 @@ from decimal import Decimal
 from functools import cached_property
 from typing import NamedTuple
 
-import shapely
+from django.db.models import Q, QuerySet
 
 from boucle.during.crisis.alerts import display
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.alerts.evacuations import Exclusion
-from boucle.during.crisis.enums import AlertChannel, CapMessageType
-from boucle.during.crisis.maps import streets
-from boucle.during.crisis.maps.engine import areas
+from boucle.during.crisis.alerts.orders import proposals
+from boucle.during.crisis.enums import AlertChannel, CapMessageType, ZoneKind
+from boucle.during.crisis.maps import areas as maps_areas
+from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import AlertSubscriber, PublicAlert
-from boucle.foundation.core import formatting, text, tiles
+from boucle.during.crisis.subscribers import deliveries
+from boucle.during.crisis.zones.drafts import build_zone
+from boucle.foundation.core import formatting, text
 from boucle.foundation.messages import queries as messages_queries
 from boucle.foundation.sms import backends as sms_backends
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.enums import ErrorType
 from boucle.foundation.sms.models import OptOut
-from boucle.foundation.territories.addresses import coverage, tokens
+from boucle.foundation.territories.addresses import stored
+from boucle.foundation.territories.addresses.areas import Area, Verdict, combine
+from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory, Within
 
 CHUNK_SIZE = 4000
-MARGIN_METRES = 50  # a street without house numbers has a single point
 
 
 class Recipient(NamedTuple):
@@ -41,126 +45,108 @@ class Recipient(NamedTuple):
     destination: str
     contact_id: int | None
     language: str
-    address: str
-    lat: float | None
-    lon: float | None
     name: str
+    location: Address
+
+    @property
+    def address(self) -> str:
+        return self.location.words
 
 
-class ExcludedArea:
-    """An evacuated area that an alert leaves out. It matches strictly, so that a doubtful address gets the alert."""
+class Reach:
+    """Whom one version of an alert is for."""
 
-    def __init__(self, exclusion: Exclusion) -> None:
-        inside = Within.objects.filter(outside__in=exclusion["communes"])
-        self.territory_ids = set(inside.values_list("inside", flat=True))
-        self.streets = {_build_street_key(name) for name in exclusion["streets"]} - {()}
-        self.circle = areas.parse_circle(exclusion["circle"])
-        self.polygon = areas.parse_polygon(exclusion["polygon"]) if exclusion["polygon"] else None
-
-    def includes(self, recipient: Recipient) -> bool:
-        if recipient.territory_id not in self.territory_ids:
-            return False
-        if not (self.circle or self.polygon):
-            return _build_street_key(recipient.address) in self.streets
-        lat, lon = recipient.lat, recipient.lon
-        names_a_house = streets.parse_street(recipient.address) and any(map(str.isdecimal, recipient.address))
-        if lat is None or lon is None or (recipient.address and not names_a_house):
-            return False
-        if self.circle:
-            return tiles.distance_metres(self.circle.lat, self.circle.lon, lat, lon) <= self.circle.kilometres * 1000
-        return bool(shapely.contains_xy(self.polygon, lon, lat))
-
-
-def _build_street_key(address: str) -> tuple[str, ...]:
-    """Return a street's type and key words, so that "rue de Grimaud" is not taken for "route de Grimaud"."""
-    words = streets.parse_street(address)
-    expanded = (tokens.EXPANSIONS.get(word, word) for word in text.tokenize(address))
-    return (next((word for word in expanded if word in streets.ROAD_TYPES), ""), *words) if words else ()
-
-
-class Area:
-    def __init__(self, alert: PublicAlert) -> None:
+    def __init__(self, alert: PublicAlert, area: Area) -> None:
         places = [commune.pk for commune in alert.communes.all()] or [alert.room.situation.territory_id]
         inside = Within.objects.filter(outside__in=places).values_list("inside", flat=True)
         around = Within.objects.filter(inside__in=places, distance__gt=0).values_list("outside", flat=True)
         self.territory_ids = {*inside.exclude(inside__group_access=GroupAccess.NONE), *around}
-        self.circle = areas.parse_circle(alert.circle)
-        self.polygon = (
-            areas.parse_polygon(alert.polygon).buffer(MARGIN_METRES / coverage.METRES_PER_DEGREE)
-            if alert.polygon
-            else None
-        )
-        self.streets = {name: streets.list_key_words(name) for name in alert.streets}
-        self.names_district = any(map(streets.is_district, alert.streets))
-        self.excluded = [ExcludedArea(each) for each in alert.exclusions]
-        self._territory = alert.room.situation.territory
-        self._street_words: dict[int, frozenset[str]] = {}
+        self.area = area
+        self.excluded = [_build_excluded_area(alert, each) for each in alert.exclusions]
 
     def includes(self, recipient: Recipient) -> bool:
         if recipient.territory_id not in self.territory_ids or self.leaves_out(recipient):
             return False
-        if not self.can_locate(recipient):
-            return True
-        if self.streets:
-            return bool(self.list_streets(recipient))
-        lat, lon = recipient.lat or 0, recipient.lon or 0
-        if self.circle:
-            metres = tiles.distance_metres(self.circle.lat, self.circle.lon, lat, lon)
-            is_inside = metres <= self.circle.kilometres * 1000 + MARGIN_METRES
-        else:
-            is_inside = self.polygon is None or bool(shapely.contains_xy(self.polygon, lon, lat))
-        return (
-            is_inside or self._drawing.judge_outside(lat, lon, recipient.address, recipient.territory_id) is not False
-        )
+        return self.judge(recipient) is not False
 
-    @cached_property
-    def _drawing(self) -> coverage.Area:
-        shape = areas.draw_circle(self.circle) if self.circle else self.polygon
-        return coverage.Area(shape, coverage.Gazetteer(self._territory))
+    def judge(self, recipient: Recipient) -> Verdict:
+        """Whoever subscribed to a commune gets its general alerts, wherever they live."""
+        is_general = self.area.drawing is None and not self.area.stretches
+        return is_general or self.area.contains(recipient.location)
 
     def leaves_out(self, recipient: Recipient) -> bool:
-        return bool(self.excluded) and any(area.includes(recipient) for area in self.excluded)
+        return any(area.surely_contains(recipient.location) for area in self.excluded)
 
-    def can_locate(self, recipient: Recipient) -> bool:
-        """Return whether the subscriber's address is precise enough to compare with the alert's area."""
-        if self.streets:
-            return bool(self.list_streets(recipient)) or (not self.names_district and self._has_known_street(recipient))
-        if not (self.circle or self.polygon):
-            return True
-        # The point of a hamlet or of a vague address may be far from the house.
-        return recipient.lat is not None and (not recipient.address or bool(streets.parse_street(recipient.address)))
 
-    def _has_known_street(self, recipient: Recipient) -> bool:
-        """Return whether the address names a street. If an address base is loaded, the street must be in it."""
-        words = streets.parse_street(recipient.address)
-        place = recipient.territory_id
-        if not words:
-            return False
-        if place not in self._street_words:
-            self._street_words[place] = streets.load_street_words(Territory.objects.get(pk=place))
-        return not self._street_words[place] or words[0] in self._street_words[place]
+def _build_area(alert: PublicAlert) -> Area:
+    """An order's message goes to the order's own area, which the alert's polygon only approximates."""
+    proposal = proposals.get_proposal(alert)
+    if not alert.polygon or not (alert.zone or proposal):
+        return maps_areas.build_alert_area(alert)
+    zone = alert.zone
+    if proposal and alert.sent_at is None:
+        zone = build_zone(alert.room, proposals.build_zone_draft(alert, proposal.kind))
+    return maps_areas.build_zone_area(zone) if zone else maps_areas.build_alert_area(alert)
 
-    def list_streets(self, recipient: Recipient) -> list[str]:
-        words = text.tokenize(recipient.address) if self.streets else []
-        return [name for name, key_words in self.streets.items() if streets.is_in_street(words, key_words)]
+
+def _build_excluded_area(alert: PublicAlert, exclusion: Exclusion) -> Area:
+    return Area(
+        territory=alert.room.situation.territory,
+        stretches=tuple(alerts_queries.list_excluded_streets(alert, exclusion)),
+        drawing=maps_areas.parse_drawing(exclusion["polygon"], exclusion["circle"]),
+        margin_metres=shapes.MARGIN_METRES,
+        limits=tuple(Territory.objects.filter(pk__in=exclusion["communes"])),
+    )
+
+
+def _list_other_evacuations(end: PublicAlert) -> list[Area]:
+    zones = proposals.list_orders(end.room, ZoneKind.EVACUATED)
+    return [maps_areas.build_zone_area(zone) for zone in zones if zone.pk != end.zone_id]
+
+
+def _list_told(end: PublicAlert) -> set[str]:
+    """Return the destinations that were sent this alert or its order, and have had no return since."""
+    earlier = [each.pk for each in alerts_queries.list_predecessors(end)]
+    zones = PublicAlert.objects.filter(pk__in=earlier).values("zone")
+    versions = PublicAlert.objects.filter(Q(pk__in=earlier) | Q(zone__in=zones) | Q(follows__zone__in=zones))
+    told: set[str] = set()
+    for alert in versions.filter(sent_at__isnull=False).exclude(pk=end.pk).order_by("pk"):
+        sent = deliveries.list_destinations(alert)
+        told = told - sent if alert.type == CapMessageType.CANCEL else told | sent
+    return told
 
 
 class Audience:
     """The recipients and texts of an alert.
 
-    A cancellation also goes to the areas of the alert's earlier versions, because people there may have been told to
-    evacuate and must learn that it is over.
+    A cancellation also goes to the areas of the alert's earlier versions, and to whoever was sent one: they may
+    have been told to evacuate, and must learn that it is over.
     """
 
     def __init__(self, alert: PublicAlert) -> None:
         is_end = alert.type == CapMessageType.CANCEL
-        self.area = Area(alert)
-        self.earlier_areas = [Area(each) for each in alerts_queries.list_predecessors(alert)]
+        self.area = Reach(alert, _build_area(alert))
+        self.earlier_areas = [Reach(each, _build_area(each)) for each in alerts_queries.list_predecessors(alert)]
         self.areas = [self.area, *self.earlier_areas] if is_end else [self.area]
+        self.told = _list_told(alert) if is_end else set()
+        self.holding = [*self.area.excluded, *_list_other_evacuations(alert)] if is_end and alert.zone_id else []
         self.texts = {each.language: each for each in display.build_alert_texts(alert)}
 
     def includes(self, recipient: Recipient) -> bool:
-        return not self.area.leaves_out(recipient) and any(area.includes(recipient) for area in self.areas)
+        if self.leaves_out(recipient):
+            return False
+        was_told = recipient.destination in self.told and recipient.territory_id in self.area.territory_ids
+        return was_told or any(area.includes(recipient) for area in self.areas)
+
+    def leaves_out(self, recipient: Recipient) -> bool:
+        return self.area.leaves_out(recipient) or self._may_still_be_evacuated(recipient.location)
+
+    def _may_still_be_evacuated(self, address: Address) -> bool:
+        """A guess never sends anybody home. Those who gave no address asked for every message."""
+        if not (self.holding and address.words):
+            return False
+        verdict = combine(area.contains(address) for area in self.holding)
+        return not self.area.area.surely_contains(address) if verdict is None else verdict
 
     def get_text(self, language: str, territory_id: int | None = None) -> display.AlertText:
         """Return the text in this language, or in the main language if the translation is missing or incomplete.
@@ -201,6 +187,13 @@ class Callees:
         return is_new
 
 
+def list_recipients(subscribers: QuerySet[AlertSubscriber]) -> list[Recipient]:
+    readers = stored.Readers()
+    own = len(Recipient._fields) - 1
+    rows = subscribers.values_list(*Recipient._fields[:own], "address", *stored.COLUMNS)
+    return [Recipient._make((*row[:own], readers.load(row[1], *row[own:]))) for row in rows]
+
+
 def load_subscribers(after: int) -> tuple[list[Recipient], int | None]:
     """Return the next chunk of the whole site's subscribers, and the id to resume from (None after the last chunk).
 
@@ -208,7 +201,7 @@ def load_subscribers(after: int) -> tuple[list[Recipient], int | None]:
     subscribers again for each chunk.
     """
     subscribers = AlertSubscriber.objects.filter(pk__gt=after, confirmed_at__isnull=False).order_by("pk")
-    rows = list(map(Recipient._make, subscribers.values_list(*Recipient._fields)[:CHUNK_SIZE]))
+    rows = list_recipients(subscribers[:CHUNK_SIZE])
     return rows, rows[-1].id if len(rows) == CHUNK_SIZE else None
 
 
@@ -217,8 +210,6 @@ class Preview:
     territory_id: int
     gateway_error: ErrorType | None
     channels: Counter[str] = field(default_factory=Counter)
-    # Number of subscribers in each street; 0 may mean a misspelt name.
-    streets: dict[str, int] = field(default_factory=dict)
     segments: int = 0  # billed SMS
     unlocated: int = 0
     left_out: int = 0  # subscribers in the evacuated areas that the alert leaves out
@@ -253,7 +244,7 @@ class Preview:
 def preview_audience(alert: PublicAlert) -> Preview:
     audience = Audience(alert)
     sender_id = alert.room.situation.territory_id
-    preview = Preview(sender_id, sms_queries.get_blocking_error(sender_id), streets=dict.fromkeys(alert.streets, 0))
+    preview = Preview(sender_id, sms_queries.get_blocking_error(sender_id))
     prefix = sms_queries.get_reachable_prefix()
     skipped = set(OptOut.objects.values_list("number", flat=True))
     callees = Callees()
@@ -263,7 +254,7 @@ def preview_audience(alert: PublicAlert) -> Preview:
         to_call = []
         for recipient in recipients:
             if not audience.includes(recipient):
-                is_left_out = audience.area.leaves_out(recipient)
+                is_left_out = audience.leaves_out(recipient)
                 preview.left_out += is_left_out
                 preview.dropped += not is_left_out and any(
                     each.includes(recipient) for each in audience.earlier_areas[:1]
@@ -280,11 +271,9 @@ def preview_audience(alert: PublicAlert) -> Preview:
 
 def _count_recipient(preview: Preview, audience: Audience, recipient: Recipient, channel: str) -> None:
     preview.channels[channel] += 1
-    preview.unlocated += not audience.area.can_locate(recipient)
+    preview.unlocated += audience.area.judge(recipient) is None
     if channel == AlertChannel.SMS:
         preview.segments += audience.get_text(recipient.language).subscriber_sms.size.texts
-    for name in audience.area.list_streets(recipient):
-        preview.streets[name] += 1
 
 
 def get_channel(recipient: Recipient, reachable_prefix: str | None) -> str:

@@ -12,6 +12,7 @@ from boucle.during.crisis.subscribers import queries, rows
 from boucle.during.mutual_aid.register import names, parser, remarks
 from boucle.foundation.core import phones, text
 from boucle.foundation.files.cells.refusals import MOVED_OUT
+from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.models import Territory
 
 MOVED = re.compile(rf"\b(demenag|a quitte la commune|n.habite plus|{MOVED_OUT})")
@@ -51,14 +52,15 @@ def compare_with_stored(
 
     The warnings report each language that differs, and the stored landlines and remarks that the file no longer has.
     """
+    read = reader.Reader(territory).read
     listed = defaultdict(list)
     for person, row in accepted:
         for destination in row.destinations:
-            listed[(destination, *text.tokenize(row.address))].append((person, row))
+            listed[(destination, read(row.address).key)].append((person, row))
     languages = {}
     warnings = []
     for stored in queries.select_subscribers(territory).exclude(channel=AlertChannel.PUSH):
-        if not (household := listed.get((stored.destination, *text.tokenize(stored.address)))):
+        if not (household := listed.get((stored.destination, read(stored.address).key))):
             continue
         person, row = next((each for each in household if each[1].has_language), household[0])
         notes = {}
@@ -89,11 +91,12 @@ def _list_stored_only(stored: AlertSubscriber, household: Sequence[rows.Row], co
 
 def _find_outdated(listed: Sequence[rows.Row], territory: Territory) -> dict[tuple[str, ...], list[str]]:
     """Return the stored contact details that the imported list no longer has, keyed by subscriber name."""
-    in_file = {(each, *text.tokenize(row.address)) for row in listed for each in (*row.destinations, *row.refused)}
+    read = reader.Reader(territory).read
+    in_file = {(each, read(row.address).key) for row in listed for each in (*row.destinations, *row.refused)}
     stored = queries.select_subscribers(territory).exclude(channel=AlertChannel.PUSH).exclude(name="")
     outdated = defaultdict(list)
     for name, destination, address in stored.values_list("name", "destination", "address"):
-        if (destination, *text.tokenize(address)) not in in_file:
+        if (destination, read(address).key) not in in_file:
             shown = phones.format_for_display(destination, territory.country)
             for key in {names.build_key(each) for each in (name, *name.split(", "))}:
                 outdated[key].append(f"{shown} ({address})" if address else shown)

@@ -30,6 +30,8 @@ DESTINATION_LABELS: dict[tuple[bool, bool], Any] = {  # by whether the site can 
 
 
 class SubscriberForm(PlaceForm):
+    asks_address = True
+
     destination = LineField(label=gettext_lazy("Phone number or email address"), max_length=254)
     language = forms.ChoiceField(label=gettext_lazy("Language of the alerts"))
 
@@ -60,9 +62,10 @@ class SubscriberForm(PlaceForm):
         return data
 
     def get_details(self) -> Details:
-        names = ("destination", "language", "name", "address", "lat", "lon", "push_keys")
+        names = ("destination", "language", "name", "push_keys")
+        location = self.location.with_position(self.cleaned_data["lat"], self.cleaned_data["lon"])
         values = {name: self.cleaned_data[name] for name in names if name in self.cleaned_data}
-        return Details(territory=self.place, channel=self.channel, **values)
+        return Details(territory=self.place, channel=self.channel, location=location, **values)
 
 
 class SignUpForm(SubscriberForm):

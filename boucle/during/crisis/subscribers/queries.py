@@ -20,10 +20,9 @@ from boucle.during.crisis.models import (
     AlertSubscriber,
     PublicAlert,
 )
-from boucle.during.crisis.subscribers import audience
+from boucle.during.crisis.subscribers import audience, deliveries
 from boucle.foundation.core import clock, phones, tokens
 from boucle.foundation.messages import queries as messages_queries
-from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.personal_data.models import Suppression
 from boucle.foundation.personal_data.suppressions import compute_digest
 from boucle.foundation.sms import queries as sms_queries
@@ -56,15 +55,6 @@ class Delivery:
         return not any(count for counts in (self.sms, self.email, self.push, self.calls) for count in counts.values())
 
 
-def get_batch(alert_id: int) -> str:
-    """Return the name of the alert's SMS batch, which also prefixes the deduplication keys of its emails."""
-    return f"alert:{alert_id}"
-
-
-def select_emails(alert_id: int) -> QuerySet[OutgoingEmail]:
-    return OutgoingEmail.objects.filter(dedupe__startswith=f"{get_batch(alert_id)}:")
-
-
 def describe_sending(alert: PublicAlert) -> dict[str, object]:
     """Return, for an alert's page, whom it would reach or whom it has reached."""
     if alert.sent_at is None:
@@ -77,9 +67,11 @@ def load_delivery(alert: PublicAlert) -> Delivery | None:
     dispatch = AlertDispatch.objects.filter(alert=alert).first()
     if dispatch is None or alert.sent_at is None:
         return None
-    sms = {str(status): count for status, count in sms_queries.count_by_status(get_batch(alert.pk)).items()}
-    sms["opted_out"] = OutgoingSms.objects.filter(batch=get_batch(alert.pk), error=ErrorType.OPTED_OUT).count()
-    email = select_emails(alert.pk).aggregate(
+    sms = {str(status): count for status, count in sms_queries.count_by_status(deliveries.get_batch(alert.pk)).items()}
+    sms["opted_out"] = OutgoingSms.objects.filter(
+        batch=deliveries.get_batch(alert.pk), error=ErrorType.OPTED_OUT
+    ).count()
+    email = deliveries.select_emails(alert.pk).aggregate(
         queued=Count("pk", filter=Q(next_at__isnull=False)),
         sent=Count("pk", filter=Q(sent_at__isnull=False)),
         failed=Count("pk", filter=Q(next_at=None, sent_at=None)),

@@ -11,13 +11,13 @@ from dataclasses import dataclass, field, replace
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis.alerts.engine import phrases
-from boucle.during.crisis.maps import streets
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers import consent
 from boucle.during.mutual_aid.register import columns, labels, parser
 from boucle.foundation.core import phones, text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.files.cells import refusals, scalars
+from boucle.foundation.territories.addresses import tokens
 
 EMAIL = re.compile(r"(?<![\w.+'-])[\w.+'-]{1,64}@(?:[a-z\d-]{1,60}\.){1,3}[a-z]{2,20}(?![\w@-])")
 LANGUAGE_COLUMN = re.compile(r"\b(langues?|lang|language|taal|sprache)\b")
@@ -192,7 +192,7 @@ def _parse_cell(row: Row, column: str, value: str, country: str) -> None:
 
 
 def _is_address(value: str) -> bool:
-    return bool(streets.parse_street(value) or streets.is_district(value) or HOUSE_AND_NAME.match(value))
+    return bool(tokens.names_street(value) or HOUSE_AND_NAME.match(value))
 
 
 def _find_language(value: str, country: str) -> str:

@@ -10,7 +10,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.fields import FlagField, IdField, LineField, PhoneField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.tasks.actions import TaskDraft
-from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.models import Territory
 
 
@@ -44,7 +44,7 @@ class TaskForm(KeyedForm):
             role=data["role"],
             due_at=clock.now() + timedelta(minutes=data["minutes"]),
             place=data["place"],
-            point=geocoder.find_point(data["place"], inside=territory) if data["place"] else None,
+            point=reader.find_point(data["place"], inside=territory) if data["place"] else None,
             form_key=data["form_key"],
         )
 

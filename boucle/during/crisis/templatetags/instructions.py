@@ -68,7 +68,7 @@ def evacuated_streets(announcement: banner.Announcement, alerts: Iterable[banner
     orders = [each for each in alerts if isinstance(each, public_orders.LocalizedOrder) and each.is_evacuation]
     leaving = [order.area for each in orders for order in each.orders]
     own = announcement.orders[0].area
-    return [name for name in own.streets if any(area.touches(own, name) for area in leaving)]
+    return [each.label for each in own.stretches if any(area.touches(each) for area in leaving)]
 
 
 @register.filter

@@ -83,11 +83,7 @@ def list_evacuated_refuges(refuges: Sequence[Refuge], is_played: bool) -> list[R
     else:
         zones = zones.filter(room__situation__nature__in=PUBLIC_NATURES)
     impacts = [Impact(zone) for zone in zones.select_related("room__situation__territory")]
-    return [
-        refuge
-        for refuge in refuges
-        if any(each.contains_place(refuge.address, refuge.town_id, refuge.lat, refuge.lon) for each in impacts)
-    ]
+    return [refuge for refuge in refuges if any(each.contains(refuge.location) for each in impacts)]
 
 
 @register.inclusion_tag("crisis/neighbour_sites/loans.html")

@@ -24,6 +24,7 @@ from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 MODELS: dict[str, type[Item]] = {"signal": Signal, "need": Need, "party": Case}  # by field of `Transfer`
@@ -165,8 +166,8 @@ def _build_open_item(transfer: Any) -> OpenItem:
 
 
 def _may_live_in(case: Case, place: Territory) -> bool:
-    commune = territories_queries.find_commune_in_address(case.address, inside=case.situation.territory)
-    return commune in (None, place) and cases_queries.is_movable(case)
+    is_group = case.situation.territory.level != Level.COMMUNE
+    return (case.location.commune in ("", place.code) or not is_group) and cases_queries.is_movable(case)
 
 
 def _describe_signal(signal: Signal) -> Description:
@@ -188,7 +189,7 @@ def _describe_need(need: Need) -> Description:
     return Description(
         reference=f"{_('Request for help')} {row.reference}",
         title=row.text or row.title,
-        address=contact.street if contact else "",
+        address=contact.full_address if contact else "",
         url=reverse("mutual_aid:dispatch", args=[row.reference]),
         territory=row.territory,
         situation=row.situation,
@@ -201,7 +202,7 @@ def _describe_case(case: Case) -> Description:
     return Description(
         reference=_("Entry no. %(number)s") % {"number": case.pk},
         title=str(capfirst(case.get_status_display())),
-        address=case.address,
+        address=case.full_address,
         url=reverse("crisis:party", args=[case.situation_id, case.pk]),
         territory=case.situation.territory,
         situation=case.situation,

@@ -2,7 +2,17 @@
 
 from django.urls import URLPattern, path
 
-from boucle.during.crisis.people.views import case, doors, people, picker, public, regrouping, teams, unaccounted
+from boucle.during.crisis.people.views import (
+    case,
+    doors,
+    people,
+    picker,
+    placing,
+    public,
+    regrouping,
+    teams,
+    unaccounted,
+)
 
 patterns: list[URLPattern] = [
     path("room/<int:number>/people/", people.people_list, name="people"),
@@ -17,6 +27,8 @@ patterns: list[URLPattern] = [
     path("room/<int:number>/people/<int:pk>/", case.case_detail, name="party"),
     path("room/<int:number>/people/<int:pk>/same/", regrouping.find_same, name="party_same"),
     path("room/<int:number>/people/<int:pk>/correct/", regrouping.correct_case, name="party_correct"),
+    path("room/<int:number>/people/<int:pk>/place/", placing.place_case, name="party_place"),
+    path("room/<int:number>/people/unplaced/", placing.list_unplaced, name="unplaced"),
     path("room/<int:number>/people/<int:pk>/split/", regrouping.split_case, name="party_split"),
     *(
         path(f"room/<int:number>/people/<int:pk>/{verb}/", case.act_on_case, {"verb": verb}, name=f"party_{verb}")

@@ -1,18 +1,12 @@
 """Record, publish and end zones, and create the welfare calls and tasks that a zone needs."""
 
-from dataclasses import dataclass, field
-from uuid import UUID
-
-import shapely
 from django.db import transaction
-from django.utils.text import Truncator, capfirst
+from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
-from boucle.before.dominos.models import Service
 from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.enums import Channel, Direction, Topic, ZoneKind
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.maps import queries as maps_queries
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Room, Zone
 from boucle.during.crisis.people.actions import orders, returns
@@ -22,6 +16,7 @@ from boucle.during.crisis.team.engine import Act
 from boucle.during.crisis.verification import actions as verification_actions
 from boucle.during.crisis.verification.notices import actions as notices_actions
 from boucle.during.crisis.zones import follow_up
+from boucle.during.crisis.zones.drafts import ZoneDraft, build_zone
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.models import Callee, Campaign
@@ -29,23 +24,12 @@ from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
-from boucle.foundation.core.languages import site_gettext, site_language
+from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.actions.situation import invalidate_pages
+from boucle.foundation.territories import queries as territories_queries
 
 TOPICS = {ZoneKind.ROAD: Topic.ROAD, ZoneKind.FLOOD: Topic.FLOOD, ZoneKind.EVACUATED: Topic.OTHER}
-
-
-@dataclass(frozen=True)
-class ZoneDraft:
-    uid: UUID
-    kind: ZoneKind
-    where: str  # names the zone in its title
-    streets: list[str] = field(default_factory=list)
-    shape: shapes.Shape | None = None
-    is_drawn: bool = False
-    service: Service | None = None
-    hazard: str = ""
 
 
 @transaction.atomic
@@ -57,12 +41,13 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
     rules.check_operate(room, user)
     if actions.lock_room(room).situation.is_closed:
         raise NotAllowedError(_("This situation is closed."))
+    new = build_zone(room, draft)
     same = room.zones.filter(ended_at=None, kind=draft.kind, is_drawn=False, service=draft.service)
     zone = room.zones.filter(uid=draft.uid).first() or next(
-        (each for each in same if not draft.is_drawn and each.streets == draft.streets), None
+        (each for each in same if not draft.is_drawn and each.list_stretches() == new.list_stretches()), None
     )
     if zone is None:
-        zone = build_zone(room, draft)
+        zone = new
         zone.save()
         invalidate_pages(room.situation)  # an alert may say that this road has reopened
         if zone.kind == ZoneKind.ROAD:
@@ -73,23 +58,6 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
     if is_public and can_be_published(zone):
         publish_zone(zone=zone, user=user, role=role)
     return zone
-
-
-@site_language()
-def build_zone(room: Room, draft: ZoneDraft) -> Zone:
-    title = _("%(kind)s: %(where)s") % {"kind": capfirst(draft.kind.label), "where": draft.where}
-    return Zone(
-        uid=draft.uid,
-        room=room,
-        kind=draft.kind,
-        title=Truncator(title).chars(120),
-        streets=draft.streets,
-        geometry=shapely.geometry.mapping(draft.shape) if draft.shape else None,
-        is_drawn=draft.is_drawn,
-        service=draft.service,
-        hazard=draft.hazard,
-        created_at=clock.now(),
-    )
 
 
 def _list_cases(zone: Zone) -> None:
@@ -137,7 +105,7 @@ def restore_order(*, zone: Zone, draft: ZoneDraft | None) -> None:
 
 def _set_area(zone: Zone, draft: ZoneDraft) -> None:
     changed = build_zone(zone.room, draft)
-    names = ["title", "streets", "geometry"]
+    names = ["title", "streets", "stretches", "geometry"]
     for name in names:
         setattr(zone, name, getattr(changed, name))
     zone.save(update_fields=names)
@@ -166,7 +134,7 @@ def publish_zone(*, zone: Zone, user: User, role: str = "") -> None:
     if zone.geometry:
         shape = shapes.load_shape(zone.geometry)
         point = shapes.find_centre(shape)
-        communes = maps_queries.list_communes_in_polygon(territory, shapes.add_margin(shape).convex_hull)
+        communes = territories_queries.list_communes_in_polygon(territory, shapes.add_margin(shape).convex_hull)
         content["territory"] = (communes[0] if len(communes) == 1 else territory).code
     notices_actions.publish_zone_notice(zone=zone, user=user, content=content, point=point)
     verification_actions.reopen_denials_of_zone(zone)

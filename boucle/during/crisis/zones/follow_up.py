@@ -91,5 +91,6 @@ def build_alert_initial(impact: Impact) -> dict[str, Any]:
         "ready": ALERT_STEPS[ZoneKind(zone.kind)],
         "communes": [],
         "polygon": shapes.format_alert_polygon(impact.shape) if zone.is_drawn else "",
-        "streets": "" if zone.is_drawn else "\n".join(map(shapes.extract_street_name, zone.streets)),
+        "streets": "" if zone.is_drawn else "\n".join(zone.streets),
+        "stretches": zone.list_stretches(),
     }

@@ -1,7 +1,7 @@
 """Forms of the operational map."""
 
-import re
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import Any
 
 from django import forms
@@ -13,24 +13,23 @@ from boucle.before.dominos.models import Service
 from boucle.before.town.models import HazardZone
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.forms import KeyedForm
-from boucle.during.crisis.maps import address_base
-from boucle.during.crisis.maps import queries as maps_queries
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.maps.fields import add_hazard_zone_field, name_zone
 from boucle.during.crisis.zones import cascade, follow_up
-from boucle.during.crisis.zones.actions import ZoneDraft
+from boucle.during.crisis.zones.drafts import ZoneDraft
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import text
-from boucle.foundation.core.fields import LineField, TextField, textarea
+from boucle.foundation.core.fields import LineField
 from boucle.foundation.privacy import addresses as privacy_addresses
-from boucle.foundation.territories.addresses import coverage
-from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.addresses import coverage, geocoder
+from boucle.foundation.territories.addresses.fields import StreetsField, StreetsMixin
+from boucle.foundation.territories.addresses.values import Stretch
 from boucle.foundation.territories.models import Territory
 
 MAX_NAMED_STREETS = 3  # in the title of a drawing that staff did not name
 
 
-class ZoneForm(KeyedForm):
+class ZoneForm(StreetsMixin, KeyedForm):
     kind = forms.TypedChoiceField(
         coerce=ZoneKind,
         label=gettext_lazy("What to record"),
@@ -43,14 +42,12 @@ class ZoneForm(KeyedForm):
     known = forms.MultipleChoiceField(
         label=gettext_lazy("Streets already named"), widget=forms.CheckboxSelectMultiple, required=False
     )
-    streets = TextField(
-        label=gettext_lazy("Streets, one per line"), max_length=1000, required=False, widget=textarea(2)
-    )
+    streets = StreetsField()
     drawing = forms.CharField(required=False, widget=forms.HiddenInput)
 
     def __init__(self, *args: Any, territory: Territory, known: Sequence[str] = (), **options: Any) -> None:
         super().__init__(*args, **options)
-        self.territory = territory
+        self.territory = self.address_territory = territory
         field = self.fields["known"]
         assert isinstance(field, forms.MultipleChoiceField)
         # A street that was ticked stays valid, even if its signal has ended since the page was opened.
@@ -62,13 +59,16 @@ class ZoneForm(KeyedForm):
         self.warnings: list[str] = []
         add_hazard_zone_field(self, territory)
 
-    def clean_streets(self) -> list[str]:
-        entered = [*self.cleaned_data.get("known", ()), *re.split(r"[\n;]", self.cleaned_data["streets"])]
-        lines = (text.clean_line(line)[:200] for line in entered)
-        if self.territory.level == Level.COMMUNE:  # in a wider territory, a comma separates the street from its commune
-            lines = (part.strip() for line in lines for part in line.split(","))
-        names = (privacy_addresses.strip_house_number(line) for line in lines if re.search(r"[^\W\d]", line))
-        return [name for name in dict.fromkeys(names) if name and text.fold(name) != text.fold(self.territory.name)]
+    def clean_streets(self) -> list[Stretch]:
+        """Only an order decides who is called, so a road or a flooded place may have any name."""
+        typed = "\n".join([*self.cleaned_data.get("known", ()), self.cleaned_data["streets"]])
+        is_order = self.cleaned_data.get("kind") == ZoneKind.EVACUATED
+        stretches = self.read_streets(typed, may_ask=is_order and not self.data.get("drawing"))
+        return [each if each.has_range else self._make_public(each) for each in stretches]
+
+    def _make_public(self, stretch: Stretch) -> Stretch:
+        label = privacy_addresses.strip_house_number(stretch.label)
+        return replace(stretch, label=label.removesuffix(f", {self.territory.name}"))
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
@@ -76,7 +76,7 @@ class ZoneForm(KeyedForm):
             return data
         if data.get("hazard_zone"):
             return self._use_hazard_zone(data["hazard_zone"], data)
-        names = data["streets"]
+        names = [each.label for each in data["streets"]]
         if data["drawing"]:
             data["shape"] = self._parse_drawing(data["drawing"], is_line=data["kind"] == ZoneKind.ROAD)
             if not names:
@@ -85,8 +85,9 @@ class ZoneForm(KeyedForm):
                 nearest = ", ".join(name for name, _count in counts.most_common(limit))
                 names = [_("around %(streets)s") % {"streets": nearest}] if nearest else []
         else:
-            data["shape"], unknown = address_base.locate_streets(self.territory, names)
-            if unknown:
+            data["shape"] = None
+            unknown = [each.label for each in data["streets"] if not each.is_in_base]
+            if unknown and geocoder.has_addresses(self.territory):
                 warning = _("Recorded, but not found in the address base, so not on the map: %(streets)s.")
                 self.warnings.append(warning % {"streets": ", ".join(unknown)})
         if not names:
@@ -106,7 +107,7 @@ class ZoneForm(KeyedForm):
         except ValueError as error:
             message = _("A road needs 2 points, and a zone 3 that are not in a line. Draw it again, or erase it.")
             raise forms.ValidationError(message) from error
-        if not maps_queries.list_communes_in_polygon(self.territory, shapes.add_margin(shape).convex_hull):
+        if not territories_queries.list_communes_in_polygon(self.territory, shapes.add_margin(shape).convex_hull):
             raise forms.ValidationError(_("This place is outside %(place)s.") % {"place": self.territory.name})
         if is_crossing:
             self.warnings.append(_("The outline crosses itself: every part that it encloses was kept."))

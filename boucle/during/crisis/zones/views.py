@@ -11,7 +11,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.during.crisis import queries
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps import address_base, places
+from boucle.during.crisis.maps import house_dots, places
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.team import queries as team_queries
 from boucle.during.crisis.views import RoomContext, build_room_renderer, get_room_context, room_view
@@ -89,7 +89,7 @@ def street_lines(request: HttpRequest, number: int) -> HttpResponseBase:
         south, west, north, east = map(float, request.GET.get("box", "").split(","))
     except ValueError as error:
         raise Http404 from error
-    streets = address_base.trace_streets(territory, tiles.Box(south, west, north, east))
+    streets = house_dots.list_streets(territory, tiles.Box(south, west, north, east))
     return JsonResponse({"streets": [street._asdict() for street in streets]})
 
 

@@ -27,7 +27,7 @@ from boucle.foundation.lifecycle.views.contribution_pages import ContributionPag
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
-from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.models import Territory
 
 MAX_SIMILAR = 3
@@ -186,7 +186,7 @@ def similar_fiches(request: HttpRequest, slug: str) -> HttpResponse:
     territory = layout.get_group_or_404(slug)
     situation = layout.get_requested_situation(territory, request.GET.get("situation", ""))
     data = {name: text.clean_line(request.POST.get(name, ""))[:500] for name in ("title", "text", "theme", "point")}
-    point = geocoder.find_point(data["point"], inside=territory) if data["point"] else None
+    point = reader.find_point(data["point"], inside=territory) if data["point"] else None
     lat, lon = point or (None, None)
     content = {**data, "lat": lat, "lon": lon}
     duplicates = _find_similar(territory, situation, content) if len(data["title"]) > 3 else []

@@ -53,7 +53,7 @@ def build_visible_match(match: Match, *, is_helper: bool) -> VisibleMatch:
         return VisibleMatch(match, is_helper)
     request = match.need.contribution
     contact = identity.find_author_contact(request if is_helper else match.offer.contribution)
-    name, street = (contact.name, contact.street) if contact else ("", "")
+    name, street = (contact.name, contact.full_address) if contact else ("", "")
     if match.status != MatchStatus.AGREED or match.is_paused or not match.need.is_open:
         return VisibleMatch(match, is_helper, name)  # the report form names the other side
     sent = {each.mark: each for each in match.notifications.filter(event=Event.NOTE).select_related("email", "sms")}

@@ -30,6 +30,7 @@ from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle import rules
+from boucle.foundation.lifecycle.actions.contact import HomeDetails
 from boucle.foundation.lifecycle.enums import Origin, Purpose, State
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.situations import queries as situations_queries
@@ -186,13 +187,9 @@ def _get_street(need: Need) -> str:
     return text.fold(contact.street) if contact else ""
 
 
-def _change_contact(need: Need, changes: dict[str, str]) -> None:
+def _change_contact(need: Need, changes: dict[str, Any]) -> None:
     old = identity.find_author_contact(need.contribution)
-    details = (
-        lifecycle_actions.ContactDetails(old.name, old.email, old.phone, old.street)
-        if old
-        else lifecycle_actions.ContactDetails()
-    )
+    details = HomeDetails(old.name, old.email, old.phone, old.street) if old else HomeDetails()
     if need.is_urgent and (former := ", ".join(filter(None, (getattr(details, name) for name in changes)))):
         # Keep the former contact details. Otherwise anybody with the link could hide where the emergency is.
         line = _("Contact details before a correction: %(details)s") % {"details": former}

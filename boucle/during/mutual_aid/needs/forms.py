@@ -22,10 +22,12 @@ from boucle.foundation.core.fields import (
 )
 from boucle.foundation.guard.forms import HelpRequestForm
 from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.foundation.lifecycle.actions.contact import HomeDetails
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.models import Contribution
 from boucle.foundation.situations import queries as situations_queries
-from boucle.foundation.territories.forms import AddressChoiceForm, GeocodingMixin, HelpPlaceForm, PlaceForm
+from boucle.foundation.territories.addresses.fields import AddressField, AddressMixin
+from boucle.foundation.territories.forms import AddressChoiceForm, HelpPlaceForm, PlaceForm
 from boucle.foundation.territories.models import Territory
 
 BLUR_STEPS_PER_DEGREE = 200  # a home's position is rounded to about half a kilometre
@@ -81,7 +83,13 @@ class HelpForm(PlaceForm):
 
     def contact(self) -> ContactDetails:
         form_data = self.cleaned_data
-        details = ContactDetails(form_data["name"], form_data["email"], form_data["phone"], form_data["address"])
+        details = HomeDetails(
+            form_data["name"],
+            form_data["email"],
+            form_data["phone"],
+            form_data["address"],
+            self.location._replace(pin=None),
+        )
         # A contact without a name or phone is not stored. Add a placeholder name, so that an emergency keeps its
         # address.
         return details if details or not details.street else replace(details, name="—")
@@ -220,6 +228,8 @@ class RequestHelpForm(EmergencyForm, AddressChoiceForm, NeedForm, HelpPlaceForm,
 
 
 class PhoneRequestForm(EmergencyForm, AddressChoiceForm, NeedForm):
+    asks_address = False
+
     phone = UncheckedPhoneField(required=False)  # type: ignore[assignment]  # a form may replace an inherited field
     has_agreed = forms.BooleanField(
         label=gettext_lazy("The person agrees to their contact details being kept to find them help"),
@@ -247,21 +257,21 @@ class PhoneRequestForm(EmergencyForm, AddressChoiceForm, NeedForm):
             self.add_error("phone", _("Give a phone number, an email address or the person’s address."))
 
 
-class ReviseNeedForm(EmergencyForm, GeocodingMixin, VersionedForm, NeedDetailsForm):
+class ReviseNeedForm(EmergencyForm, AddressMixin, VersionedForm, NeedDetailsForm):
     """Revise a need; its commune, name and email cannot change."""
 
-    address = LineField(
+    address = AddressField(
         label=gettext_lazy("Your home address"),
         help_text=gettext_lazy("For another commune, make a new request."),
-        max_length=200,
         required=False,
-        widget=forms.TextInput(attrs={"autocomplete": "street-address"}),
+        is_own=True,
     )
     phone = PhoneField(label=gettext_lazy("Your telephone"), required=False)
 
-    def __init__(self, *args: Any, country: str, **options: Any) -> None:
+    def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.phone_country = country
+        self.phone_country = territory.country
+        self.address_territory = territory
 
     def clean_phone(self) -> str:
         if not self._is_corrected("phone"):
@@ -270,9 +280,11 @@ class ReviseNeedForm(EmergencyForm, GeocodingMixin, VersionedForm, NeedDetailsFo
             raise forms.ValidationError(_("Leave a phone number: it is our only way to reach you."))
         return str(self.cleaned_data["phone"])
 
-    def contact(self) -> dict[str, str]:
+    def contact(self) -> dict[str, Any]:
+        """Return what changed. Call `content` first, which reads the address."""
         names = {"street": "address", "phone": "phone"}
-        return {column: self.cleaned_data[name] for column, name in names.items() if self._is_corrected(name)}
+        changes = {column: self.cleaned_data[name] for column, name in names.items() if self._is_corrected(name)}
+        return changes | {"location": self.location} if self.location.words else changes
 
     def _is_corrected(self, name: str) -> bool:
         return name in self.data and self.cleaned_data[name] != self.initial[name]
@@ -280,8 +292,7 @@ class ReviseNeedForm(EmergencyForm, GeocodingMixin, VersionedForm, NeedDetailsFo
     def content(self, place: Territory) -> dict[str, Any]:
         self.cleaned_data["theme"] = self.cleaned_data["theme"] or self.initial["theme"]
         content = {**self.get_details(), "title": self.format_title(place)}
-        if self._is_corrected("address"):
-            street = self.cleaned_data["address"]
-            point = (self.geocode_address("address", street, place, "") if street else None) or place
-            content |= {"lat": _blur_coordinate(point.lat), "lon": _blur_coordinate(point.lon)}
+        if self._is_corrected("address") or self.data.get("spot"):
+            lat, lon = self.read_address("address", place).position or (place.lat, place.lon)
+            content |= {"lat": _blur_coordinate(lat), "lon": _blur_coordinate(lon)}
         return content

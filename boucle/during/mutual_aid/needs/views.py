@@ -28,6 +28,7 @@ from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.lifecycle.views.blank_forms import cache_blank_form
 from boucle.foundation.situations.views import layout
+from boucle.foundation.territories.addresses.values import NO_ADDRESS
 
 
 class NeedPages(HelpPages):
@@ -56,6 +57,7 @@ class NeedPages(HelpPages):
         contact = find_author_contact(own.contribution)
         extra = {
             "address": contact.street if contact else "",
+            "location": contact.location if contact else NO_ADDRESS,
             "phone": contact.phone if contact else "",
             "has_email": bool(contact and contact.email),
             "due_on": own.due_on,
@@ -67,7 +69,7 @@ class NeedPages(HelpPages):
         time_slots = list_time_slots(own.moments)
         seen = queries.get_version(row)
         initial = {**extra, "text": row.text, "moments": time_slots, "seen": seen}
-        return ReviseNeedForm(form_actions.get_post_data(request), country=row.territory.country, initial=initial)
+        return ReviseNeedForm(form_actions.get_post_data(request), territory=row.territory, initial=initial)
 
     def save_form(self, own: Need, form: ReviseNeedForm, by: rules.Principal) -> None:
         content = form.content(own.contribution.territory)
@@ -80,6 +82,7 @@ class NeedPages(HelpPages):
         contact = find_author_contact(row)
         extra = {
             "phone": find_help_phone(row.territory),
+            "is_unplaced": contact is not None and contact.location.is_doubtful,
             "is_reachable": contact is not None and bool(contact.phone or contact.email),
             "has_email": contact is not None and bool(contact.email) and contact.emails.exists(),
         }

@@ -269,7 +269,7 @@ def _build_welfare_call_item(callee: Callee) -> OpenItem:
 
 
 def _build_person(callee: Callee) -> Person:
-    title = " · ".join(filter(None, [_format_callee_step(callee), callee.contact.name, callee.contact.street]))
+    title = " · ".join(filter(None, [_format_callee_step(callee), callee.contact.name, callee.contact.full_address]))
     return Person(title=title, phone=", ".join(callee.phones), record=callee)
 
 

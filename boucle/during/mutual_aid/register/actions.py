@@ -29,6 +29,8 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.personal_data.actions import endings, suppression
 from boucle.foundation.personal_data.enums import ImportedList
 from boucle.foundation.personal_data.suppressions import SuppressionList
+from boucle.foundation.territories.addresses import reader
+from boucle.foundation.territories.addresses.values import NO_ADDRESS, Address
 from boucle.foundation.territories.models import Territory
 
 CALLS_RETENTION = timedelta(days=30)  # after the end of a campaign
@@ -46,17 +48,23 @@ class ImportedRow:
     is_new: bool = False
 
 
-@transaction.atomic
 def import_people(*, territory: Territory, user: User, people: Sequence[ListedPerson]) -> list[ImportedRow]:
     """Add new people to the register and update known ones, without removing anybody. Return one result per row."""
+    own_reader = reader.Reader(territory)
+    located = [replace(each, location=each.location or own_reader.read(each.address)) for each in people]
+    return _save_people(own_reader, user, located)
+
+
+@transaction.atomic
+def _save_people(own_reader: reader.Reader, user: User, people: Sequence[ListedPerson]) -> list[ImportedRow]:
+    territory = own_reader.territory
     # Lock the territory, so that a form submitted twice does not add the same people twice.
     Territory.objects.select_for_update(no_key=True).get(pk=territory.pk)
-    country = territory.country
     entries = {each.pk: each for each in RegisteredPerson.objects.filter(territory=territory).select_related("contact")}
     by_name: dict[tuple[str, ...], dict[int, matching.Profile]] = defaultdict(dict)
     by_number: dict[str, list[matching.Profile]] = defaultdict(list)
     for pk, entry in entries.items():
-        profile = matching.build_profile(to_listed_person(entry), country)
+        profile = matching.build_profile(to_listed_person(entry), own_reader)
         by_name[names.build_key(profile.name)][pk] = profile
         for number in profile.numbers:
             by_number[number].append(profile)
@@ -64,18 +72,20 @@ def import_people(*, territory: Territory, user: User, people: Sequence[ListedPe
     sources: dict[int, str] = {}
     rows = []
     for listed in people:
-        profile = matching.build_profile(listed, country)
+        profile = matching.build_profile(listed, own_reader)
         namesakes = by_name[names.build_key(listed.name)]
         if (match := matching.find_match(profile, namesakes, in_file)) is None:
             person = RegisteredPerson(territory=territory)
-            housemates = [o.name for each in profile.numbers for o in by_number[each] if o.home.is_same(profile.home)]
+            housemates = [
+                o.name for each in profile.numbers for o in by_number[each] if o.home.is_same_place(profile.home)
+            ]
             warning = _format_duplicate_warning(listed.name, housemates, has_namesake=bool(namesakes))
             _save_person_and_callees(person, listed)
             rows.append(ImportedRow(listed, person, warning, is_known=bool(warning), is_new=True))
         else:
             person = entries[match]
-            rows.append(_update_person(person, listed, country, first_source=sources.get(match)))
-        entries[person.pk], namesakes[person.pk] = person, matching.build_profile(to_listed_person(person), country)
+            rows.append(_update_person(person, listed, own_reader, first_source=sources.get(match)))
+        entries[person.pk], namesakes[person.pk] = person, matching.build_profile(to_listed_person(person), own_reader)
         in_file.setdefault(person.pk, []).append(profile)
         sources.setdefault(person.pk, listed.source)
     imports_actions.confirm(RegisteredPerson, [row.person.pk for row in rows if not row.is_new])
@@ -187,7 +197,7 @@ def _format_duplicate_warning(name: str, housemates: list[str], *, has_namesake:
 
 
 def _update_person(
-    person: RegisteredPerson, listed: ListedPerson, country: str, first_source: str | None
+    person: RegisteredPerson, listed: ListedPerson, own_reader: reader.Reader, first_source: str | None
 ) -> ImportedRow:
     """Merge an imported row into a register entry and save the entry.
 
@@ -195,12 +205,15 @@ def _update_person(
     Otherwise `first_source` is None.
     """
     stored = to_listed_person(person)
+    country = own_reader.territory.country
     if first_source is None:
         kept = remarks.merge(stored.remarks, listed.remarks, person.confirmed_on)
         merged = replace(_merge_people(listed, stored, country), remarks=kept)
     else:
         merged = _merge_people(stored, listed, country)
-    merged = _merge_addresses(merged, stored.address, listed.address, None if first_source else person.confirmed_on)
+    merged = _merge_addresses(
+        merged, person.contact.location, listed.location or NO_ADDRESS, None if first_source else person.confirmed_on
+    )
     # Keep the title (M., Mme), so that a spouse with the same name is not merged later.
     merged = replace(merged, name=max(stored.name, listed.name, key=lambda each: bool(names.find_titles(each))))
     numbers = {phones.normalize(phone, country) for phone in stored.phones}
@@ -225,17 +238,19 @@ def _list_absent(merged: ListedPerson, listed: ListedPerson, country: str) -> tu
     )
 
 
-def _merge_addresses(merged: ListedPerson, stored: str, new: str, stored_on: date | None) -> ListedPerson:
+def _merge_addresses(merged: ListedPerson, stored: Address, new: Address, stored_on: date | None) -> ListedPerson:
     """Return `merged` with either the `stored` or the `new` address. If they differ, add the other to the remarks.
 
     - If `stored_on` (the date of the stored address) is given, use the new address.
     - If `stored_on` is None, both addresses come from the same file. Use `stored`, which came first.
     """
-    if not (stored and new) or matching.parse_home(stored).is_same(matching.parse_home(new)):
-        return replace(merged, address=max(stored or new, new, key=lambda each: len(matching.parse_home(each).flat)))
-    line = _("%(who)s: %(words)s") % {"who": _("Address"), "words": stored if stored_on else new}
+    if not (stored.words and new.words) or stored.words == new.words or stored.is_same_place(new):
+        fuller = max(stored, new, key=lambda each: (bool(each.words), len(each.unit.split()), each.is_confirmed))
+        return replace(merged, address=fuller.words, location=fuller)
+    kept, other = (new, stored) if stored_on else (stored, new)
+    line = _("%(who)s: %(words)s") % {"who": _("Address"), "words": other.words}
     lines = [*merged.remarks.splitlines(), remarks.mark_earlier(line, stored_on) if stored_on else line]
-    return replace(merged, address=new if stored_on else stored, remarks="\n".join(dict.fromkeys(lines)))
+    return replace(merged, address=kept.words, location=kept, remarks="\n".join(dict.fromkeys(lines)))
 
 
 def _merge_people(first: ListedPerson, second: ListedPerson, country: str) -> ListedPerson:
@@ -253,7 +268,7 @@ def _save_person_and_callees(person: RegisteredPerson, listed: ListedPerson) -> 
         Contact(purpose=Purpose.DIRECTORY, consent_at=clock.now(), keep_until=date.max) if is_new else person.contact
     )
     contact.name = listed.name
-    contact.street = listed.address
+    contact.location = listed.location or reader.read_address(listed.address, person.territory)
     contact.phone = fit(Contact, "phone", "".join(listed.phones[:1]))
     contact.save()
     person.contact = contact

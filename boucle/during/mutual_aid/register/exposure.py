@@ -3,12 +3,16 @@
 from boucle.before.town.exposure import census
 from boucle.before.town.models import HazardZone
 from boucle.during.mutual_aid.models import RegisteredPerson
+from boucle.foundation.territories.addresses import stored
+from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.models import Territory
 
 
-def list_residents(territory: Territory) -> list[tuple[int, str, int]]:
+def list_residents(territory: Territory) -> list[tuple[int, Address, int]]:
     people = RegisteredPerson.objects.filter(territory__outward__outside=territory)
-    return list(people.values_list("pk", "contact__street", "territory"))
+    rows = people.values_list("pk", "territory", *(f"contact__{name}" for name in ("street", *stored.COLUMNS)))
+    readers = stored.Readers()
+    return [(pk, readers.load(commune_id, *columns), commune_id) for pk, commune_id, *columns in rows]
 
 
 def list_exposed_ids(territory: Territory, zone: HazardZone) -> tuple[list[int], list[int]]:

@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy
 from boucle.during.mutual_aid.register import parser
 from boucle.foundation.core import phones as core_phones
 from boucle.foundation.core.fields import LineField, TextField, textarea
+from boucle.foundation.territories.addresses.fields import AddressField, AddressForm
 
 MAX_FILE_BYTES = 5 * 1024 * 1024
 
@@ -28,9 +29,11 @@ class ImportForm(forms.Form):
     )
 
 
-class PersonForm(forms.Form):
+class PersonForm(AddressForm):
+    asks_address = True
+
     name = LineField(label=gettext_lazy("First name and surname"), max_length=80)
-    address = LineField(label=gettext_lazy("Address"), max_length=200, required=False)
+    address = AddressField(label=gettext_lazy("Address"), required=False)
     phones = LineField(
         label=gettext_lazy("Phone numbers"),
         help_text=gettext_lazy("Separate them with commas. Somebody without a phone is visited."),
@@ -39,17 +42,14 @@ class PersonForm(forms.Form):
     )
     remarks = TextField(label=gettext_lazy("Remarks, person to contact"), required=False, widget=textarea(4))
 
-    def __init__(self, *args: Any, country: str, **options: Any) -> None:
-        super().__init__(*args, **options)
-        self.country = country
-
     def clean_phones(self) -> tuple[str, ...]:
         stored = [part.strip() for part in self.initial.get("phones", "").split(",")]
+        country = self.address_territory.country
         phones = []
         for part in filter(None, map(str.strip, self.cleaned_data["phones"].split(","))):
             if part in stored:  # an import may have stored an incomplete number
                 phones.append(part)
-            elif core_phones.is_acceptable(part, self.country) and (found := parser.parse_phones(part, self.country)):
+            elif core_phones.is_acceptable(part, country) and (found := parser.parse_phones(part, country)):
                 phones += found
             else:
                 raise forms.ValidationError(_("“%(part)s” is not a complete phone number.") % {"part": part})

@@ -17,6 +17,8 @@ from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.during.mutual_aid.register import actions, columns, parser, refusals
 from boucle.foundation import files
 from boucle.foundation.accounts.models import User
+from boucle.foundation.territories.addresses import display
+from boucle.foundation.territories.addresses.values import NO_ADDRESS
 from boucle.foundation.territories.models import Territory
 
 TARGETS: Mapping[str, Any] = {
@@ -127,7 +129,9 @@ def _add_row(report: Report[None], row: actions.ImportedRow, url: str) -> None:
     doubts = [
         _("%(who)s: %(words)s") % {"who": who, "words": " ; ".join(each) + "."} for who, each in lists.items() if each
     ]
-    details = [listed.address, *phones, *listed.remarks.splitlines()]
+    address = listed.location or NO_ADDRESS
+    doubts.append(display.describe_doubt(address))
+    details = [display.describe(address), *phones, *listed.remarks.splitlines()]
     (doubts if row.is_new else details).insert(0, row.result)
     outcome = Outcome.choose(is_new=row.is_new, is_changed=bool(row.changes))
     report.add(listed.line, Display(listed.name, details, url=url), outcome, *doubts, source=listed.source)

@@ -9,32 +9,14 @@ from dataclasses import dataclass
 
 from boucle.during.mutual_aid.register import columns, names, remarks
 from boucle.during.mutual_aid.register.parser import ListedPerson
-from boucle.foundation.core import phones, text
-from boucle.foundation.territories.addresses import address_parser
+from boucle.foundation.core import phones
+from boucle.foundation.territories.addresses import reader
+from boucle.foundation.territories.addresses.values import Address
 
-FLAT = re.compile(rf"{address_parser.BUILDING_DETAIL.pattern}|\b(?:etage )?rdc\b|\bchambre \w+")
 BIRTH_LABEL = re.compile(r"naissance|\bnee?( e)? le\b|birth|geboorte")
 # These columns describe the row rather than the person.
 ROW_LABEL = re.compile(r"(n|no|num|numero|nr|ligne|ordre|horodateur|date|date d inscription|inscrite?( e)? le)")
 MAX_AGE_GAP = 3  # in years; the same person may be older in a later list
-
-
-@dataclass(frozen=True)
-class Home:
-    """A parsed address."""
-
-    words: frozenset[str]
-    house: tuple[str, str]  # number and suffix
-    flat: frozenset[str]
-
-    def is_same(self, other: "Home") -> bool:
-        """Return whether two addresses are the same, even if only one gives the town or the floor."""
-        fewer, more = sorted((self.words, other.words), key=len)
-        has_same_street = fewer == more or (len(fewer) > 1 and fewer <= more)
-        return has_same_street and self.house == other.house and not self.is_other_flat(other)
-
-    def is_other_flat(self, other: "Home") -> bool:
-        return not (self.flat <= other.flat or other.flat <= self.flat)
 
 
 @dataclass(frozen=True)
@@ -43,7 +25,7 @@ class Profile:
 
     name: str
     numbers: frozenset[str]
-    home: Home
+    home: Address
     values: Mapping[str, str]  # column → current value, from the remarks
     titles: frozenset[str]
 
@@ -64,22 +46,14 @@ class Profile:
 
     def differs_in_file(self, other: "Profile") -> bool:
         """Return whether two rows of one file, with the same name, differ in a remark, title, age or flat."""
-        return self.is_somebody_else(other) or self.count_differences(other) > 0 or self.home.is_other_flat(other.home)
+        return self.is_somebody_else(other) or self.count_differences(other) > 0 or self.home.is_other_unit(other.home)
 
     def find_value(self, label: str, value: str) -> str:
         matches = (re.match(value, cell) for column, cell in self.values.items() if re.search(label, column))
         return next((found[0] for found in matches if found), "")
 
 
-def parse_home(address: str) -> Home:
-    folded = text.fold(address)
-    parsed = address_parser.parse_address(FLAT.sub(",", folded))
-    number = next((word for word in parsed.words if word.isdigit() and word not in parsed.postal_codes), "")
-    flat = frozenset(" ".join(text.tokenize(each)) for each in FLAT.findall(folded))
-    return Home(frozenset(parsed.words), (number, parsed.suffixes.get(number, "")), flat)
-
-
-def build_profile(person: ListedPerson, country: str) -> Profile:
+def build_profile(person: ListedPerson, own_reader: reader.Reader) -> Profile:
     values = {}
     titles = names.find_titles(person.name)
     for label, value in remarks.list_current_values(person.remarks):
@@ -87,8 +61,8 @@ def build_profile(person: ListedPerson, country: str) -> Profile:
             titles |= names.find_titles(title)
         elif not ROW_LABEL.fullmatch(label) and columns.classify_header(label) != "phone":
             values[label] = value
-    numbers = frozenset(phones.normalize(phone, country) for phone in person.phones)
-    return Profile(person.name, numbers, parse_home(person.address), values, frozenset(titles))
+    numbers = frozenset(phones.normalize(phone, own_reader.territory.country) for phone in person.phones)
+    return Profile(person.name, numbers, own_reader.read(person.address), values, frozenset(titles))
 
 
 def find_match(row: Profile, namesakes: Mapping[int, Profile], in_file: Mapping[int, Sequence[Profile]]) -> int | None:
@@ -101,7 +75,7 @@ def find_match(row: Profile, namesakes: Mapping[int, Profile], in_file: Mapping[
     ranks = {}
     for key, entry in namesakes.items():
         has_same_phone = bool(row.numbers & entry.numbers)
-        has_same_home = row.home.is_same(entry.home)
+        has_same_home = row.home.is_same_place(entry.home)
         may_add_phone = bool(row.home.words) and key not in in_file
         if not (has_same_phone or (has_same_home and (may_add_phone or not (row.numbers or entry.numbers)))):
             continue

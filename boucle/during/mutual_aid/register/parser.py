@@ -19,6 +19,7 @@ from boucle.foundation.files.engine.readers import MAX_TABLE_BYTES
 from boucle.foundation.files.queries import describe_sections
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.territories.addresses.values import Address
 
 MAX_PEOPLE = 5000
 MAX_WORKSHEETS = 50
@@ -66,6 +67,7 @@ class ListedPerson:
     cells: dict[str, str] = field(default_factory=dict, compare=False)  # the row, with its blank cells
     unread_phones: tuple[str, ...] = field(default=(), compare=False)  # the phone cells that could not be fully parsed
     line: int = field(default=0, compare=False)
+    location: Address | None = field(default=None, compare=False, repr=False)  # of `address`, once it has been read
 
 
 @dataclass

@@ -14,6 +14,7 @@ from boucle.foundation.files.cells import refusals, scalars
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.personal_data.enums import ImportedList
 from boucle.foundation.personal_data.suppressions import SuppressionList
+from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.models import Territory
 
 # A header with any other word, such as “Accord SMS”, is about something else: dropping the person would endanger them.
@@ -49,11 +50,10 @@ def list_erased(people: Sequence[ListedPerson], territory: Territory) -> list[Li
     suppressed = SuppressionList(ImportedList.REGISTER)
     erased = [each for each in people if suppressed.has(each.name, ", ".join(each.phones), address=each.address)]
     entries = RegisteredPerson.objects.filter(territory=territory).select_related("contact") if erased else []
-    stored = {each.pk: matching.build_profile(to_listed_person(each), territory.country) for each in entries}
+    own_reader = reader.Reader(territory)
+    stored = {each.pk: matching.build_profile(to_listed_person(each), own_reader) for each in entries}
     return [
-        each
-        for each in erased
-        if matching.find_match(matching.build_profile(each, territory.country), stored, {}) is None
+        each for each in erased if matching.find_match(matching.build_profile(each, own_reader), stored, {}) is None
     ]
 
 

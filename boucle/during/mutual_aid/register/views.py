@@ -113,8 +113,16 @@ def edit_person(request: MemberRequest, slug: str, number: int = 0) -> HttpRespo
             request, _("Removed from the register."), lambda: actions.remove_person(person=person, user=user)
         )
         return redirect("mutual_aid:register", slug)
-    initial = {**asdict(actions.to_listed_person(person)), "phones": ", ".join(person.phones)} if number else {}
-    form = PersonForm(form_actions.get_post_data(request), country=territory.country, initial=initial)
+    initial = (
+        {
+            **asdict(actions.to_listed_person(person)),
+            "phones": ", ".join(person.phones),
+            "location": person.contact.location,
+        }
+        if number
+        else {}
+    )
+    form = PersonForm(form_actions.get_post_data(request), territory=territory, initial=initial)
     if form.is_valid():
         listed = parser.ListedPerson(**form.cleaned_data)
         if number:

@@ -1,7 +1,7 @@
 """Save personal data, log access to it and purge it after its retention date."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 
 from django.db import transaction
@@ -14,6 +14,7 @@ from boucle.foundation.lifecycle import rules
 from boucle.foundation.lifecycle.enums import Purpose, State
 from boucle.foundation.lifecycle.models import Contact, ContactReading, Contribution
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses.values import Address
 
 RETENTION_AFTER_SITUATION = timedelta(days=90)
 RETENTION_WITHOUT_SITUATION = timedelta(days=400)
@@ -29,6 +30,13 @@ class ContactDetails:
 
     def __bool__(self) -> bool:
         return bool(self.email or self.phone or self.name)
+
+
+@dataclass(frozen=True)
+class HomeDetails(ContactDetails):
+    """Details from a form that has read their `street`."""
+
+    location: Address | None = field(default=None, compare=False, repr=False)
 
 
 def compute_retention_date(contribution: Contribution | None) -> date:
@@ -92,6 +100,10 @@ def set_details(contact: Contact, details: ContactDetails) -> Contact:
     contact.email = text.clean_email(details.email)
     contact.phone = details.phone
     contact.street = details.street
+    if isinstance(details, HomeDetails) and details.location:
+        contact.location = details.location._replace(words=details.street)
+    else:
+        contact.store_location()
     contact.keep_until = compute_retention_date(contact.contribution)
     return contact
 

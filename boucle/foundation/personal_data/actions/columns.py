@@ -7,6 +7,7 @@ from django.db import models, transaction
 
 from boucle.foundation.personal_data import engine, events, registry
 from boucle.foundation.personal_data.registry import Rows
+from boucle.foundation.territories.addresses import stored
 
 
 def delete(rows: Rows) -> int:
@@ -48,9 +49,10 @@ def mask(rows: Rows, change: Callable[[str], str], *, only: str = "") -> int:
 def _mask_row(row: Rows, names: list[str], change: Callable[[str], str]) -> None:
     for old in row.select_for_update().values(*names):
         new = engine.map_strings(old, change)
-        row.update(
-            **{name: _fit(row.model._meta.get_field(name), new[name]) for name in names if new[name] != old[name]}
-        )
+        values = {name: _fit(row.model._meta.get_field(name), new[name]) for name in names if new[name] != old[name]}
+        if issubclass(row.model, stored.Addressed) and row.model.WORDS in values:
+            values |= dict.fromkeys(stored.COLUMNS)  # they would still give the address
+        row.update(**values)
 
 
 def _fit(field: Any, value: Any) -> Any:

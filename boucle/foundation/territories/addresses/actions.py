@@ -3,17 +3,18 @@
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
-from itertools import islice
+from itertools import chain, islice
 from pathlib import Path
 
 from django.db import connection, transaction
 from django.db.models import Max, Model
+from django.utils.translation import gettext as _
 
 from boucle.foundation.core import actions as core_actions
-from boucle.foundation.core import text
+from boucle.foundation.core import progress, text, tiles
 from boucle.foundation.core.columns import fit
 from boucle.foundation.territories import actions
-from boucle.foundation.territories.addresses import files, house_numbers, tokens
+from boucle.foundation.territories.addresses import files, house_numbers, refresh, tokens
 from boucle.foundation.territories.engine import codes, names
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.events import addresses_loaded
@@ -22,11 +23,14 @@ from boucle.foundation.territories.models import PostalName, Street, StreetWord,
 BATCH_SIZE = 5000
 MAX_IN_VALUES = 500  # per IN clause
 MAX_WORD_LENGTH = 60
+MAX_LISTED_STREETS = 10
+SAME_HOUSE_METRES = 50  # a file may give both the gate and the building
 STREET_COLUMNS = (
     "id", "territory_id", "postal_code", "locality", "names", "words", "lat", "lon", "numbers", "is_hamlet",
 )  # fmt: skip
 PROGRESS_INTERVAL = 100_000  # rows
 ProgressCallback = Callable[[int], object]  # receives the rows read so far
+HousesByHamlet = dict[str, list[house_numbers.House]]
 CommuneKey = tuple[str, str]  # country and official code
 StreetKey = tuple[CommuneKey, str, str, tuple[str, ...]]  # commune, postal code, locality, names
 NormalizedKey = tuple[int, str, str, str, bool]  # territory, postal code, locality, tokens, is_hamlet
@@ -48,6 +52,15 @@ class ImportReport:
     merged: dict[str, str] = field(default_factory=dict)  # name in the file → current name
     unknown: Counter[str] = field(default_factory=Counter)  # commune name → addresses skipped
     without_point: int = 0
+    lost: Counter[str] = field(default_factory=Counter)  # street → stored addresses that no longer match
+
+    def describe_lost(self) -> str:
+        """It names streets and no house, because it may reach a log."""
+        if not self.lost:
+            return ""
+        streets = ", ".join(f"{name} ({count})" for name, count in self.lost.most_common(MAX_LISTED_STREETS))
+        message = _("Stored addresses that no longer match: %(count)d. Their streets: %(streets)s.")
+        return message % {"count": self.lost.total(), "streets": streets}
 
 
 @dataclass
@@ -61,7 +74,11 @@ class ParsedAddresses:
 
 
 def load_addresses(
-    *, paths: Sequence[Path], on_progress: ProgressCallback = lambda rows: None, only_ids: Collection[int] | None = None
+    *,
+    paths: Sequence[Path],
+    on_progress: ProgressCallback = lambda rows: None,
+    only_ids: Collection[int] | None = None,
+    on_refresh: progress.Callback = progress.ignore,
 ) -> ImportReport:
     """Replace the addresses of the communes that appear in the files. If an error is raised, nothing changes."""
     content = ParsedAddresses()
@@ -72,10 +89,11 @@ def load_addresses(
     if only_ids is not None:
         territories = {commune: pk for commune, pk in territories.items() if pk in only_ids}
     if not territories:
-        raise NoKnownCommuneError([name for name, _ in report.unknown.most_common(3)])
+        raise NoKnownCommuneError([name for name, _count in report.unknown.most_common(3)])
     with transaction.atomic():
         _replace_streets(content, territories, report)
         actions.bump_revisions(territory_ids=set(territories.values()))
+    report.lost = refresh.read_again(set(territories.values()), on_refresh)
     addresses_loaded.send(ImportReport)
     return report
 
@@ -84,7 +102,8 @@ def _read_file(path: Path, content: ParsedAddresses, on_progress: ProgressCallba
     file_format, rows = files.read_addresses(path)
     streets = content.streets
     has_numbers = bool(file_format.number)
-    for count, (code, commune_name, postal_code, locality, street_names, number, lat, lon) in enumerate(rows, 1):
+    for count, row in enumerate(rows, 1):
+        code, commune_name, postal_code, locality, street_names, number, lat, lon, hamlet = row
         if count % PROGRESS_INTERVAL == 0:
             on_progress(count)
         if not street_names or not code:
@@ -98,7 +117,7 @@ def _read_file(path: Path, content: ParsedAddresses, on_progress: ProgressCallba
             street = streets[key] = bytearray()
             if not has_numbers:
                 content.hamlets.add(key)
-        street += f"{number}\t{lat}\t{lon}\n".encode()
+        street += f"{number}\t{lat}\t{lon}\t{hamlet and text.clean_line(hamlet)}\n".encode()
 
 
 def _match_communes(content: ParsedAddresses, report: ImportReport) -> dict[CommuneKey, int]:
@@ -149,7 +168,7 @@ def _replace_streets(content: ParsedAddresses, territories: dict[CommuneKey, int
     while batch := list(islice(rows, BATCH_SIZE)):
         core_actions.insert_rows(Street, STREET_COLUMNS, batch)
         entries = {(word, row[1], row[0]) for row in batch for word in _extract_index_words(row[5])}
-        insert_words({word for word, _, _ in entries} - vocabulary.keys(), vocabulary)
+        insert_words({word for word, *_use in entries} - vocabulary.keys(), vocabulary)
         uses += [(vocabulary[word], territory, street) for word, territory, street in entries]
     uses.sort()  # in index order, so that inserts append
     core_actions.insert_rows(StreetWordUse, ("word_id", "territory_id", "street_id"), uses)
@@ -200,7 +219,23 @@ def _merge_spellings(
             other = before if longest == key else key
             content.streets[longest] += content.streets[other]
             keys[street] = longest
-    yield from keys.items()
+    yield from _tell_postal_codes_apart(keys, content)
+
+
+def _tell_postal_codes_apart(
+    keys: dict[NormalizedKey, StreetKey], content: ParsedAddresses
+) -> Iterator[tuple[NormalizedKey, StreetKey]]:
+    """In a merged Belgian commune, only the postal code may distinguish two streets. It is then their locality."""
+    namesakes: dict[tuple[int, str, str, bool], dict[str, StreetKey]] = {}
+    for (territory, postal_code, place, street_tokens, is_hamlet), key in keys.items():
+        namesakes.setdefault((territory, place, street_tokens, is_hamlet), {})[postal_code] = key
+    for (territory, place, street_tokens, is_hamlet), by_code in namesakes.items():
+        are_distinct = len(by_code) > 1 and _repeats_a_number(
+            {code: list(chain(*_parse_houses(content.streets[key]).values())) for code, key in by_code.items()}
+        )
+        for postal_code, key in by_code.items():
+            locality = f"{place} {postal_code}".strip() if are_distinct else place
+            yield (territory, postal_code, locality, street_tokens, is_hamlet), key
 
 
 def _iter_street_rows(
@@ -210,29 +245,48 @@ def _iter_street_rows(
         content, territories, report
     ):
         written = content.streets[key]
-        houses = list(_parse_houses(written))
-        report.without_point += written.count(b"\n") - len(houses)
-        if not houses:
-            continue
-        lat, lon, packed = house_numbers.pack_houses(houses)
-        street_names = "\n".join(map(text.clean_line, key[-1]))
-        last += 1
-        report.streets += 1
-        report.addresses += packed.count(" ") + 1 if packed else 0
-        yield last, territory, postal_code, place, street_names, street_tokens, lat, lon, packed, is_hamlet
+        by_hamlet = _parse_houses(written)
+        report.without_point += written.count(b"\n") - sum(map(len, by_hamlet.values()))
+        for hamlet, houses in _join_hamlets(by_hamlet).items():
+            lat, lon, packed = house_numbers.pack_houses(houses)
+            street_names = "\n".join(map(text.clean_line, key[-1]))
+            last += 1
+            report.streets += 1
+            report.addresses += packed.count(" ") + 1 if packed else 0
+            locality = fit(Street, "locality", hamlet or place)
+            yield last, territory, postal_code, locality, street_names, street_tokens, lat, lon, packed, is_hamlet
 
 
-def _parse_houses(written: bytearray) -> Iterator[house_numbers.House]:
-    """Yield a street's houses. Skip any without a valid position, such as those at 0,0 in Belgian BeSt files."""
+def _parse_houses(written: bytearray) -> HousesByHamlet:
+    """Return a street's houses. Skip any without a valid position, such as those at 0,0 in Belgian BeSt files."""
+    houses: HousesByHamlet = {}
     for line in written.decode().replace(",", ".").replace("−", "-").splitlines():  # as a spreadsheet saves them
-        number, lat, lon = line.split("\t")
+        number, lat, lon, hamlet = line.split("\t")
         try:
             point = float(lat), float(lon)
         except ValueError:
             continue
         if point != (0.0, 0.0) and abs(point[0]) <= 90 and abs(point[1]) <= 180:
             house = house_numbers.parse_house_number(number) if number else None
-            yield (*(house or (0, "")), *point)
+            houses.setdefault(hamlet, []).append((*(house or (0, "")), *point))
+    return houses
+
+
+def _join_hamlets(by_hamlet: HousesByHamlet) -> HousesByHamlet:
+    """A road through several hamlets is one street, unless they give one number to different houses."""
+    if len(by_hamlet) > 1 and _repeats_a_number(by_hamlet):
+        return by_hamlet
+    return {"": list(chain.from_iterable(by_hamlet.values()))} if by_hamlet else {}
+
+
+def _repeats_a_number(by_hamlet: HousesByHamlet) -> bool:
+    seen: dict[tuple[int, str], tuple[float, float]] = {}
+    for houses in by_hamlet.values():
+        own = {(number, suffix): (lat, lon) for number, suffix, lat, lon in houses if number}
+        if any(tiles.distance_metres(*own[each], *seen[each]) > SAME_HOUSE_METRES for each in own.keys() & seen):
+            return True
+        seen |= own
+    return False
 
 
 def _extract_index_words(street_tokens: str) -> set[str]:

@@ -1,4 +1,4 @@
-"""Parse a free-text address, without database access."""
+"""Turn free text into the words that the geocoder searches for, without database access."""
 
 import re
 from collections.abc import Collection
@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, replace
 
 from boucle.foundation.core import text
 from boucle.foundation.territories.addresses import tokens
+from boucle.foundation.territories.addresses.parts import UNIT
 from boucle.foundation.territories.engine import names
 
 MAX_INPUT_LENGTH = 200
@@ -14,10 +15,6 @@ MAX_COMMUNE_WORDS = 6  # a longer name, such as Saint-Remy-en-Bouzemont-Saint-Ge
 LATIN_SUFFIXES = ("bis", "ter", "quater", "quinquies")
 HOUSE = re.compile(r"(\d{1,5})(bis|ter|quater|quinquies|[a-df-z])?")  # `2e` is an ordinal
 POSTAL_CODE = re.compile(r"(?<![\d/])(?:[fb]-\s?)?(\d{5}|[1-9]\d{3})(?!\d)")
-BUILDING_DETAIL = re.compile(
-    r"\b(?:bte|boite|bus|box|bp|b\.p\.|cs|appt?|appartement|etage|porte|batiment|bat|esc|escalier)\b\.?\s*"
-    r"(?:n\W{0,2})?(?:\d+\w?|[a-z]\b)|\b\d+(?:er|e|eme)\s+etage\b"
-)
 NOISE_WORDS = frozenset("cedex no numero num n".split())
 # A country follows a comma or a postal code. Otherwise the word may end a street's name: `rue Anatole France`.
 COUNTRY = re.compile(r"(?:(\b\d{4,5}\b\D*?)\s|[,(]\s*|\s[-–]\s)(?:france|belgique|belgie)\W*$")
@@ -25,9 +22,6 @@ POSSIBLE_COUNTRY = re.compile(r"\s(?:france|belgique|belgi[eë])\W*$", re.IGNORE
 NUMBER_RANGE = re.compile(r"\b(\d{1,4}\s?[a-z]?)\s?[-/]\s?\d{1,4}[a-z]?\b(?=\D*[a-z]{2})")  # `12-14 rue`: use the first
 INNER_HOUSE = re.compile(r"(?<=[a-z ,])\d{1,4}\s?(?:bis|ter|quater|[a-z])?\s?,?\s+(?=([a-z]+)\b)")
 SEPARATOR = re.compile(r",|\s[-–]\s")
-MONTHS = frozenset(
-    "janvier fevrier mars avril mai juin juillet aout septembre octobre novembre decembre".split()
-)  # fmt: skip
 
 
 @dataclass(frozen=True)
@@ -75,8 +69,8 @@ class ParsedAddress:
 
 def parse_address(line: str) -> ParsedAddress:
     folded = COUNTRY.sub(r"\1", text.fold(text.clean_line(line[:MAX_INPUT_LENGTH])))
-    has_extra_text = BUILDING_DETAIL.search(folded) is not None
-    folded = NUMBER_RANGE.sub(r"\1", BUILDING_DETAIL.sub(" , ", folded))
+    has_extra_text = UNIT.search(folded) is not None
+    folded = NUMBER_RANGE.sub(r"\1", UNIT.sub(" , ", folded))
     codes = tuple(match[1] for match in POSTAL_CODE.finditer(folded) if _is_postal_code(match, folded))
     for code in codes:
         folded = folded.replace(code, " , ", 1) if len(code) == 5 else folded
@@ -125,7 +119,7 @@ def _is_postal_code(match: re.Match[str], folded: str) -> bool:
     if len(match[1]) == 5:
         return True
     before = re.findall(r"[a-z]+", folded[: match.start()])
-    return bool(before) and before[-1] not in MONTHS
+    return bool(before) and before[-1] not in tokens.MONTHS
 
 
 def strip_venue_name(line: str) -> str:

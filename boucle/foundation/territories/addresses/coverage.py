@@ -1,30 +1,30 @@
-"""Work on all of a territory's addresses at once: count those of an area, find the nearest, locate many."""
+"""Work on all of a territory's addresses at once: list or count those of an area, find the nearest."""
 
 import math
-from collections import Counter, defaultdict
-from functools import cached_property
+from collections import Counter
+from collections.abc import Collection, Iterable
+from itertools import compress
 from string import ascii_lowercase
-from typing import Any, NamedTuple
+from typing import Any
 
 import numpy as np
 import shapely
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 
-from boucle.foundation.core import text
-from boucle.foundation.territories.addresses import geocoder, house_numbers
+from boucle.foundation.territories.addresses import house_numbers
+from boucle.foundation.territories.addresses.lookups import StreetRow
+from boucle.foundation.territories.addresses.values import Address, Point, Precision
 from boucle.foundation.territories.models import Street, Territory
+from boucle.foundation.territories.queries import revision_cache
 
 STREET_REACH_DEGREES = 0.05  # how far a house may lie from the centre of its street
-SAME_POINT_DEGREES = 0.00005
+SAME_HOUSE_METRES = 10
 METRES_PER_DEGREE = 111_195
+MAX_LISTED_STREETS = 10_000  # about 60 kB, compressed
+ROW_COLUMNS = (
+    "territory territory__name territory__population postal_code locality names words lat lon numbers territory__code"
+).split()
 NUMBERS_ONLY = str.maketrans(",", " ", ascii_lowercase)  # "3bis,-2,15" becomes "3 -2 15"
-
-
-class Position(NamedTuple):
-    lat: float
-    lon: float
-    street: str
-    is_exact: bool
 
 
 def select_streets(territory: Territory) -> QuerySet[Street]:
@@ -43,14 +43,18 @@ class Houses:
     """The houses of some streets, as arrays. A street without numbers is one house."""
 
     def __init__(self, streets: QuerySet[Street]) -> None:
-        rows = list(streets.values_list("names", "lat", "lon", "numbers"))
-        sizes = np.array([numbers.count(" ") + 1 for *_rest, numbers in rows], dtype=int)
-        cells = " ".join(numbers or "0,0,0" for *_rest, numbers in rows).translate(NUMBERS_ONLY)
+        self.rows = rows = list_rows(streets)
+        sizes = np.array([row.numbers.count(" ") + 1 for row in rows], dtype=int)
+        cells = " ".join(row.numbers or "0,0,0" for row in rows).translate(NUMBERS_ONLY)
         offsets = np.fromstring(cells, dtype=int, sep=" ").reshape(-1, 3)[:, 1:] / house_numbers.UNITS_PER_DEGREE
-        centres = np.array([(lat, lon) for _names, lat, lon, _numbers in rows]).reshape(-1, 2)
+        centres = np.array([(row.lat, row.lon) for row in rows]).reshape(-1, 2)
         self.lats, self.lons = (offsets + np.repeat(centres, sizes, axis=0)).T
-        self.names = [names.partition("\n")[0] for names, *_rest in rows]
+        self.names = [row.name for row in rows]
         self.streets = np.repeat(np.arange(len(rows)), sizes)
+
+    def list_rows(self, area: Any) -> list[StreetRow]:
+        """Return the streets that have a house in the area."""
+        return [self.rows[each] for each in np.unique(self.streets[shapely.contains_xy(area, self.lons, self.lats)])]
 
     def count_by_street(self, area: Any) -> Counter[str]:
         counts: Counter[str] = Counter()
@@ -72,78 +76,56 @@ def count_addresses(territory: Territory, area: Any) -> Counter[str]:
     return Houses(select_near(territory, area)).count_by_street(area)
 
 
-class Locator:
-    """Locates many addresses quickly.
-
-    An address that spells its street exactly is looked up in memory. The other addresses go to the geocoder.
-    """
-
-    def __init__(self, territory: Territory) -> None:
-        self.streets = defaultdict(list)
-        for row in select_streets(territory).values_list("names", "territory", "lat", "lon", "numbers", named=True):
-            self.streets[tuple(text.tokenize(row.names.partition("\n")[0]))].append(row)
-
-    def locate(self, address: str, inside: Territory) -> Position | None:
-        if not self.streets or not (words := text.tokenize(address.partition(",")[0]) or text.tokenize(address)):
-            return None
-        streets = [row for row in self.streets.get(tuple(words[1:]), ()) if row.territory == inside.pk]
-        if len(streets) == 1 and words[0].isdecimal():
-            row = streets[0]
-            spot = house_numbers.locate_house(row.numbers, (row.lat, row.lon), int(words[0]), "")
-            return Position(spot.lat, spot.lon, row.names.partition("\n")[0], spot.is_exact)
-        found = geocoder.geocode(address, inside=inside).only
-        return Position(found.lat, found.lon, found.street, found.is_exact) if found else None
+def list_rows(streets: QuerySet[Street]) -> list[StreetRow]:
+    return list(map(StreetRow._make, streets.values_list(*ROW_COLUMNS)))
 
 
-class Gazetteer:
-    """A territory's address base, read on first use and shared by several areas."""
-
-    def __init__(self, territory: Territory) -> None:
-        self.territory = territory
-
-    @cached_property
-    def _locator(self) -> Locator:
-        return Locator(self.territory)
-
-    @cached_property
-    def _communes(self) -> dict[int, Territory]:
-        return Territory.objects.filter(outward__outside=self.territory).in_bulk()
-
-    def locate(self, address: str, territory_id: int) -> Position | None:
-        return self._locator.locate(address, self._communes.get(territory_id, self.territory))
+def list_streets_by_key(territory: Territory, keys: Collection[str]) -> list[StreetRow]:
+    if not keys:
+        return []
+    starts_alike = Q(*(("words__startswith", key) for key in keys), _connector=Q.OR)
+    return [row for row in list_rows(select_streets(territory).filter(starts_alike).order_by("pk")) if row.key in keys]
 
 
-class Area:
-    """Says who is in a shape: True, False, or None if the address is too vague to tell."""
+@revision_cache.cache_by_revision
+def list_street_names(territory: Territory) -> list[str]:
+    """Return the names in every language, or none if they are too many to send to a phone."""
+    rows = list(select_streets(territory).values_list("names", flat=True).distinct()[: MAX_LISTED_STREETS + 1])
+    if len(rows) > MAX_LISTED_STREETS:
+        return []
+    return sorted({name for names in rows for name in names.splitlines()})
 
-    def __init__(self, shape: Any, gazetteer: Gazetteer) -> None:
-        self.shape = shape
-        self.gazetteer = gazetteer
-        shapely.prepare(shape)
 
-    @cached_property
-    def streets(self) -> Counter[str]:
-        """The number of addresses inside, by street."""
-        return count_addresses(self.gazetteer.territory, self.shape)
+def find_house_at(territory: Territory, pin: Point) -> Address | None:
+    """Return the house on which a person has put a pin, unless another is as near."""
+    around = shapely.Point(pin[::-1]).buffer(SAME_HOUSE_METRES / METRES_PER_DEGREE)
+    found = list_houses(Houses(select_near(territory, around)).list_rows(around), inside=around)
+    return found[0] if len(found) == 1 else None
 
-    @cached_property
-    def _last_words(self) -> set[str]:
-        return {word for street in self.streets for word in text.tokenize(street)[-1:]}
 
-    def judge_position(self, position: Position) -> bool | None:
-        """A house that the address base lacks may be anywhere along its street."""
-        if shapely.contains_xy(self.shape, position.lon, position.lat):
-            return True
-        return None if not position.is_exact and position.street in self.streets else False
+def describe_street(row: StreetRow) -> Address:
+    return Address(
+        precision=(Precision.STREET if row.numbers else Precision.HAMLET).value,
+        commune=row.code,
+        street_key=row.key,
+        street=row.name,
+        locality=row.locality,
+        town=f"{row.postal_code} {row.commune}".strip(),
+        point=(row.lat, row.lon),
+    )
 
-    def judge_point(self, lat: float, lon: float, address: str, territory_id: int) -> bool | None:
-        return bool(shapely.contains_xy(self.shape, lon, lat)) or self.judge_outside(lat, lon, address, territory_id)
 
-    def judge_outside(self, lat: Any, lon: Any, address: str, territory_id: int) -> bool | None:
-        """Judge a point that lies outside. It may be no more than the guess that a vague address gave."""
-        if not address or self._last_words.isdisjoint(text.tokenize(address)):
-            return False
-        position = self.gazetteer.locate(address, territory_id)
-        if position is None or math.dist((lat, lon), (position.lat, position.lon)) > SAME_POINT_DEGREES:
-            return False
-        return self.judge_position(position)
+def list_houses(rows: Iterable[StreetRow], inside: Any = None) -> list[Address]:
+    """Return each house of these streets once, even if the base spells its street twice."""
+    houses: dict[tuple[str, str], Address] = {}
+    for row in rows:
+        street = describe_street(row)
+        if row.numbers:
+            street = street._replace(precision=Precision.HOUSE.value)
+        found = house_numbers.unpack_houses(row.numbers, (row.lat, row.lon))
+        if inside is not None:
+            found = list(compress(found, shapely.contains_xy(inside, [(lon, lat) for *_house, lat, lon in found])))
+        for number, suffix, lat, lon in found:
+            house = street._replace(number=number, suffix=suffix, point=(lat, lon))
+            houses.setdefault((house.key, house.town), house)
+    return list(houses.values())

@@ -50,25 +50,26 @@ class Format:
     postal_code: str = ""
     localities: Sequence[str] = ()
     status: str = ""
+    hamlet: str = ""
 
     def required_columns(self) -> set[str]:
         return {self.number, self.streets[0], self.commune, self.lat, self.lon} - {""}
 
 
 BAN = Format("FR", "numero", "rep", ["nom_voie"], "code_insee", ["nom_commune"], "lat", "lon", "code_postal",
-             ["nom_ancienne_commune"])  # fmt: skip
+             ["nom_ancienne_commune"], hamlet="nom_ld")  # fmt: skip
 HAMLETS = Format("FR", "", "", ["nom_lieu_dit"], "code_insee", ["nom_commune"], "lat", "lon", "code_postal",
                  ["nom_ancienne_commune"])  # fmt: skip
 BAL = Format("FR", "numero", "suffixe", ["voie_nom"], "commune_insee", ["commune_nom"], "lat", "long", "",
-                  ["commune_deleguee_nom"])  # fmt: skip
+                  ["commune_deleguee_nom"], hamlet="lieudit_complement_nom")  # fmt: skip
 BEST = Format("BE", "house_number", "", ["streetname_fr", "streetname_nl", "streetname_de"], "municipality_id",
               ["municipality_name_fr", "municipality_name_nl", "municipality_name_de"], "epsg:4326_lat",
               "epsg:4326_lon", "postcode", ["postname_fr", "postname_nl"], "status")  # fmt: skip
 BAL_1_5 = replace(BAL, streets=["toponyme"])
 FORMATS = (BAN, HAMLETS, BAL, BAL_1_5, BEST)
 
-# Commune code and name, postal code, locality, street names, number with suffix, latitude, longitude.
-Row = tuple[str, str, str, str, tuple[str, ...], str, str, str]
+# Commune code and name, postal code, locality, street names, number with suffix, latitude, longitude, hamlet.
+Row = tuple[str, str, str, str, tuple[str, ...], str, str, str, str]
 
 
 def read_addresses(path: Path) -> tuple[Format, Iterator[Row]]:
@@ -159,6 +160,7 @@ def _iter_current_rows(file_format: Format, names: list[str], rows: Iterator[lis
     lat = position(file_format.lat)
     lon = position(file_format.lon)
     status = position(file_format.status)
+    hamlet = position(file_format.hamlet)
     streets = [position(name) for name in file_format.streets]
     commune_names = [position(name) for name in file_format.commune_names]
     localities = [position(name) for name in file_format.localities]
@@ -179,4 +181,5 @@ def _iter_current_rows(file_format: Format, names: list[str], rows: Iterator[lis
             "" if house == NO_NUMBER else house + row[suffix],
             row[lat],
             row[lon],
+            row[hamlet],
         )

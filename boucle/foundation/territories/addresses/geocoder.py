@@ -1,11 +1,10 @@
-"""Geocode a free-text address such as `12 av du mal joffre, 93140 bondy`."""
+"""Rank the base's addresses against free text, such as `12 av du mal joffre`. `reader` decides what it means."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from boucle.foundation.territories.addresses import address_parser, house_numbers, lookups, repairs, similarity, tokens
-from boucle.foundation.territories.engine import points
 from boucle.foundation.territories.models import Street, Territory
 from boucle.foundation.territories.queries import revision_cache
 
@@ -22,7 +21,7 @@ POSTAL_CODE_PENALTY, HOUSE_NUMBER_PENALTY = 0.1, 0.05
 
 
 @dataclass(frozen=True)
-class Address:
+class Match:
     """A geocoded address. `is_exact` is true if the house itself was found, and not only its street."""
 
     number: str
@@ -37,6 +36,8 @@ class Address:
     population: int  # of the commune; used to break ties
     score: float
     has_extra_text: bool  # the input also has a venue name, a floor…
+    row: lookups.StreetRow
+    typed: tuple[str, ...]  # the input's words, with their spaces corrected
 
     @property
     def line(self) -> str:
@@ -52,10 +53,10 @@ class Address:
 class GeocodeResult:
     """The matching addresses, best first. `only` is the best match if it is unambiguous."""
 
-    addresses: tuple[Address, ...] = ()
+    addresses: tuple[Match, ...] = ()
 
     @property
-    def only(self) -> Address | None:
+    def only(self) -> Match | None:
         if not self.addresses or self.addresses[0].score < CONFIDENT_SCORE:
             return None
         best, *others = self.addresses
@@ -98,14 +99,6 @@ def has_addresses(territory: Territory) -> bool:
     return Street.objects.filter(territory__outward__outside=territory).exists()
 
 
-def find_point(text: str, *, inside: Territory) -> tuple[float, float] | None:
-    point = points.parse_point(text)
-    if point is None and has_addresses(inside):
-        address = geocode(text, inside=inside).only
-        point = (address.lat, address.lon) if address else None
-    return point
-
-
 def geocode(text: str, *, inside: Territory | None = None, limit: int = DEFAULT_LIMIT) -> GeocodeResult:
     """Match an address, tolerating typos, abbreviations and a missing number or commune. Never raises on input."""
     best = _match_line(text, inside, limit)
@@ -139,7 +132,7 @@ def _match_address(query: address_parser.ParsedAddress, inside: Territory | None
     hints = _find_communes(query, inside)
     query = query.with_codes(hints.codes)
     matches: list[StreetMatch] = []
-    for streets in _iter_candidate_streets(tokens.select_rare_keywords(query.words), hints, inside):
+    for streets in _iter_candidate_streets(query.words, hints, inside):
         matches += [_score_street(street, query, hints) for street in streets]
         if any(match.score >= GOOD_SCORE for match in matches):
             break
@@ -170,19 +163,21 @@ def _find_communes(query: address_parser.ParsedAddress, inside: Territory | None
 
 
 def _iter_candidate_streets(
-    keywords: list[str], hints: CommuneHints, inside: Territory | None
+    words: tuple[str, ...], hints: CommuneHints, inside: Territory | None
 ) -> Iterator[list[lookups.StreetRow]]:
     """Yield batches of candidate streets, first from the named communes and then from the whole territory.
 
     Both searches are then repeated with typos allowed.
     """
+    keywords = tokens.select_rare_keywords(words)
     communes = hints.communes()
     near = lookups.list_streets(keywords, communes=communes) if communes else []
     if communes and not hints.is_in_name:
         yield near
         near = []
     yield near + lookups.list_streets(keywords, inside=inside)
-    similar = lookups.list_similar_words([word for word in keywords if not word.isdigit()]) | set(keywords)
+    similar = lookups.list_similar_words([word for word in keywords if not word.isdigit()])
+    similar |= set(tokens.select_keywords(words))  # the `Col` of `route du Col` reads as a title
     if communes:
         yield lookups.list_streets(similar, communes=communes)
     yield lookups.list_streets(similar, inside=inside)
@@ -200,7 +195,7 @@ def _score_street(street: lookups.StreetRow, query: address_parser.ParsedAddress
     return max(matches, key=lambda match: match.score)
 
 
-def _build_address(match: StreetMatch, query: address_parser.ParsedAddress) -> Address:
+def _build_address(match: StreetMatch, query: address_parser.ParsedAddress) -> Match:
     street = match.street
     suffix = query.suffixes.get(match.number, "")
     number = int(match.number) if match.number else None
@@ -210,7 +205,7 @@ def _build_address(match: StreetMatch, query: address_parser.ParsedAddress) -> A
         score -= POSTAL_CODE_PENALTY
     if number is not None and not spot.is_exact:
         score -= HOUSE_NUMBER_PENALTY
-    return Address(
+    return Match(
         f"{match.number} {suffix}".strip(),
         match.name,
         street.locality,
@@ -223,4 +218,6 @@ def _build_address(match: StreetMatch, query: address_parser.ParsedAddress) -> A
         street.population or 0,
         score,
         match.has_extra_text or query.has_extra_text,
+        street,
+        query.words,
     )

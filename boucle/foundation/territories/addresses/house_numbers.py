@@ -11,6 +11,7 @@ from boucle.foundation.core import text
 
 UNITS_PER_DEGREE = 100_000  # about a metre
 NUMBER = re.compile(r"0*(\d{1,5})(.*)", re.DOTALL)
+PACKED_HOUSE = re.compile(r"(\d+)([^, ]*),(-?\d+),(-?\d+)")
 SUFFIX_ALIASES = {"b": "bis", "t": "ter", "q": "quater"}  # `12 b` often means `12 bis`; some streets have both
 OTHER_SIDE_PENALTY = 10  # in house numbers
 House = tuple[int, str, float, float]  # number, suffix, latitude, longitude
@@ -23,11 +24,16 @@ class Location:
     lat: float
     lon: float
     is_exact: bool
+    suffix: str = ""  # as the base spells it
 
 
 def parse_house_number(value: str) -> tuple[int, str] | None:
+    """The second number of `12-14` is no suffix: packed, it would read 1214."""
     match = NUMBER.match(value.strip())
-    return (int(match[1]), "".join(text.tokenize(match[2]))[:12]) if match else None
+    if match is None:
+        return None
+    suffix = "".join(text.tokenize(match[2]))[:12]
+    return int(match[1]), "" if suffix[:1].isdecimal() else suffix
 
 
 def pack_houses(houses: Iterable[House]) -> tuple[float, float, str]:
@@ -49,12 +55,13 @@ def pack_houses(houses: Iterable[House]) -> tuple[float, float, str]:
     return middle[0] / UNITS_PER_DEGREE, middle[1] / UNITS_PER_DEGREE, " ".join(parts)
 
 
-def unpack_houses(packed: str, middle: tuple[float, float]) -> list[tuple[int, float, float]]:
-    """Return each house's number, latitude and longitude. A street without numbers gives its centre, as number 0."""
-    parts = re.findall(r"(\d+)[^, ]*,(-?\d+),(-?\d+)", packed or "0,0,0")
+def unpack_houses(packed: str, middle: tuple[float, float] = (0, 0)) -> list[House]:
+    """A street without numbers gives its centre, as number 0."""
+    lat = round(middle[0] * UNITS_PER_DEGREE)
+    lon = round(middle[1] * UNITS_PER_DEGREE)
     return [
-        (int(number), middle[0] + int(north) / UNITS_PER_DEGREE, middle[1] + int(east) / UNITS_PER_DEGREE)
-        for number, north, east in parts
+        (int(number), suffix, (lat + int(north)) / UNITS_PER_DEGREE, (lon + int(east)) / UNITS_PER_DEGREE)
+        for number, suffix, north, east in PACKED_HOUSE.findall(packed or "0,0,0")
     ]
 
 
@@ -79,4 +86,4 @@ def locate_house(packed: str, middle: tuple[float, float], number: int | None, s
     _, north, east = nearest.split(",")
     is_exact = sort_key(nearest)[:2] == (0, False)
     lat, lon = middle[0] + int(north) / UNITS_PER_DEGREE, middle[1] + int(east) / UNITS_PER_DEGREE
-    return Location(round(lat, 5), round(lon, 5), is_exact)
+    return Location(round(lat, 5), round(lon, 5), is_exact, sort_key(nearest)[2])

@@ -29,6 +29,15 @@ class StreetRow(NamedTuple):
     lat: float
     lon: float
     numbers: str
+    code: str  # of the commune
+
+    @property
+    def name(self) -> str:
+        return self.names.partition("\n")[0]
+
+    @property
+    def key(self) -> str:
+        return " ".join(tokens.drop_year(self.words.partition("\n")[0].split()))
 
 
 def _fetch_all(statement: str, values: Sequence[Any]) -> list[Any]:
@@ -121,7 +130,7 @@ def tokenize_commune(commune: str) -> tuple[str, ...]:
 def _fetch_streets(ids: Collection[int]) -> list[StreetRow]:
     rows = _fetch_all(
         "SELECT s.territory_id, t.name, t.population, s.postal_code, s.locality, s.names, s.words, s.lat, s.lon,"
-        " s.numbers FROM territories_street s JOIN territories_territory t ON t.id = s.territory_id"
+        " s.numbers, t.code FROM territories_street s JOIN territories_territory t ON t.id = s.territory_id"
         f" WHERE s.id IN ({_build_placeholders(ids)})",
         list(ids),
     )

@@ -11,6 +11,11 @@ STREET_TYPES = frozenset(
     " passage place promenade quai residence route rue ruelle sentier square traverse venelle villa voie"
     " laan plein straat steenweg strasse".split()
 )
+# These places may span several streets, or lie in a street that has another name.
+DISTRICT_TYPES = frozenset("cite clos domaine hameau lieu lieudit lotissement quartier residence villa zone".split())
+ROAD_TYPES = (STREET_TYPES | {"chaussee", "dreve", "sente"}) - DISTRICT_TYPES
+COMPOUND_ROAD = re.compile(r".{3,}(straat|laan|plein|weg|dreef|lei|strasse)")  # Dutch and German
+MONTHS = frozenset("janvier fevrier mars avril mai juin juillet aout septembre octobre novembre decembre".split())
 # Titles are often omitted: `avenue Leclerc` is the avenue du Général Leclerc.
 TITLES = frozenset(
     "abbe adjudant amiral capitaine colonel commandant docteur frere general lieutenant marechal monseigneur"
@@ -22,6 +27,7 @@ ABBREVIATIONS = {
     "allee": "all al alle allees",
     "avenue": "av ave aven avn",
     "boulevard": "bd bld blvd boul bvd boulv",
+    "chaussee": "chee chsee chauss",
     "chemin": "ch che chem chm",
     "cours": "crs",
     "esplanade": "esp espl",
@@ -85,6 +91,25 @@ ROMAN_UNITS = {"": 0, "i": 1, "ii": 2, "iii": 3, "iv": 4, "v": 5, "vi": 6, "vii"
 def tokenize_street(name: str) -> list[str]:
     """Split a street name into normalized words, so that `Av. du Mal Foch` equals `Avenue du Maréchal Foch`."""
     return normalize_words(text.tokenize(name))
+
+
+def build_street_key(name: str) -> str:
+    """Keys are stored, so a change to them, or to the words above, needs `refresh.read_again` at the upgrade."""
+    return " ".join(drop_year(tokenize_street(name)))
+
+
+def drop_year(words: list[str]) -> list[str]:
+    """People, and the base itself, write `place du 11 Novembre` with and without its year."""
+    has_year = len(words) > 2 and words[-2] in MONTHS and words[-1].isdecimal() and len(words[-1]) in (2, 4)
+    return words[:-1] if has_year else words
+
+
+def names_road(words: str) -> bool:
+    return any(word in ROAD_TYPES or COMPOUND_ROAD.fullmatch(word) for word in tokenize_street(words))
+
+
+def names_street(words: str) -> bool:
+    return names_road(words) or not DISTRICT_TYPES.isdisjoint(tokenize_street(words))
 
 
 def normalize_words(folded: list[str]) -> list[str]:

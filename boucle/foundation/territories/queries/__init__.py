@@ -4,12 +4,12 @@ from boucle.foundation.territories.queries.borders import (
     build_outline_paths,
     get_communes_box,
     get_outlines_box,
+    list_communes_in_polygon,
 )
 from boucle.foundation.territories.queries.group_rows import cache_by_group
 from boucle.foundation.territories.queries.hierarchy import (
     find_by_code,
     find_by_slug,
-    find_commune_in_address,
     find_group,
     get_postal_codes,
     is_hosted,
@@ -44,7 +44,6 @@ __all__ = [
     "find_by_code",
     "find_by_slug",
     "find_commune_at",
-    "find_commune_in_address",
     "find_group",
     "get_communes_box",
     "get_outlines_box",
@@ -55,6 +54,7 @@ __all__ = [
     "list_ancestor_ids",
     "list_by_national_code",
     "list_communes",
+    "list_communes_in_polygon",
     "list_descendant_ids",
     "list_open_territories",
     "list_refusing",

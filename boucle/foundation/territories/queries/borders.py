@@ -1,13 +1,14 @@
-"""Borders as SVG paths and bounding boxes."""
+"""Borders as SVG paths and bounding boxes, and the communes that a drawing touches."""
 
 from collections.abc import Sequence
 
+import shapely
 from django.db.models import Max, Min
 
 from boucle.foundation.core import tiles
 from boucle.foundation.territories.engine import outlines
 from boucle.foundation.territories.models import Outline, Territory
-from boucle.foundation.territories.queries import hierarchy
+from boucle.foundation.territories.queries import hierarchy, reverse_geocoder
 
 MAX_PATHS_LENGTH = 12_000  # characters of borders in one page
 
@@ -53,3 +54,17 @@ def get_communes_box(territory: Territory, margin: float) -> tiles.Box | None:
         return tiles.Box(**drawn)  # every commune has a border
     outermost = {side: (min if side in ("south", "west") else max) for side in margins}
     return tiles.Box(**{side: outermost[side](drawn[side], getattr(around, side)) for side in margins})
+
+
+def list_communes_in_polygon(territory: Territory, polygon: shapely.Polygon) -> list[Territory]:
+    communes = list(hierarchy.list_communes(territory))
+    outline_by_id = Outline.objects.in_bulk([each.pk for each in communes])
+    geometry = outlines.to_geojson(polygon)
+
+    def intersects(commune: Territory) -> bool:
+        if commune.pk in outline_by_id:
+            return bool(polygon.intersects(shapely.geometry.shape(outline_by_id[commune.pk].geometry)))
+        distance = outlines.distance_to_border(geometry, commune.lat or 0, commune.lon or 0)
+        return distance <= reverse_geocoder.estimate_reach(commune.radius)
+
+    return [each for each in communes if intersects(each)]

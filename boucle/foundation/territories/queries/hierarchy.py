@@ -1,17 +1,14 @@
 """Territory lookups and hierarchy queries."""
 
-import re
 from collections.abc import Iterable
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.db.models.functions import Lower
 
 from boucle.foundation.core import fast_select
-from boucle.foundation.territories.engine import codes, names
+from boucle.foundation.territories.engine import codes
 from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import PostalName, Territory, Within
-
-COMMUNE_SEPARATOR = re.compile(r",|(?<=\s)\d{4,5}\s")
 
 
 def list_ancestor_ids(territory_id: int) -> list[int]:
@@ -90,15 +87,6 @@ def find_by_code(code: str) -> Territory | None:
     if not _is_printable_ascii(code):
         return None
     return fast_select.get_by_unique_field(Territory, "code", codes.resolve_current_code(code))
-
-
-def find_commune_in_address(address: str, *, inside: Territory) -> Territory | None:
-    """Return the commune that ends an address, after a comma or a postal code. "Route de Lecques" names none."""
-    _street, *parts = COMMUNE_SEPARATOR.split(address)
-    if not parts or inside.level == Level.COMMUNE:
-        return None
-    named = list(list_communes(inside).filter(postal_names__folded=names.fold(parts[-1])).distinct()[:2])
-    return named[0] if len(named) == 1 else None
 
 
 def list_by_national_code(code: str) -> list[Territory]:

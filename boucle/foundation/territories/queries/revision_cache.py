@@ -52,6 +52,11 @@ def cache_by_revision(compute: Compute[*Args, Result]) -> Compute[*Args, Result]
     return wrapper
 
 
+def clear() -> None:
+    with _lock:
+        entries.clear()
+
+
 def _get_or_compute(key: Hashable, revision: int, compute: Callable[[], Result]) -> Result:
     entry = _find_current(key, revision)
     if entry is None:

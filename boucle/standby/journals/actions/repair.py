@@ -40,6 +40,7 @@ from boucle.foundation.lifecycle.enums import Role, State, Verb
 from boucle.foundation.lifecycle.models import Contribution, Delivery, Revision, Transition
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses import refresh
 from boucle.foundation.territories.models import Territory
 from boucle.standby.journals.actions.rows import Merge
 
@@ -48,6 +49,7 @@ INDEX_JOB = "index"  # the only job to run again: the laptop has already sent th
 
 
 def repair_derived_data(merge: Merge) -> None:
+    refresh.read_missing()
     rooms = {LogEntry: "room_id", SituationReport: "room_id", Room: "situation_id"}
     for room in _load_affected(merge, Room, rooms):
         room.last_line = room.entries.aggregate(last=Max("number"))["last"] or 0

@@ -20,7 +20,7 @@ from boucle.foundation.lifecycle import engine as lifecycle_engine
 from boucle.foundation.lifecycle import queries as lifecycle_queries
 from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
 from boucle.foundation.situations.models import Situation
-from boucle.standby.journals import changes, policies
+from boucle.standby.journals import addresses, changes, policies
 from boucle.standby.journals.changes import Change, Key, Row
 
 # Errors raised by a constraint or an append-only trigger. PostgreSQL does not use IntegrityError for triggers.
@@ -212,6 +212,7 @@ class Merge:
         site_columns = _list_changed(old, current, new)
         site_columns -= {name for name, value in self._get_forced(change).items() if current[name] == value}
         site_columns -= {"room_id", "situation_id"} - laptop_columns  # the row follows a merge of crises
+        laptop_columns, site_columns = addresses.settle(change, current, laptop_columns, site_columns)
         if site_columns:
             self.contested[change.key] = old
         if site_columns and policy.is_bookkeeping:
@@ -247,6 +248,7 @@ class Merge:
 
     def _delete(self, change: Change, current: Row) -> None:
         is_edited = _list_changed(change.row, current, change.row) - set(change.policy.combined)
+        is_edited -= addresses.list_recomputed(change, current)
         is_final = change.policy.is_deletion_final or change.policy.is_bookkeeping or change.key == self.chosen
         if is_edited and not is_final:
             raise NotAppliedError

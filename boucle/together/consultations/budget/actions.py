@@ -15,7 +15,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, text
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.territories import actions as territories_actions
-from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.models import Territory
 from boucle.together.consultations import rules
 from boucle.together.consultations.ballots import codes, validators
@@ -41,7 +41,7 @@ from boucle.together.consultations.setup.actions import consultation as setup_co
 
 def build_location_settings(territory: Territory, address: str, position: str = "") -> dict[str, Any]:
     """Return a project's address and coordinates, for `Item.settings`. `position` takes precedence over `address`."""
-    point = geocoder.find_point(position or address, inside=territory) if position or address else None
+    point = reader.find_point(position or address, inside=territory) if position or address else None
     return {name: value for name, value in (("address", address), ("point", point and list(point))) if value}
 
 

@@ -28,7 +28,7 @@ def test_marks_made_without_a_network_show_at_once_and_arrive_later(page_with_wo
     door = phone.get_by_role("form", name="2 Route de Grimaud", exact=True)
     door.get_by_label("Autres actions").click()
     door.get_by_role("button", name="Refuse de partir").click()
-    expect(phone.get_by_role("listitem").filter(has=door).locator("small")).to_contain_text("Refuse de partir")
+    expect(phone.get_by_role("listitem").filter(has=door).locator("small").first).to_contain_text("Refuse de partir")
     assert town.tally(crew).open_addresses == town.tally(crew).addresses
     restore(phone, proxy)
     wait_for(phone, lambda: [town.find(crew, each).status for each in ("1 Chemin", "2 Route")] == ["left", "refuses"])

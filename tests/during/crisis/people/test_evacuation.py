@@ -73,9 +73,10 @@ def test_a_team_marks_doors_without_an_account_and_corrects_itself_from_an_old_p
     assert find(crew, "1 Chemin").status == "left" and tally(crew).open_addresses == 3
     assert CaseAccess.objects.filter(team="Équipe 1").exists()
     streets = mayor.get(reverse("crisis:door_streets", args=[crew.room.pk]))
-    assert "3 sur 4" in read_main(streets).get("region", "Rues").text and 'class="dots is-success" d="M' in streets.text
+    assert "2 sur 3" in read_main(streets).get("region", "Rues").text and 'class="dots is-success" d="M' in streets.text
     sheet = reverse("crisis:team_sheet", args=[crew.room.pk, Team.objects.get().pk])
-    assert len(read_main(mayor.get(sheet)).all("row")) == 3
+    _, care_home = read_main(mayor.get(sheet)).all("row")
+    assert care_home.text.startswith("5 Chemin de la Court") and "Ehpad" in care_home.text
     mayor.post(sheet)
     assert phone.get(link).status_code == phone.post(door, {"status": "help"}).status_code == 404
 

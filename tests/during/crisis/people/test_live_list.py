@@ -19,6 +19,7 @@ from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.during.mutual_aid.register.parser import ListedPerson
+from boucle.foundation.territories.addresses import reader
 from tests import scenes
 from tests.during.crisis.people import town
 from tests.during.crisis.people.live_list_helpers import register
@@ -66,7 +67,7 @@ def test_a_late_subscriber_is_listed_once_even_if_they_sign_up_twice(crew, evacu
         destination="+33465710012",
         language="fr",
         name="Noé",
-        address="5 chemin de la Court",
+        location=reader.read_address("5 chemin de la Court", crew.room.situation.territory),
     )
     subscriptions.enrol(details, user=crew.mayor)
     again = subscriptions._create_subscriber(details)
@@ -78,7 +79,7 @@ def test_a_corrected_address_lists_somebody_and_never_unlists_them(crew, evacuat
     correct(crew, "Paul Blanc", "5 chemin de la Court")
     correct(crew, "Aimé Feraud", "2 rue des Tilleuls")
     assert describe("Paul Blanc") == ("to_warn", "leave", False, "Chemin de la Court")
-    assert describe("Aimé Feraud") == ("to_warn", "leave", True, "rue des Tilleuls")
+    assert describe("Aimé Feraud") == ("to_warn", "leave", True, "Rue des Tilleuls")
     orders.remove_from_zone(case=town.find(crew, "Paul"), user=crew.mayor)
     correct(crew, "Paul Blanc", "5 chemin de la Court", "a un chien")
     assert describe("Paul Blanc")[1] == ""
@@ -99,8 +100,8 @@ def test_a_street_that_only_resembles_an_evacuated_one_is_never_taken_for_it(cre
     }
     register(crew, *((name, address, ("0639980021",)) for name, address in homes.items()))
     town.evacuate(crew, "avenue Jean Moulin", "rue du Bel-Air")
-    assert describe("Eva")[2:] == (True, "Résidence Les Acacias")
-    assert not describe("Jo")[2] and describe("Jo")[3].lower() == "avenue jean moulin"
+    assert describe("Eva")[2:] == (True, "" if has_base else "Résidence Les Acacias")
+    assert describe("Jo")[2:] == ((False, "Avenue Jean Moulin") if has_base else (True, "av. J. Moulin"))
     alike = [describe(name) and describe(name)[2:] for name in ("Ivo", "Kim")]
     assert alike == ([None, None] if has_base else [(True, "allée du Moulin"), (True, "rue du Bon-Air")])
 

@@ -6,10 +6,11 @@ from boucle.during.cases.engine import arrivals, doubts, lookalikes, mentions
 from boucle.during.cases.engine.matching import Query, build_name_key
 
 HOME = "3 rue du Pont"
+HOUSES = {HOME: "3", "3, Rue du pont": "3", "3b rue du Pont": "3b", "3B rue du Pont": "3b"}  # their keys
 
 
 def entry(pk, name="", address="", phones="", origin="self", is_site=False):
-    return lookalikes.Entry(pk, pk, origin, name, phones, address, is_site)
+    return lookalikes.Entry(pk, pk, origin, name, phones, address, is_site, HOUSES.get(address, ""))
 
 
 @pytest.mark.parametrize(
@@ -32,7 +33,7 @@ def entry(pk, name="", address="", phones="", origin="self", is_site=False):
 def test_who_is_a_lookalike(listed, new, is_asked):
     assert lookalikes.Index([listed, new]).find(new, distinct=(), new={2}) == (1 if is_asked else None)
     if is_asked and not listed.is_site:
-        assert lookalikes.Sieve([new]).may_resemble(build_name_key(listed.name), listed.phones, listed.address)
+        assert lookalikes.Sieve([new]).may_resemble(build_name_key(listed.name), listed.phones, listed.house)
 
 
 def test_of_two_namesakes_the_one_at_the_same_address_comes_first():
@@ -95,20 +96,6 @@ def test_a_search_finds_six_digits_of_a_phone_or_a_whole_house_number():
 def test_a_search_for_a_street_ignores_the_suffix_of_a_house_number():
     assert all(Query(each).may_be_in("rue du Pont") for each in ("3 bis pont", "3b pont", "3 b pont"))
     assert not Query("3 rue du Pô Li").may_be_in("rue du Pont")
-
-
-@pytest.mark.parametrize(
-    ("address", "other", "is_same"),
-    [
-        ("3b Grand-Rue", "3b Grand-Rue, Bron", True),
-        ("3 Kerkstraat", "3 kerkstraat", True),
-        (HOME, "5 rue du Pont", False),
-        ("rue du Pont", "rue du Pont", False),
-        ("3", HOME, False),
-    ],
-)
-def test_the_same_address_needs_a_number_and_a_street(address, other, is_same):
-    assert mentions.has_same_address(address, other) is is_same
 
 
 def test_unchecked_news_joins_a_case_only_if_either_is_grave():

@@ -163,7 +163,7 @@ def test_a_team_sent_to_a_case_ends_only_the_emergency_that_it_has_seen(crew, ma
 
 
 @pytest.mark.parametrize("is_before_order", [True, False])
-def test_an_emergency_shows_on_its_door_and_an_older_page_cannot_clear_it(crew, mayor, is_before_order):
+def test_an_emergency_shows_on_its_door_and_clearing_that_door_does_not_end_it(crew, mayor, is_before_order):
     if not is_before_order:
         evacuate(crew, STREET)
     send(crew, text=SHUT_IN, address=DOOR, in_danger="yes", phone="0639980051")
@@ -180,7 +180,7 @@ def test_an_emergency_shows_on_its_door_and_an_older_page_cannot_clear_it(crew, 
     man.refresh_from_db()
     assert (man.status, man.rival, man.phones) == ("help", "left", "") and SHUT_IN in Client().get(doors).text
     Client().post(door, read_hidden(Client().get(door).text) | {"status": "left"})
-    assert Case.objects.get(pk=man.pk).status == "left" and Signal.objects.get().is_open
+    assert Case.objects.get(pk=man.pk).status == "help" and Signal.objects.get().is_open
 
 
 def test_marking_an_address_contradicts_a_named_emergency_that_the_page_did_not_show(crew, mayor, evacuation):

@@ -22,9 +22,9 @@ from boucle.foundation.sms.models import OutgoingSms
 from boucle.site.catalogue.engine import Selection
 from boucle.site.catalogue.queries import closures
 from tests.during.crisis.people.evacuation_helpers import say
-from tests.during.crisis.people.town import check_in, evacuate, find, tally, url
+from tests.during.crisis.people.town import BRON, HOUSES, check_in, evacuate, find, tally, url
 from tests.during.crisis.subscribers.helpers import subscribe
-from tests.factories import plan_entries, plans, situations
+from tests.factories import addresses, plan_entries, plans, situations
 from tests.factories.lesson_pages import client_for
 from tests.factories.orders import approve, draft_order, draft_return, give_order, order_return
 from tests.roles import read_main
@@ -250,6 +250,7 @@ def test_an_order_that_one_side_of_an_outage_ended_and_the_other_widened_holds(c
 
 
 def test_a_street_that_is_added_or_returns_reads_both_of_its_orders(crew, mayor, subscribers, client):
+    addresses.load([*HOUSES, *(("1", "", name, *BRON, 45.74, 4.92) for name in ("Rue Haute", "Rue Basse"))])
     give_order(mayor, crew.room, kind="confined", event="industry", streets=f"{TILLEULS}\nrue Haute")
     zone = give_order(mayor, crew.room, streets=f"{COURT}\n{GRIMAUD}\nrue Basse\n{TILLEULS}")
     home = f"/t/{crew.room.situation.territory.slug}/"

@@ -19,6 +19,7 @@ from boucle.during.crisis.people.picker import Offer
 from boucle.during.crisis.signals.forms import CallForm
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.before.plans.entries_journey_helpers import sign_in
 from tests.during.crisis.people import town
@@ -112,7 +113,7 @@ def test_arrivals_add_up_within_a_household_and_repeat_beyond_it():
 
 @pytest.mark.parametrize(("posted", "cleaned"), [("12", 12), ("new", "new"), ("", ""), ("-1", ""), ("9" * 30, "")])
 def test_no_pick_makes_the_call_form_invalid(posted, cleaned):
-    form = CallForm({"text": "Arbre tombé", "origin": "phone", "case": posted})
+    form = CallForm({"text": "Arbre tombé", "origin": "phone", "case": posted}, territory=Territory())
     assert form.is_valid() and form.cleaned_data["case"] == cleaned
 
 
@@ -142,7 +143,7 @@ def test_the_link_gets_the_least_that_lets_a_volunteer_pick(crew, client):
     page = client.get(link("shelter_offers"))
     offers = {each.name: each for each in page.context["offers"]}
     assert set(offers) == {"Awa N’Diaye", "Félix Daumas", "Camping des Pins", "Ehpad les Lauriers"}
-    assert (offers["Awa N’Diaye"].address, offers["Félix Daumas"].status) == ("chemin de la Court", "")
+    assert (offers["Awa N’Diaye"].address, offers["Félix Daumas"].status) == ("Chemin de la Court", "")
     assert "63998" not in page.text and "Gymnase" in CaseAccess.objects.get().team
     [offer] = ask(client, "0639981234", at=link("shelter_offers"))
     arrive(client, offer._replace(id=find(crew, "Feraud").pk), 1, "Curieux", at=link())

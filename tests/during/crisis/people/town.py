@@ -9,7 +9,6 @@ from boucle.during.cases import queries
 from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.maps import address_base
 from boucle.during.crisis.models import Shelter
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.zones import actions as zones_actions
@@ -25,6 +24,7 @@ HOUSES = (
     ("5", "", "Chemin de la Court", *BRON, 45.7304, 4.9102),
     ("2", "", "Route de Grimaud", *BRON, 45.7350, 4.9200),
     ("2", "", "Rue des Tilleuls", *BRON, 45.7450, 4.9300),
+    ("1", "", "Place Haute", *BRON, 45.7400, 4.9050),
 )
 PEOPLE = (
     ListedPerson("Aimé Feraud", "1 chemin de la Court", ("0639980001",)),
@@ -52,8 +52,7 @@ def build(**options):
 
 def evacuate(crew, *streets):
     streets = list(streets or ("chemin de la Court", "route de Grimaud"))
-    shape = address_base.locate_streets(crew.room.situation.territory, streets)[0]
-    draft = zones_actions.ZoneDraft(uuid4(), ZoneKind.EVACUATED, ", ".join(streets), streets=streets, shape=shape)
+    draft = zones_actions.ZoneDraft(uuid4(), ZoneKind.EVACUATED, ", ".join(streets), streets=streets)
     return zones_actions.create_zone(room=crew.room, user=crew.mayor, draft=draft, is_public=False)
 
 

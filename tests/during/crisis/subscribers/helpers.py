@@ -4,10 +4,13 @@ from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.subscribers.actions import dispatch, subscriptions
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.sms import jobs as sms_jobs
+from boucle.foundation.territories.addresses import reader
 
 
 def subscribe(crew, destination, channel=AlertChannel.SMS, **fields):
     fields = {"territory": crew.room.situation.territory, "language": "fr", **fields}
+    address = reader.read_address(fields.pop("address", ""), fields["territory"])
+    fields["location"] = address.with_position(fields.pop("lat", None), fields.pop("lon", None))
     subscriptions.enrol(subscriptions.Details(channel=channel, destination=destination, **fields), user=crew.mayor)
 
 

@@ -4,20 +4,18 @@ import io
 
 import pytest
 
-from boucle.during.crisis.maps import streets
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers.actions import importer
-from boucle.foundation.territories.models import Street
 from tests import import_pages, scenes
 from tests.during.crisis.alerts_helpers import send
 from tests.during.crisis.subscribers.helpers import subscribe, work
-from tests.factories import rooms
+from tests.factories import addresses, rooms
 from tests.foundation.sms.helpers import reply
 from tests.html_forms import read_form
 
 MOBILE = "+33639980001"
 VAGUE = [
-    *("-", "inconnue", "rue inconnue", "Bron", "69500 Bron", "12", "angle Dormoy / Taillade", "rue Dormoy"),
+    *("-", "inconnue", "rue inconnue", "Bron", "12", "angle Dormoy / Taillade", "rue Dormoy"),
     *("Les Granges", "lieu-dit Le Puy", "Rés. des Tilleuls, bât. B", "en face du 3 rue Haute", "rue Haute / rue Basse"),
 ]
 
@@ -40,18 +38,15 @@ def list_called(alert):
 @pytest.mark.parametrize("has_base", [False, True])
 def test_a_street_alert_leaves_out_only_those_in_another_street(crew, has_base):
     if has_base:
-        Street.objects.create(territory=crew.room.situation.territory, names="Rue des Lilas", lat=45.7, lon=4.9)
+        names = ("Rue des Lilas", "Rue Marx Dormoy", "Quai Perrache")
+        addresses.load([("8", "", name, "69500", "69029", "Bron", 45.7, 4.9) for name in names])
     for address in (*VAGUE, "8 rue des Lilas, 69500 Bron", "2 chemin Neuf"):
         subscribe(crew, MOBILE, address=address)
-    assert list_called(send(crew, streets=["rue Marx Dormoy"])) >= {*VAGUE[1:], *["2 chemin Neuf"] * has_base}
+    assert list_called(send(crew, streets=["rue Marx Dormoy"])) >= {*VAGUE[1:], "2 chemin Neuf"}
     called = list_called(send(crew, streets=["quai Perrache"]))
-    assert "-" in called and "8 rue des Lilas, 69500 Bron" not in called
+    assert "-" in called
+    assert ("8 rue des Lilas, 69500 Bron" not in called) == has_base  # without a base, another name proves nothing
     assert "8 rue des Lilas, 69500 Bron" in list_called(send(crew, streets=["Hameau des Granges"]))
-
-
-@pytest.mark.parametrize("address", ["Kerkstraat 12", "Rés. du Parc, 3 av. Foch", "12, r. du 8 Mai 1945"])
-def test_a_street_is_recognised(address):
-    assert streets.parse_street(address)
 
 
 def test_households_that_share_a_failed_mobile_are_all_called_with_their_landlines(crew, gateway, client):

@@ -16,7 +16,7 @@ from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertSubscriber, ExternalAlert, PublicAlert
 from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.shelters.actions import opening
-from boucle.during.crisis.subscribers import audience, queries
+from boucle.during.crisis.subscribers import audience, deliveries, queries
 from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.during.crisis.subscribers.queries import select_waiting_calls
 from boucle.foundation.core import clock
@@ -27,11 +27,11 @@ from boucle.foundation.sms import jobs as sms_jobs
 from boucle.foundation.sms.actions import enqueue, outcome, receive
 from boucle.foundation.sms.backends.base import Receipt
 from boucle.foundation.sms.models import OptOut, OutgoingSms
-from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.addresses import reader
 from tests import scenes
 from tests.during.crisis.alerts_helpers import send, write
 from tests.during.crisis.subscribers.helpers import subscribe, work
-from tests.factories import contributions, rooms, situations
+from tests.factories import addresses, contributions, rooms, situations
 from tests.foundation.sms.helpers import reply
 
 NEAR, FAR, UNKNOWN, LANDLINE = "+33639980001", "+33639980002", "+33639980003", "+33465710004"
@@ -39,7 +39,12 @@ NEAR, FAR, UNKNOWN, LANDLINE = "+33639980001", "+33639980002", "+33639980003", "
 
 @scenes.scene
 def crew() -> rooms.Crew:
-    return rooms.crew()
+    crew = rooms.crew()
+    houses = [("3", "Avenue du Général Leclerc", 45.733, 4.913), ("8", "Rue des Lilas", 45.75, 4.93)]
+    houses += [("20", "Quai Haut", 45.74, 4.91), ("1", "Rue Basse", 45.741, 4.91)]
+    addresses.load([(number, "", street, "69500", "69029", "Bron", lat, lon) for number, street, lat, lon in houses])
+    crew.room.situation.territory.refresh_from_db()
+    return crew
 
 
 @pytest.fixture
@@ -64,7 +69,7 @@ def read(client, alert, suffix=""):
     ("area", "expected"),
     [
         ({}, [NEAR, FAR, UNKNOWN]),
-        ({"streets": "Avenue du Général-Leclerc\nquai inconnu"}, [NEAR, UNKNOWN]),
+        ({"streets": "Avenue du Général-Leclerc"}, [NEAR, UNKNOWN]),
         ({"point": "45.733, 4.913", "radius": "0.5"}, [NEAR, UNKNOWN]),
         ({"polygon": "45.73,4.91 45.736,4.91 45.733,4.92"}, [NEAR, UNKNOWN]),
         ({"polygon": "45.73,4.91 45.736,4.92 45.736,4.91 45.73,4.92"}, [NEAR, UNKNOWN]),
@@ -80,7 +85,7 @@ def test_the_preview_counts_exactly_those_who_are_then_sent_the_alert(crew, resi
     assert list_numbers(gateway) == expected and preview.channels == {"sms": len(expected), "call": 1}
     assert preview.segments == sum(OutgoingSms.objects.values_list("segments", flat=True))
     assert gateway.sent[0][1].startswith("Bron: Inondation") and "Montez à l'étage" in gateway.sent[0][1]
-    assert ("quai inconnu (0)" in page.text) == ("streets" in area) == ("Leclerc" in gateway.sent[0][1])
+    assert ("streets" in area) == ("Leclerc" in gateway.sent[0][1])
     assert ("45.736,4.91" in exports.render_cap(alert).decode()) == ("polygon" in area)
 
 
@@ -172,7 +177,7 @@ def test_one_transaction_queues_thousands_of_sms_but_few_calls(crew, gateway, mo
 @pytest.mark.skipif(connection.vendor != "sqlite", reason="counts SQLite's instructions")
 def test_the_workers_checks_do_not_read_a_long_queue(crew, gateway):
     town, numbers = crew.room.situation.territory, [f"+3363998{number:04}" for number in range(5000)]
-    enqueue.enqueue_many(batch=queries.get_batch(send(crew).pk), numbers=numbers, text="Montez", territory=town)
+    enqueue.enqueue_many(batch=deliveries.get_batch(send(crew).pk), numbers=numbers, text="Montez", territory=town)
     enqueue.enqueue_many(batch="next", numbers=numbers[:2], text="Montez", territory=contributions.commune("Oullins"))
     connection.cursor().execute("ANALYZE sms_outgoingsms")
     instructions = []
@@ -228,7 +233,7 @@ def test_an_expired_alert_is_not_emailed_late(crew):
     alert = send(crew)
     dispatch.queue_next_chunks()
     with clock.freeze(alert.expires_at):  # the email thread may run before the task that stops expired alerts
-        assert not deliver.deliver_email(email=queries.select_emails(alert.pk).get(), backend=mail.get_connection())
+        assert not deliver.deliver_email(email=deliveries.select_emails(alert.pk).get(), backend=mail.get_connection())
     assert queries.load_delivery(alert).email == {"queued": 0, "sent": 0, "failed": 1}
 
 
@@ -251,8 +256,8 @@ def test_queued_messages_stop_sending_people_to_a_shelter_that_has_closed(crew, 
     PublicAlert.objects.update(texts=[{**alert.texts[0], "steps": ["Allez à La Ruche"]}])
     dispatch.queue_next_chunks()
     opening.close_shelter(shelter=shelter, user=crew.mayor)
-    assert "qui a fermé" in queries.select_emails(alert.pk).get().context["text"]
-    assert "qui a fermé" in OutgoingSms.objects.get(batch=queries.get_batch(alert.pk)).text
+    assert "qui a fermé" in deliveries.select_emails(alert.pk).get().context["text"]
+    assert "qui a fermé" in OutgoingSms.objects.get(batch=deliveries.get_batch(alert.pk)).text
 
 
 def test_alert_emails_wait_for_other_emails_and_unsubscribe_in_one_click(crew, client):
@@ -354,7 +359,7 @@ def test_an_sms_mentions_stop_if_that_is_free_and_phones_can_reply(monkeypatch, 
 
 
 def test_an_alert_around_an_address_names_it_and_keeps_it_when_edited(crew, residents, gateway, client, monkeypatch):
-    monkeypatch.setattr(geocoder, "find_point", lambda text, inside: (45.733, 4.913))
+    monkeypatch.setattr(reader, "find_point", lambda text, inside: (45.733, 4.913))
     url = f"/room/{crew.room.pk}/alerts/new/"
     area = {"point": "3 rue Haute", "radius": "0.5", "event": "flood", "ready": ["upstairs"], "languages": []}
     client.post(url, {**client.get(url).context["form"].initial, **area})

@@ -5,7 +5,7 @@ from django.test import Client
 from django.urls import reverse
 from pytest_django import DjangoAssertNumQueries
 
-from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.addresses import geocoder, reader
 from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import addresses, contributions, territories
@@ -93,20 +93,20 @@ def test_address_availability_is_checked_again_after_a_load(db: None) -> None:
 
 
 def test_a_point_is_entered_as_coordinates_or_as_an_address(lyon: Territory) -> None:
-    assert geocoder.find_point("45.77, 4.88", inside=lyon) == (45.77, 4.88)
-    assert geocoder.find_point("3bis rue de la république", inside=lyon) == BIS
-    assert geocoder.find_point("10 rue gambetta", inside=lyon) is None
+    assert reader.find_point("45.77, 4.88", inside=lyon) == (45.77, 4.88)
+    assert reader.find_point("3bis rue de la république", inside=lyon) == BIS
+    assert reader.find_point("10 rue gambetta", inside=lyon) is None
 
 
 def test_the_suggestion_below_a_form_shows_what_was_understood(lyon: Territory, client: Client) -> None:
     address = reverse("territories:address") + f"?dans={lyon.slug}"
-    sure = client.post(address, {"address": "3 rue de la republik", "commune": ""}).content.decode()
-    assert 'value="3 Rue de la République, 69100 Villeurbanne" checked' in sure
+    sure = client.post(address, {"address": "3 rue de la republik", "commune": "Villeurbanne"}).content.decode()
+    assert 'is-success">3 Rue de la République<' in sure
     unsure = client.post(address, {"address": "10 rue gambetta", "commune": ""}).content.decode()
     assert (unsure.count('name="spot"'), unsure.count("checked")) == (3, 0)
     result = client.post(address, {"address": "10 rue gambetta", "commune": "Villeurbanne"}).content.decode()
-    assert result.count('name="spot"') == 2
-    assert client.post(address, {"address": "salle des fêtes"}).content.decode().strip() == ""
+    assert 'is-success">10 Rue Gambetta<' in result
+    assert "Adresse non localisée" in client.post(address, {"address": "salle des fêtes"}).text
     assert client.get(address).status_code == 405
 
 

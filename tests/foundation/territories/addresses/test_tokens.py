@@ -71,7 +71,7 @@ def test_houses_are_packed_and_found_again() -> None:
     lat, lon, packed = house_numbers.pack_houses(houses)
     assert (lat, lon, packed) == (45.001, 4.001, "1,-100,-100 3,0,0 3bis,100,100")
     assert house_numbers.locate_house(packed, (lat, lon), 3, "b") == house_numbers.Location(
-        45.002, 4.002, is_exact=True
+        45.002, 4.002, is_exact=True, suffix="bis"
     )
     assert house_numbers.locate_house(packed, (lat, lon), 1, "") == house_numbers.Location(45.0, 4.0, is_exact=True)
     assert house_numbers.locate_house(packed, (lat, lon), 9, "") == house_numbers.Location(

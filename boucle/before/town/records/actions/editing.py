@@ -20,6 +20,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.territories.addresses import stored
 
 
 @dataclass(frozen=True)
@@ -80,6 +81,7 @@ def _add_drafts(entry_set: EntrySet, user: User | None, drafts: Sequence[EntryDr
         elif isinstance(entry, Held) and draft.contact:
             entry.contact = book.find_or_create(draft.contact)
         entries.append(known or entry)
+    stored.store_locations([each for each in entries if isinstance(each, stored.Addressed)], entry_set.town)
     contacts.index_phones(model._default_manager.bulk_create([each for each in entries if each.pk is None]))
     _report(entry_set, entries, EntryVerb.ADDED, user, {})
     ordering.renumber_ranks(entry_set, entries[-1])

@@ -33,7 +33,6 @@ from boucle.during.crisis.enums import (
     Priority,
 )
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import PublicAlert, Room, Zone
 from boucle.during.crisis.team.actions import evidence
 from boucle.during.crisis.team.engine import Act
@@ -41,11 +40,11 @@ from boucle.during.crisis.verification import actions as verification_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.languages import site_gettext, site_language
-from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.situations.actions import situation
 from boucle.foundation.situations.enums import Nature
+from boucle.foundation.territories.addresses import street_lines
 from boucle.foundation.territories.models import Territory
 
 CAP_STATUS_BY_NATURE = {Nature.EXERCISE: CapStatus.EXERCISE, Nature.TEST: CapStatus.TEST}
@@ -66,7 +65,7 @@ class AlertDraft:
     circle: str = ""
     centre: str = ""
     polygon: str = ""
-    streets: Sequence[str] = ()
+    streets: Sequence[street_lines.Line] = ()
     exclusions: Sequence[Mapping[str, Any]] = ()  # see `evacuations.Exclusion`
     is_silent: bool = False
     urgency: CapUrgency | str = CapUrgency.IMMEDIATE
@@ -187,9 +186,9 @@ def cancel_alerts_of_order(*, zone: Zone, user: User, **kwargs: Any) -> None:
 def build_cancel_draft(alert: PublicAlert, kept_streets: Sequence[str] = ()) -> AlertDraft:
     """Return the standard end of an alert. That of an order may leave `kept_streets` under it."""
     order = queries.find_order(alert)
-    kept = {fold(shapes.extract_street_name(each)) for each in kept_streets}
-    streets = [each for each in alert.streets if fold(each) not in kept]
-    texts = initial_data.build_all_clear_texts(alert, streets if kept else ())
+    kept = proposals.split_streets(order, kept_streets)[0] if order else []
+    streets = [each for each in alert.list_stretches() if each not in kept]
+    texts = initial_data.build_all_clear_texts(alert, [each.label for each in streets] if kept else ())
     return replace(
         _copy_draft(alert),
         texts=proposals.add_stay_steps(texts, order, kept_streets) if order else texts,
@@ -203,7 +202,7 @@ def build_cancel_draft(alert: PublicAlert, kept_streets: Sequence[str] = ()) -> 
 
 
 def _copy_draft(alert: PublicAlert) -> AlertDraft:
-    names = "texts circle centre polygon streets exclusions is_silent urgency severity certainty".split()
+    names = "texts circle centre polygon exclusions is_silent urgency severity certainty".split()
     return AlertDraft(
         uid=ids.uuid7(),
         begins_at=clock.now(),
@@ -211,6 +210,7 @@ def _copy_draft(alert: PublicAlert) -> AlertDraft:
         event=phrases.find_event_code(alert.event),
         steps=phrases.list_step_codes(alert.texts[0]["steps"]),
         communes=list(alert.communes.all()),
+        streets=alert.list_stretches(),
         **{name: getattr(alert, name) for name in names},
     )
 
@@ -220,9 +220,10 @@ def _announce_remainder(end: PublicAlert, proposal: Proposal, user: User) -> Non
     assert end.follows is not None
     former = end.follows
     place = end.room.situation.territory
-    streets = [each for each in former.streets if each not in end.streets]
+    streets = [each for each in former.list_stretches() if each.label not in end.streets]
+    labels = [each.label for each in streets]
     texts = [
-        text | {"headline": initial_data.build_default_headline(text["event"], streets, [], place, text["language"])}
+        text | {"headline": initial_data.build_default_headline(text["event"], labels, [], place, text["language"])}
         for text in former.texts
     ]
     zone = queries.find_order(former)
@@ -308,7 +309,7 @@ def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAler
     alert.expires_at = draft.expires_at
     alert.circle = draft.circle
     alert.polygon = draft.polygon
-    alert.streets = list(draft.streets)
+    alert.set_stretches(street_lines.read_stretches(draft.streets, alert.room.situation.territory, draft.communes))
     alert.is_silent = draft.is_silent
     alert.exclusions = [dict(each) for each in draft.exclusions]
     alert.proposal = None

@@ -43,7 +43,9 @@ def restore_announced_orders(*, room: Room) -> None:
     for alert in filter(queries.is_in_force, queries.list_room_alerts(room)):
         if alert.zone is not None:
             draft = proposals.build_zone_draft(alert, alert.zone.kind)
-            is_wider = queries.is_widening(alert) if draft.is_drawn else draft.streets != alert.zone.streets
+            is_wider = (
+                queries.is_widening(alert) if draft.is_drawn else list(draft.streets) != alert.zone.list_stretches()
+            )
             zones_actions.restore_order(zone=alert.zone, draft=draft if is_wider else None)
 
 
@@ -51,11 +53,11 @@ def _end_order(alert: PublicAlert, proposal: Proposal, user: User, role: str) ->
     zone = alert.zone
     assert zone is not None
     if proposal.kept_streets:
-        released = [each for each in zone.streets if each not in proposal.kept_streets]
+        kept, released = proposals.split_streets(zone, proposal.kept_streets)
         zone = zones_actions.split_order(
             zone=zone,
-            kept=proposals.build_street_draft(alert.room, zone.kind, proposal.kept_streets, zone.hazard),
-            released=proposals.build_street_draft(alert.room, zone.kind, released, zone.hazard),
+            kept=proposals.build_street_draft(zone.kind, kept, zone.hazard),
+            released=proposals.build_street_draft(zone.kind, released, zone.hazard),
         )
     _link(alert, zone)
     zones_actions.end_zone(zone=zone, user=user, role=role)

@@ -15,15 +15,13 @@ from boucle.during.crisis.alerts.forms import AlertForm
 from boucle.during.crisis.alerts.orders import proposals
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.forms import KeyedForm
-from boucle.during.crisis.maps import address_base
-from boucle.during.crisis.maps import queries as maps_queries
+from boucle.during.crisis.maps import areas as maps_areas
 from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.models import Room, Shelter, Zone
 from boucle.during.crisis.shelters import queries as shelters_queries
-from boucle.during.crisis.zones.actions import ZoneDraft, build_zone
-from boucle.during.crisis.zones.impact import Impact
-from boucle.foundation.core import ids
-from boucle.foundation.core.text import fold
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.addresses.areas import Area
+from boucle.foundation.territories.addresses.values import Stretch
 
 RESPONSES = {ZoneKind.EVACUATED.value: responses.EVACUATE, ZoneKind.CONFINED.value: responses.SHELTER}
 NO_SHELTER = "none"
@@ -109,9 +107,11 @@ class OrderForm(AlertForm):
         if not self.errors:
             self.reject_exposed_shelter(data)
 
-    def reject_dropped_streets(self, zone: Zone, streets: list[str]) -> None:
-        kept = set(map(fold, streets))
-        if dropped := [each for each in zone.streets if fold(shapes.extract_street_name(each)) not in kept]:
+    def list_known_streets(self) -> list[Stretch]:
+        return list(self.initial.get("stretches", ())) if self.zone else super().list_known_streets()
+
+    def reject_dropped_streets(self, zone: Zone, streets: list[Stretch]) -> None:
+        if dropped := [each.label for each in maps_areas.list_uncovered(zone.list_stretches(), by=streets)]:
             error = _("Keep these streets, or end the order for them first: %(streets)s.")
             self.add_error("streets", error % {"streets": ", ".join(dropped)})
 
@@ -123,7 +123,7 @@ class OrderForm(AlertForm):
         elif not shapes.add_margin(added).covers(former):
             whole = shapely.unary_union([former, added])
             data |= {"polygon": shapes.format_alert_polygon(whole), "circle": None, "point": "", "hazard_zone": None}
-            data["covered_communes"] = maps_queries.list_communes_in_polygon(self.place, whole)
+            data["covered_communes"] = territories_queries.list_communes_in_polygon(self.place, whole)
 
     def load_shape(self, data: dict[str, Any]) -> shapes.Shape | None:
         if data["circle"]:
@@ -137,11 +137,8 @@ class OrderForm(AlertForm):
     def reject_exposed_shelter(self, data: dict[str, Any]) -> None:
         if (shelter := self.get_shelter()) is None:
             return
-        drawing = self.load_shape(data)
-        shape = drawing or address_base.locate_streets(self.place, data["streets"])[0]
-        draft = ZoneDraft(ids.uuid7(), ZoneKind.EVACUATED, "", data["streets"], shape, is_drawn=drawing is not None)
-        commune_id = shelter.territory_id if isinstance(shelter, Shelter) else shelter.town_id
-        if Impact(build_zone(self.room, draft)).contains_place(shelter.address, commune_id, shelter.lat, shelter.lon):
+        area = Area(self.place, tuple(data["streets"]), self.load_shape(data), shapes.MARGIN_METRES)
+        if area.contains(shelter.location):
             self.add_error("shelter", _("%(name)s is inside this area. Choose another.") % {"name": shelter.name})
 
     def name_area(self) -> str:

@@ -4,12 +4,13 @@ from dataclasses import dataclass
 
 from boucle.during.crisis.alerts.orders import proposals
 from boucle.during.crisis.enums import CapMessageType
-from boucle.during.crisis.maps import address_base, places
+from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import PublicAlert, Shelter, Zone
 from boucle.during.crisis.shelters.queries import select_shelters
-from boucle.during.crisis.zones.actions import build_zone
+from boucle.during.crisis.zones.drafts import build_zone
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.addresses.values import Stretch
 
 
 @dataclass(frozen=True)
@@ -17,7 +18,7 @@ class Preview:
     zone: Zone  # not saved
     impact: Impact
     door_count: int | None  # None: no address base is loaded
-    unknown_streets: list[str]
+    streets: list[tuple[Stretch, int]]  # with the number of addresses
     shelters: list[Shelter]  # open, and inside
     map: places.Map | None
 
@@ -34,9 +35,7 @@ def build_preview(alert: PublicAlert) -> Preview | None:
         zone=zone,
         impact=impact,
         door_count=len(impact.list_houses()) if geocoder.has_addresses(impact.territory) else None,
-        unknown_streets=address_base.locate_streets(impact.territory, zone.streets)[1],
-        shelters=[
-            each for each in opened if impact.contains_place(each.address, each.territory_id, each.lat, each.lon)
-        ],
+        streets=[(each, impact.area.count_houses(each)) for each in zone.list_stretches()],
+        shelters=[each for each in opened if impact.contains(each.location)],
         map=places.build_zone_map(zone),
     )

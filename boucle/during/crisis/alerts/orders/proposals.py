@@ -1,7 +1,7 @@
 """What approving a draft alert does to an order."""
 
 from collections.abc import Sequence
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from typing import Any
 
 import shapely
@@ -10,16 +10,16 @@ from boucle.before.town.models import HazardZone
 from boucle.during.crisis.alerts import evacuations, initial_data, queries
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.enums import CapMessageType, ZoneKind
-from boucle.during.crisis.maps import address_base
+from boucle.during.crisis.maps import areas as maps_areas
 from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.models import PublicAlert, Room, Zone
 from boucle.during.crisis.queries import is_exercise
-from boucle.during.crisis.zones.actions import ZoneDraft, build_zone
+from boucle.during.crisis.zones.drafts import ZoneDraft, build_zone
 from boucle.foundation.core import ids
 from boucle.foundation.core.languages import site_gettext
-from boucle.foundation.core.text import fold
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses import coverage
+from boucle.foundation.territories.addresses.values import Stretch
 from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_overlapping
@@ -59,10 +59,9 @@ def build_zone_draft(alert: PublicAlert, kind: str) -> ZoneDraft:
     hazard = phrases.find_event_code(alert.event)
     shape = _load_shape(alert)
     if shape is None and not (zone and zone.is_drawn):
-        known = zone.streets if zone else []
-        named = {fold(shapes.extract_street_name(each)) for each in known}
-        added = [_add_commune(each, alert) for each in alert.streets if fold(each) not in named]
-        return build_street_draft(alert.room, kind, [*known, *added], hazard)
+        known = zone.list_stretches() if zone else []
+        added = [_add_commune(each, alert) for each in maps_areas.list_uncovered(alert.list_stretches(), by=known)]
+        return build_street_draft(kind, [*maps_areas.list_uncovered(known, by=added), *added], hazard)
     if zone and zone.geometry:
         former = shapes.load_shape(zone.geometry)
         shape = shapely.unary_union([former, shape]) if shape and not queries.has_area_of(alert, zone) else former
@@ -71,15 +70,23 @@ def build_zone_draft(alert: PublicAlert, kind: str) -> ZoneDraft:
     return ZoneDraft(ids.uuid7(), ZoneKind(kind), where, shape=shape, is_drawn=True, hazard=hazard)
 
 
-def build_street_draft(room: Room, kind: str, streets: list[str], hazard: str) -> ZoneDraft:
-    shape, _unknown = address_base.locate_streets(room.situation.territory, streets)
-    return ZoneDraft(ids.uuid7(), ZoneKind(kind), ", ".join(streets), streets, shape, hazard=hazard)
+def build_street_draft(kind: str, streets: list[Stretch], hazard: str) -> ZoneDraft:
+    return ZoneDraft(ids.uuid7(), ZoneKind(kind), ", ".join(each.label for each in streets), streets, hazard=hazard)
 
 
-def _add_commune(street: str, alert: PublicAlert) -> str:
+def split_streets(order: Zone, kept_labels: Sequence[str]) -> tuple[list[Stretch], list[Stretch]]:
+    """Return the streets that a return leaves under the order, and those that it releases."""
+    stretches = order.list_stretches()
+    kept = [each for each in stretches if each.label in kept_labels]
+    return kept, [each for each in stretches if each.label not in kept_labels]
+
+
+def _add_commune(street: Stretch, alert: PublicAlert) -> Stretch:
     """In a group of communes, several may have a street of that name."""
     communes = [] if alert.room.situation.territory.level == Level.COMMUNE else list(alert.communes.all())
-    return f"{street} ({communes[0].name})" if len(communes) == 1 and "(" not in street else street
+    if len(communes) != 1 or street.communes != (communes[0].code,) or communes[0].name in street.label:
+        return street
+    return replace(street, label=f"{street.label} ({communes[0].name})")
 
 
 def _load_shape(alert: PublicAlert) -> shapes.Shape | None:
@@ -106,18 +113,19 @@ def list_exclusions(alert: PublicAlert, proposal: Proposal) -> list[evacuations.
     room = alert.room
     own = alert.zone if is_end else build_zone(room, build_zone_draft(alert, proposal.kind))
     assert own is not None
-    others = [each for each in _list_orders(room, ZoneKind.EVACUATED) if each.pk != own.pk and _overlaps(own, each)]
+    others = [each for each in list_orders(room, ZoneKind.EVACUATED) if each.pk != own.pk and _overlaps(own, each)]
     if proposal.kept_streets and own.is_evacuation:
-        others.append(Zone(room=room, streets=proposal.kept_streets))
+        others.append(Zone(room=room, streets=proposal.kept_streets, stretches=own.stretches))
     return list(map(evacuations.describe_zone, others))
 
 
 def add_stay_steps(texts: list[dict[str, Any]], order: Zone, kept_streets: Sequence[str]) -> list[dict[str, Any]]:
     """Those who go home may find another order there, to stay in, so the return says it."""
-    released = Zone(streets=[each for each in order.streets if each not in kept_streets])
+    released = Zone(room=order.room)
+    released.set_stretches(split_streets(order, kept_streets)[1])
     released.geometry = order.geometry
     released.is_drawn = order.is_drawn
-    staying = [each for each in _list_orders(order.room, ZoneKind.CONFINED) if _overlaps(released, each)]
+    staying = [each for each in list_orders(order.room, ZoneKind.CONFINED) if _overlaps(released, each)]
     if not (order.is_evacuation and staying):
         return texts
     where = ", ".join(each.where for each in staying)
@@ -127,7 +135,7 @@ def add_stay_steps(texts: list[dict[str, Any]], order: Zone, kept_streets: Seque
     return texts
 
 
-def _list_orders(room: Room, kind: ZoneKind) -> list[Zone]:
+def list_orders(room: Room, kind: ZoneKind) -> list[Zone]:
     zones = Zone.objects.filter(kind=kind, ended_at=None).select_related("room__situation__territory")
     if is_exercise(room):
         return list(zones.filter(room=room))
@@ -136,10 +144,4 @@ def _list_orders(room: Room, kind: ZoneKind) -> list[Zone]:
 
 
 def _overlaps(one: Zone, other: Zone) -> bool:
-    """An area that cannot be placed may overlap anything drawn."""
-    if not (one.is_drawn or other.is_drawn):
-        names = [{fold(shapes.extract_street_name(each)) for each in zone.streets} for zone in (one, other)]
-        return not names[0].isdisjoint(names[1])
-    if not (one.geometry and other.geometry):
-        return True
-    return bool(shapes.add_margin(shapes.load_shape(one.geometry)).intersects(shapes.load_shape(other.geometry)))
+    return maps_areas.build_zone_area(one).overlaps(maps_areas.build_zone_area(other))

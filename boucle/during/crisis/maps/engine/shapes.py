@@ -1,7 +1,5 @@
 """The geometry of zones. Shapes have longitude as x and latitude as y."""
 
-import math
-import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -15,7 +13,6 @@ MARGIN_METRES = 50  # the same as for alerts: an address is a point, and a drawi
 ROAD_HALF_WIDTH_METRES = 10
 HAZARD_TOLERANCE_METRES = 5
 MAX_CORNERS = 1000
-MAX_HOUSE_GAP_METRES = 300  # beyond this, two consecutive numbers are not joined by a line
 
 Shape = Any  # shapely has no type hints
 
@@ -36,14 +33,6 @@ def parse_drawing(text: str, *, is_line: bool) -> tuple[Shape, bool]:
     if shape.area < METRE**2:
         raise ValueError(text)
     return shape, not ring.is_simple
-
-
-def extract_street_name(line: str) -> str:
-    """Return a street's name without the commune or stretch of road that follows it.
-
-    Addresses do not contain those extra words, so they would prevent a match.
-    """
-    return re.split(r"[,(]| (?:entre|between|à hauteur|au niveau) ", line, flags=re.IGNORECASE)[0].strip() or line
 
 
 def load_shape(geometry: Mapping[str, Any]) -> Shape:
@@ -79,21 +68,6 @@ def format_alert_polygon(shape: Shape) -> str:
 def load_hazard_zone(geometry: Mapping[str, Any]) -> Shape:
     """Official maps are drawn to the metre, which would slow every page of the crisis."""
     return load_shape(geometry).simplify(HAZARD_TOLERANCE_METRES * METRE)
-
-
-def trace_street(houses: list[tuple[int, float, float]]) -> list[list[tuple[float, float]]]:
-    """Approximate a street by lines of (lat, lon) points.
-
-    The lines join the houses in number order, on the side of the street that has more houses.
-    """
-    side = max(([house for house in houses if house[0] % 2 == parity] for parity in (0, 1)), key=len)
-    runs: list[list[tuple[float, float]]] = []
-    for _number, lat, lon in side:
-        if not runs or math.dist(runs[-1][-1], (lat, lon)) > MAX_HOUSE_GAP_METRES * METRE:
-            runs.append([(lat, lon)])
-        runs[-1].append((lat, lon))
-    lines = (shapely.LineString(run).simplify(15 * METRE) for run in runs)
-    return [[(round(lat, 5), round(lon, 5)) for lat, lon in line.coords] for line in lines]
 
 
 def format_path(shape: Shape) -> str:

@@ -91,7 +91,7 @@ def _add_rows(situation: Situation, rows: dict[Need, Case]) -> list[Case]:
 def _build_row(need: Need, situation: Situation) -> Case:
     request = need.contribution
     author = find_author_contact(request) or Contact()
-    draft = replace(new_cases.UNNAMED, address=author.street)
+    draft = new_cases.UNNAMED.with_address(author.location)
     may_be_witness = need.is_urgent and request.origin != Origin.STAFF
     if not (may_be_witness and mentions.is_about_somebody_else(request.text, author.name)):
         draft = replace(draft, name=author.name.strip("—"), phone=author.phone)
@@ -103,8 +103,8 @@ def _save_row(need: Need) -> Case:
     assert situation is not None
     described = _build_row(need, situation)
     if need.case is not None:
-        if need.case.origin == mentions.REQUEST and need.case.address != described.address:
-            new_cases.change_address(row=need.case, address=described.address)
+        if need.case.origin == mentions.REQUEST and need.case.location != described.location:
+            new_cases.change_address(row=need.case, address=described.location)
         return need.case
     [row] = _add_rows(situation, {need: described})
     if sure := queries.find_sure_match(row):

@@ -29,11 +29,15 @@ from boucle.during.crisis.signals.actions import attention, membership
 from boucle.during.mutual_aid.matching.identity import find_author_contact
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock, phones
+from boucle.foundation.core.columns import fit
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import enums as lifecycle_enums
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.personal_data.engine import MASK
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses import reader
+from boucle.foundation.territories.addresses.values import NO_ADDRESS, Address
+from boucle.foundation.territories.engine import points
 
 BATCH_SIZE = 20  # of each kind, which bounds the CPU taken from the web processes
 TRANSACTION_SIZE = 5  # messages, which bounds how long forms wait for the lock
@@ -46,11 +50,11 @@ def list_call(*, message: Message, choice: int | str | None, **kwargs: Any) -> N
     known = queries.select_known(message.room.situation)
     picked = known.filter(pk=choice).first() if isinstance(choice, int) and 0 < choice < 2**63 else None
     if picked is not None and picked.kind == CaseKind.ADDRESS:
-        _list_message(message, replace(UNNAMED, address=picked.address))
+        _list_message(message, UNNAMED.with_address(picked.location))
     elif picked is not None:
-        _list_message(message, replace(UNNAMED, address=_get_place(message)), picked)
+        _list_message(message, UNNAMED.with_address(_locate(message)), picked)
         unplaced = Signal.objects.filter(pk=message.signal_id, place="", lat=None)
-        unplaced.update(place=picked.address, lat=picked.lat, lon=picked.lon)
+        unplaced.update(place=fit(Signal, "place", picked.full_address), lat=picked.lat, lon=picked.lon)
     elif choice == NEW:
         _list_message(message, _describe(message, is_sender=_is_caller_concerned(message)), may_link=False)
     elif _asks_for_help(message) and (message.contact or _get_place(message)):
@@ -67,7 +71,7 @@ def list_sms(*, message: Message, number: str, **kwargs: Any) -> None:
     answer = mentions.read_sms_answer(message.text)
     is_alarm = message.is_urgent or answer in engine.EMERGENCIES
     if is_sender and len(users) == 1:
-        _list_message(message, replace(draft, address=""), users[0])
+        _list_message(message, draft.with_address(NO_ADDRESS), users[0])
     elif is_sender and users and (answer or _asks_for_help(message)):
         # Its sender is already counted, unless it is as somebody in danger.
         row = _list_message(message, replace(draft, size=int(is_alarm)), may_link=False)
@@ -76,7 +80,7 @@ def list_sms(*, message: Message, number: str, **kwargs: Any) -> None:
         _list_message(message, draft)
     if message.signal.place:  # the address often comes in a second SMS
         for row in signals_queries.select_rows(message.signal).filter(address="", merged_into=None):
-            new_cases.change_address(row=row, address=message.signal.place)
+            new_cases.change_address(row=row, address=_locate(message))
 
 
 def apply_sms_answer(*, case: Case, **kwargs: Any) -> None:
@@ -145,6 +149,13 @@ def _get_place(message: Message) -> str:
     return message.place or message.signal.place
 
 
+def _locate(message: Message) -> Address:
+    """A message's own point may be its sender's phone, or a guess from its text, so it is no home's."""
+    if not message.place:
+        return reader.read_address(message.signal.place, message.room.situation.territory)
+    return message.location._replace(pin=points.parse_point(message.place))
+
+
 def _is_caller_concerned(message: Message) -> bool:
     if message.origin == Origin.FIELD:
         return False
@@ -159,16 +170,16 @@ def _is_sender_concerned(message: Message) -> bool:
         return False
     situation = message.room.situation
     numbers = phones.list_numbers(_find_sender(message).phone, situation.territory.country)
-    homes = [each.address for each in queries.list_with_phone(situation, numbers) if each.address]
-    if not homes or not mentions.names_a_house(message.place):
+    homes = [each.location for each in queries.list_with_phone(situation, numbers) if each.address]
+    if not homes or not message.location.house_key:
         return True
-    return any(mentions.has_same_address(home, message.place) for home in homes)
+    return any(map(message.location.is_same_home, homes))
 
 
 def _describe(message: Message, *, is_sender: bool) -> CaseDraft:
     sender = _find_sender(message)
     name = "" if message.origin == Origin.SMS else sender.name  # that of an SMS is only a label
-    draft = replace(UNNAMED, address=_get_place(message))
+    draft = UNNAMED.with_address(_locate(message))
     return replace(draft, name=name, phone=sender.phone) if is_sender else draft
 
 
@@ -233,7 +244,7 @@ def _find_in_signal(row: Case, message: Message) -> Case | None:
     if row.name or row.phones:
         return None
     for case in signals_queries.select_cases(message.signal).filter(name="", phones="", situation=row.situation_id):
-        is_same_place = case.address == row.address or mentions.has_same_address(case.address, row.address)
+        is_same_place = case.address == row.address or case.location.is_same_home(row.location)
         if is_same_place and case != row and case.kind != CaseKind.ADDRESS:
             return case
     return None
@@ -264,13 +275,13 @@ def _link_subscribers() -> int:
 
 def _has_every_detail(row: Case, listed: Case) -> bool:
     """Good news is sure only with the phone, the name and the address."""
-    return bool(row.name and listed.name) and mentions.has_same_address(row.address, listed.address)
+    return bool(row.name and listed.name) and row.location.is_same_home(listed.location)
 
 
 def follow_address(*, moved: Signal, former: str, **kwargs: Any) -> None:
     rows = signals_queries.select_rows(moved).filter(key__startswith=f"{mentions.MESSAGE}:")
     for row in rows if moved.messages_count == 1 else rows.filter(address__in=(former, "")):
-        new_cases.change_address(row=row, address=moved.place)
+        new_cases.change_address(row=row, address=reader.read_address(moved.place, moved.room.situation.territory))
 
 
 def follow_transfer(*, rows: QuerySet[Case], situation: Situation) -> None:

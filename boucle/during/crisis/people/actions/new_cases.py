@@ -1,6 +1,6 @@
 """List the people whom staff or residents describe, and move them to another room."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from uuid import UUID, uuid5
 
 from django.db import transaction
@@ -14,6 +14,7 @@ from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Declaration
 from boucle.during.crisis.people import addresses
+from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.enums import Stage
 from boucle.during.mutual_aid.matching.actions import workflow
 from boucle.during.mutual_aid.matching.identity import find_author_contact
@@ -25,8 +26,10 @@ from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses import reader
+from boucle.foundation.territories.addresses.values import NO_ADDRESS, Address
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import find_commune_in_address, is_within
+from boucle.foundation.territories.queries import is_within
 
 RECORDS = (*lookalikes.LISTS, "stay")  # origins whose name and address are those of another record
 
@@ -38,6 +41,10 @@ class CaseDraft:
     size: int = 1
     phone: str = ""
     address: str = ""
+    location: Address | None = field(default=None, repr=False)  # its reading, made before the write lock was taken
+
+    def with_address(self, address: Address) -> "CaseDraft":
+        return replace(self, address=address.words, location=address)
 
 
 UNNAMED = CaseDraft(kind=CaseKind.HOUSEHOLD, name="")
@@ -65,8 +72,9 @@ def add_row(*, situation: Situation, draft: CaseDraft, key: str, place: Territor
 
 
 def build_row(situation: Situation, draft: CaseDraft, key: str, place: Territory | None) -> Case:
-    identity = listing.describe(situation, draft.name, [draft.phone], draft.address, "")
-    territory = place or find_commune(situation, draft.address)
+    address = draft.location or reader.read_address(draft.address, place or situation.territory)
+    identity = listing.describe(situation, draft.name, [draft.phone], address._replace(words=draft.address), "")
+    territory = place or find_commune(situation, address)
     return Case(key=key, kind=draft.kind, size=draft.size, territory=territory, **identity)
 
 
@@ -77,26 +85,28 @@ def add_rows(*, situation: Situation, rows: list[Case]) -> list[Case]:
         zones.place(row)
     stored = listing.add_cases(situation=situation, drafts=rows)
     new = [row for row, case in zip(rows, stored, strict=True) if case is row]
-    for other in queries.select_overlapping(situation).order_by("pk"):
-        other_zones = addresses.EvacuatedZones(other)
-        for row in new:
-            if is_within(row.territory_id, other.territory_id):
-                _share_if_evacuated(row, other_zones)
+    _share_with_evacuating(situation, new)
     return stored
 
 
-def change_address(*, row: Case, address: str) -> None:
+def change_address(*, row: Case, address: Address) -> None:
     """Correct a row's address, and so its door. Only a member takes somebody out of a zone."""
-    row.address = fit(Case, "address", address)
-    row.street = ""
-    row.number = 0
-    addresses.EvacuatedZones(row.situation).place(row)
-    row.save(update_fields=["address", "zone", "instruction", "street", "number"])
+    row.location = address._replace(words=fit(Case, "address", address.words))
+    zones = addresses.EvacuatedZones(row.situation)
+    if row.zone is not None:
+        row.is_unlocated = not Impact(row.zone).contains(address)
+        zones.doors.assign(row)
+    if row.is_unlocated or not row.is_evacuating:
+        zones.place(row)
+    row.save(update_fields=["address", *links.ORDER_FIELDS])
+    _share_with_evacuating(row.situation, [row])
     status.refresh([row.pk])
 
 
 @transaction.atomic
-def correct_case(*, case: Case, user: User, size: int, name: str | None = None, address: str | None = None) -> None:
+def correct_case(
+    *, case: Case, user: User, size: int, name: str | None = None, location: Address | None = None
+) -> None:
     """Correct who a case is. It cannot count fewer people than the registers have."""
     rows = Case.objects.filter(queries.match_group(case))
     if not rows.exclude(key__startswith="register:").exclude(key__startswith="stay:").update(size=size):
@@ -107,10 +117,10 @@ def correct_case(*, case: Case, user: User, size: int, name: str | None = None, 
         Case.objects.filter(pk=row.pk).update(name=case.name)
         links.link(case=case, other=row)
     if name is not None:
-        identity = listing.describe(case.situation, name, [], "", "")
+        identity = listing.describe(case.situation, name, [], NO_ADDRESS, "")
         Case.objects.filter(pk=case.pk).update(name=identity["name"], name_key=identity["name_key"])
-    if address is not None and address != case.address:
-        change_address(row=case, address=address)
+    if location is not None and location != case.location:
+        change_address(row=case, address=location)
     note = site_gettext("Corrected. Number of people: %(size)d.") % {"size": size}
     saved = reports.record(case=case, report=Report(source=StatusSource.STAFF, user=user, details=note))
     if saved.headcount > size:
@@ -119,21 +129,36 @@ def correct_case(*, case: Case, user: User, size: int, name: str | None = None, 
         links.propose_links(saved.situation, [saved])
 
 
-def find_commune(situation: Situation, address: str) -> Territory:
-    return find_commune_in_address(address, inside=situation.territory) or situation.territory
+def find_commune(situation: Situation, address: Address) -> Territory:
+    commune = reader.find_commune(address, situation.territory)
+    is_served = commune == situation.territory or (
+        not commune.has_left and is_within(commune.pk, situation.territory_id)
+    )
+    return commune if is_served else situation.territory
+
+
+def _share_with_evacuating(situation: Situation, rows: list[Case]) -> None:
+    for other in queries.select_overlapping(situation).order_by("pk"):
+        zones = addresses.EvacuatedZones(other)
+        for row in rows:
+            if is_within(row.territory_id, other.territory_id):
+                _share_if_evacuated(row, zones)
 
 
 def _share_if_evacuated(case: Case, zones: addresses.EvacuatedZones) -> None:
     """List a new case in another crisis that evacuates its address. Residents choose no crisis: tell one that may."""
-    zone = zones.find(case.address)
-    may_be_inside = case.origin == "self" and not case.zone_id and bool(zones.impacts)
+    is_unplaced = case.is_unlocated or not case.zone_id
+    zone = zones.find(case.location)
+    if zone is None and is_unplaced:
+        zone = zones.find_possible(case)
+    may_be_inside = case.origin == "self" and is_unplaced and bool(zones.impacts)
     if not ((zone or may_be_inside) and sharing.share_if_granted(situation=zones.situation, case=case)):
         return
     if zone:
         sharing.mark_ordered(situation=zones.situation, case_ids=[case.pk])
-    if zone and not case.zone_id:
+    if zone and is_unplaced:
         zones.place(case)
-        case.save(update_fields=["zone", "instruction", "street", "number"])
+        case.save(update_fields=links.ORDER_FIELDS)
 
 
 def save_declaration(need: Need, *, draft: CaseDraft, report: Report) -> None:
@@ -147,7 +172,12 @@ def list_declaration(*, declaration: Declaration, situation: Situation, user: Us
     row = need.contribution
     contact = find_author_contact(row) or Contact()
     draft = CaseDraft(
-        kind=CaseKind.HOUSEHOLD, name=contact.name, size=declaration.size, phone=contact.phone, address=contact.street
+        kind=CaseKind.HOUSEHOLD,
+        name=contact.name,
+        size=declaration.size,
+        phone=contact.phone,
+        address=contact.street,
+        location=contact.location,
     )
     report = Report(source=StatusSource.SELF, status=declaration.status, note=row.text)
     with clock.backdate(row.created_at):  # later news about the household must not look older than this
@@ -167,8 +197,10 @@ def move_case(*, case: Case, situation: Situation) -> None:
     case.situation = situation
     if not is_within(case.territory_id, situation.territory_id):
         case.territory = situation.territory
+        case.location = case.keep_pin(reader.read_address(case.address, situation.territory))
     case.key = f"{case.key}:moved" if twin else case.key
-    case.street = case.instruction = ""
+    case.is_unlocated = False
+    case.street = case.door = case.instruction = ""
     case.zone_id = case.similar_to_id = case.taken_by_id = None
     case.taken_until = None
     addresses.EvacuatedZones(situation).place(case)

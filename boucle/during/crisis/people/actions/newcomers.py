@@ -10,14 +10,14 @@ from boucle.before.town.models import Stake
 from boucle.during.cases import queries
 from boucle.during.cases.actions import listing, status
 from boucle.during.cases.enums import StatusSource
-from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.cases.models import DOOR_FIELDS, Case, StatusUpdate
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import AlertSubscriber, Zone
 from boucle.during.crisis.people import addresses
 from boucle.during.crisis.people.actions import orders, residents
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import RegisteredPerson
-from boucle.foundation.core import clock, text
+from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.queries import match_containing, match_granted_by
@@ -67,11 +67,14 @@ def _correct_site(site: Stake, changed: dict[str, list[str]]) -> None:
         "situation__room"
     ):
         draft = residents.build_site(case.situation.room, site, is_unlocated=case.is_unlocated)
-        fields = {name: getattr(draft, name) for name in (*listing.IDENTITY, "lat", "lon")}
+        fields = {name: getattr(draft, name) for name in listing.IDENTITY}
         if not listed.filter(situation=case.situation_id, key=draft.key).exists():
             fields["key"] = draft.key
         if site.people and not case.updates.filter(counts__isnull=False).exists():
             fields["size"] = draft.size
+        if case.instruction:
+            addresses.Doors(case.situation).assign(draft)
+            fields |= {name: getattr(draft, name) for name in DOOR_FIELDS}
         Case.objects.filter(pk=case.pk).update(**fields)
         status.refresh([case.pk])
 
@@ -86,7 +89,7 @@ def _adopt_former_entry(subscriber: AlertSubscriber, zone: Zone) -> bool:
     """Signing up again replaces a subscription. Its household stays one entry, with its history."""
     keys = [f"subscriber:{pk}" for pk in subscriber.replaced.values_list("pk", flat=True)]
     former = queries.select_all(zone.room.situation).filter(key__in=keys).first()
-    if former is None or text.tokenize(former.address) != text.tokenize(subscriber.address):
+    if former is None or not former.location.is_same_place(subscriber.location):
         return False
     Case.objects.filter(pk=former.pk).update(key=f"subscriber:{subscriber.pk}")
     return True
@@ -99,10 +102,10 @@ def update_registered(*, instance: RegisteredPerson, created: bool, **kwargs: An
         draft = listing.build_registered(
             case.situation, instance.contact, instance.phones, instance.remarks, instance.territory_id
         )
-        has_moved = text.tokenize(draft.address) != text.tokenize(case.address)
+        has_moved = draft.location.key != case.location.key
         Case.objects.filter(pk=case.pk).update(**{name: getattr(draft, name) for name in listing.IDENTITY})
         if has_moved:
-            case.address = draft.address
+            case.location = draft.location
             _follow_move(case, instance)
         status.refresh([case.pk])
 
@@ -110,8 +113,9 @@ def update_registered(*, instance: RegisteredPerson, created: bool, **kwargs: An
 def _follow_move(case: Case, person: RegisteredPerson) -> None:
     """A new address outside the zone takes nobody off the list: only a member does, with a reason."""
     if case.is_evacuating:
-        addresses.StreetIndex.load(case.situation).place(case)
-        Case.objects.filter(pk=case.pk).update(street=case.street, number=case.number, is_unlocated=True)
+        case.is_unlocated = True
+        addresses.Doors(case.situation).assign(case)
+        case.save(update_fields=["is_unlocated", *DOOR_FIELDS])
         note = site_gettext("The address was corrected in the register.")
         status.add_updates([StatusUpdate(case=case, source=StatusSource.STAFF, at=clock.now(), note=note)])
     for impact in _iter_orders(person.territory_id):

@@ -1,7 +1,9 @@
 """List whom an order concerns, and start a round."""
 
+from collections.abc import Collection, Iterator
 from typing import Any
 
+import orjson
 from django.db import connection, transaction
 from django.db.models import Exists, OuterRef, Q
 from django.utils.translation import gettext as _
@@ -9,7 +11,7 @@ from django.utils.translation import gettext as _
 from boucle.during.cases import queries
 from boucle.during.cases.actions import listing, sharing, status
 from boucle.during.cases.enums import MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
-from boucle.during.cases.models import Case, Listing, StatusUpdate
+from boucle.during.cases.models import DOOR_FIELDS, Case, Listing, StatusUpdate
 from boucle.during.crisis import actions, rules
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.log.actions import entries
@@ -27,11 +29,15 @@ from boucle.foundation.core.actions import bulk_update, insert_rows
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.queries import list_overlapping
+from boucle.foundation.territories.addresses.stored import COLUMNS, serialize
+from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_granting
 
-ADDRESS_COLUMNS = ("territory_id", "key", "address", "street", "number", "lat", "lon")
+ADDRESS_COLUMNS = ("territory_id", "key", "address", *DOOR_FIELDS, *COLUMNS)
 
 
 @transaction.atomic
@@ -45,13 +51,34 @@ def order_evacuation(*, zone: Zone) -> None:
 
 
 @transaction.atomic
+def complete_evacuation(*, zone: Zone) -> None:
+    """List the doors and people that a better reading of addresses puts inside. News given since the order holds."""
+    impact = Impact(zone)
+    _list_addresses(zone, impact)
+    listed = set(
+        queries.select_all(zone.room.situation)
+        .filter(queries.IS_NAMED)
+        .exclude(instruction="")
+        .values_list("key", flat=True)
+    )
+    found = _build_named_cases(zone.room, impact)
+    with occupants.follow_shelters(zone.room):
+        order_cases(
+            zone, [each for each in found if each[0].key not in listed and not each[0].is_unlocated], [], is_late=True
+        )
+    inside = [case.pk for case in zone.cases.filter(is_unlocated=True) if impact.contains(case.location)]
+    for chunk in status.iter_chunks(inside):
+        Case.objects.filter(pk__in=chunk).update(is_unlocated=False)
+
+
+@transaction.atomic
 def order_confinement(*, zone: Zone) -> None:
     """Ask for news of the vulnerable people and the sites that must stay in. No team is sent out to their doors."""
     impact = Impact(zone)
     now = clock.now()
     found = [
         *residents.iter_sites(impact, impact.list_sites()),
-        *residents.iter_people(impact, impact.select_people()),
+        *residents.iter_people(impact, impact.select_near_people()),
     ]
     drafts = [draft for draft, _cannot_leave in found]
     for draft in drafts:
@@ -95,13 +122,16 @@ def place_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
             remove_from_zone(case=case, user=user)
 
 
-def order_cases(zone: Zone, found: list[residents.Found], again: list[int]) -> None:
-    """List these people under the zone's order. `again` holds the ids of known doors that it also concerns."""
+def order_cases(zone: Zone, found: list[residents.Found], again: list[int], *, is_late: bool = False) -> None:
+    """List these people under the zone's order. `again` holds the ids of known doors that it also concerns.
+
+    `is_late`: the order held them from its start, so the news that they gave since still counts.
+    """
     situation = zone.room.situation
     now = clock.now()
-    index = addresses.StreetIndex.load(situation)
+    doors = addresses.Doors(situation)
     for draft, _cannot_leave in found:
-        index.place(draft)
+        doors.assign(draft)
         draft.zone_id = zone.pk
         draft.instruction = Instruction.LEAVE.value
         draft.since = now
@@ -111,17 +141,23 @@ def order_cases(zone: Zone, found: list[residents.Found], again: list[int]) -> N
     for chunk in status.iter_chunks([*again, *asked]):
         cases = Case.objects.filter(pk__in=chunk)
         cases.update(zone=zone, instruction=Instruction.LEAVE)
-        status.ask_again(cases=cases, source=StatusSource.ORDER)
+        heard = list(cases.filter(status_at__gte=zone.created_at).values_list("pk", flat=True)) if is_late else []
+        status.ask_again(cases=cases.exclude(pk__in=heard), source=StatusSource.ORDER)
+        status.refresh(heard)
     stranded = {
         case.root_id
         for case, (draft, cannot_leave) in zip(stored, found, strict=True)
         if cannot_leave and not draft.is_unlocated and (case is draft or case.root_id in asked)
     }
-    waiting = Case.objects.filter(pk__in=stranded, status=CaseStatus.TO_WARN)
+    presume_transport(stranded)
+    status.announce(situation.pk)
+
+
+def presume_transport(case_ids: Collection[int]) -> None:
+    waiting = Case.objects.filter(pk__in=case_ids, status=CaseStatus.TO_WARN)
     note = site_gettext("Presumed unable to leave alone.")
     presumed = {"status": CaseStatus.TRANSPORT, "source": StatusSource.ORDER, "at": clock.now()}
     status.add_updates([StatusUpdate(case=case, note=note, **presumed) for case in waiting])
-    status.announce(situation.pk)
 
 
 def _order_known(zone: Zone, known: list[tuple[Case, Case]]) -> set[int]:
@@ -136,26 +172,20 @@ def _order_known(zone: Zone, known: list[tuple[Case, Case]]) -> set[int]:
             root.is_unlocated = draft.is_unlocated
             root.street = draft.street
             root.number = draft.number
+            root.door = draft.door
             ordered[root.pk] = root
-    bulk_update(list(ordered.values()), ["is_unlocated", "street", "number"])
+    bulk_update(list(ordered.values()), ["is_unlocated", *DOOR_FIELDS])
     return set(ordered)
 
 
 def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
     """List the zone's addresses, and return the ids of those that were known without an order to leave."""
     situation = zone.room.situation
-    houses = impact.list_houses()
-    rows = {
-        (each.territory_id, each.key): (each.address, each.street, each.number, each.lat, each.lon) for each in houses
-    }
-    # Earlier releases filed a group's doors under the group, with the commune's name in their key.
-    former_keys = {
-        (situation.territory_id, f"address:{each.address}"): (each.territory_id, each.key) for each in houses
-    }
-    known = queries.select_current(situation).filter(queries.IS_ADDRESS)
+    houses = {addresses.identify_door(each): each for each in impact.list_houses()}
+    known = queries.select_current(situation).filter(queries.IS_ADDRESS, key__startswith="address:")
     found = {}
-    for pk, instruction, place, key in known.values_list("pk", "instruction", "territory", "key"):
-        if rows.pop(former_keys.get((place, key), (place, key)), None):
+    for pk, instruction, door in known.values_list("pk", "instruction", "door"):
+        if houses.pop(door, None):
             found[pk] = instruction
     sharing.share(situation=situation, case_ids=found)
     sharing.mark_ordered(situation=situation, case_ids=found)
@@ -167,29 +197,47 @@ def _list_addresses(zone: Zone, impact: Impact) -> list[int]:
     fields = [each for each in Case._meta.concrete_fields if each.attname not in ("id", *ADDRESS_COLUMNS)]
     shared = {str(each.column): value for each in fields if (value := getattr(blank, each.attname)) is not None}
     values = tuple(shared.values())
-    insert_rows(Case, [*ADDRESS_COLUMNS, *shared], [(*key, *row, *values) for key, row in rows.items()])
+    insert_rows(
+        Case, [*ADDRESS_COLUMNS, *shared], [(*row, *values) for row in _iter_door_rows(situation, houses.values())]
+    )
     return [pk for pk, instruction in found.items() if instruction != Instruction.LEAVE]
+
+
+def _iter_door_rows(situation: Situation, houses: Collection[Address]) -> Iterator[tuple[Any, ...]]:
+    """Yield the `ADDRESS_COLUMNS` of each house."""
+    doors = addresses.Doors(situation)
+    communes = dict(Territory.objects.filter(code__in={each.commune for each in houses}).values_list("code", "pk"))
+    taken = set(situation.held_cases.filter(queries.IS_ADDRESS).values_list("territory", "key"))
+    for house in houses:
+        key = communes.get(house.commune, situation.territory_id), addresses.build_door_key(house)
+        if key in taken:
+            continue
+        taken.add(key)
+        street = doors.name_street(house)
+        words = addresses.format_house(house, street)
+        parts = orjson.dumps(serialize(house._replace(words=words))).decode()
+        yield *key, words, street, house.number, addresses.identify_door(house), parts, *(house.point or (None, None))
 
 
 def _build_named_cases(room: Room, impact: Impact) -> list[residents.Found]:
     return [
         *residents.iter_sites(impact, impact.list_sites()),
         *((_build_shelter(room, shelter), True) for shelter in list_shelters(impact)),
-        *residents.iter_people(impact, impact.select_people()),
-        *residents.iter_subscribers(impact, impact.select_subscribers()),
+        *residents.iter_people(impact, impact.select_near_people()),
+        *residents.iter_subscribers(impact, impact.select_near_subscribers()),
         *residents.iter_known(impact),
     ]
 
 
 def list_shelters(impact: Impact) -> list[Shelter]:
     shelters = select_exposed(impact.zone.room)
-    return [each for each in shelters if impact.contains_place(each.address, each.territory_id, each.lat, each.lon)]
+    return [each for each in shelters if impact.contains(each.location)]
 
 
 def _build_shelter(room: Room, shelter: Shelter) -> Case:
     """Its occupants are listed already. The entry makes staff move them, and stops others from being sent there."""
     remarks = site_gettext("This shelter is inside the zone. Close it, and transfer its occupants.")
-    identity = listing.describe(room.situation, shelter.name, [shelter.phone], shelter.address, remarks)
+    identity = listing.describe(room.situation, shelter.name, [shelter.phone], shelter.location, remarks)
     return Case(
         key=f"shelter:{shelter.pk}", kind=CaseKind.ADDRESS, territory_id=shelter.territory_id, size=0, **identity
     )
@@ -199,7 +247,9 @@ def _build_shelter(room: Room, shelter: Shelter) -> Case:
 def remove_from_zone(*, case: Case, user: User) -> None:
     """Record that a case's address is outside the zone, so that the order does not concern it."""
     with occupants.follow_shelters(case.situation.room):
-        Case.objects.filter(queries.match_group(case)).update(zone=None, instruction="", is_unlocated=False, street="")
+        Case.objects.filter(queries.match_group(case)).update(
+            zone=None, instruction="", is_unlocated=False, street="", door=""
+        )
     update = StatusUpdate(case=case, source=StatusSource.STAFF, user=user, at=clock.now())
     update.note = site_gettext("The address is outside the zone.")
     if (case.status, case.source) == (CaseStatus.TRANSPORT, StatusSource.ORDER):

@@ -31,7 +31,7 @@ def iter_sites(impact: Impact, sites: Iterable[Stake]) -> Iterator[Found]:
     for site in sites:
         is_occupied = site.people or site.variety in OCCUPIED_SITES
         is_withheld = is_exercise(room) and site.variety in NEVER_OPEN_STAKES
-        if is_occupied and not is_withheld and (verdict := impact.judge_site(site)) is not False:
+        if is_occupied and not is_withheld and (verdict := impact.contains(site.location)) is not False:
             yield build_site(room, site, is_unlocated=verdict is None), site.variety in CARE_SITES
 
 
@@ -39,12 +39,12 @@ def iter_people(impact: Impact, people: Iterable[RegisteredPerson]) -> Iterator[
     """An exercise names no real person."""
     room = impact.zone.room
     for person in () if is_exercise(room) else people:
-        if (verdict := impact.contains_address(person.contact.street, person.territory)) is not False:
+        if (verdict := impact.contains(person.contact.location)) is not False:
             draft = listing.build_registered(
                 room.situation, person.contact, person.phones, person.remarks, person.territory_id
             )
             draft.is_unlocated = verdict is None
-            yield draft, _cannot_leave_alone(draft) or not person.phones
+            yield draft, cannot_leave_alone(draft)
 
 
 def iter_subscribers(impact: Impact, subscribers: Iterable[AlertSubscriber]) -> Iterator[Found]:
@@ -54,19 +54,17 @@ def iter_subscribers(impact: Impact, subscribers: Iterable[AlertSubscriber]) -> 
             draft = build_subscriber(room.situation, subscriber)
             draft.is_unlocated = verdict is None
             if draft.phones or (draft.name and not _has_phone_too(subscriber)):
-                yield draft, _cannot_leave_alone(draft)
+                yield draft, cannot_leave_alone(draft)
 
 
 def build_subscriber(situation: Situation, subscriber: AlertSubscriber) -> Case:
     numbers = [subscriber.destination] * (subscriber.channel in (AlertChannel.SMS, AlertChannel.CALL))
     numbers += subscriber.other_numbers
-    identity = listing.describe(situation, subscriber.name, numbers, subscriber.address, subscriber.remarks)
-    point = {"lat": subscriber.lat, "lon": subscriber.lon}
+    identity = listing.describe(situation, subscriber.name, numbers, subscriber.location, subscriber.remarks)
     return Case(
         key=f"subscriber:{subscriber.pk}",
         kind=CaseKind.HOUSEHOLD,
         territory_id=subscriber.territory_id,
-        **point,
         **identity,
     )
 
@@ -77,9 +75,14 @@ def iter_known(impact: Impact) -> Iterator[Found]:
     for origin in lookalikes.LISTS:
         rows = rows.exclude(key__startswith=f"{origin}:")
     for row in rows.exclude(address="").prefetch_related("territory"):
-        verdict = impact.contains_address(row.address, row.territory)
+        verdict = impact.contains(row.location)
         if verdict or (verdict is None and row.origin != "stay"):
-            yield Case(key=row.key, territory=row.territory, address=row.address, is_unlocated=not verdict), False
+            yield (
+                Case(
+                    key=row.key, territory=row.territory, is_unlocated=not verdict, **Case.build_columns(row.location)
+                ),
+                False,
+            )
 
 
 def _has_phone_too(subscriber: AlertSubscriber) -> bool:
@@ -95,11 +98,18 @@ def build_site_key(name: str, address: str) -> str:
 
 def build_site(room: Room, site: Stake, *, is_unlocated: bool) -> Case:
     numbers = [site.contact.phone] if site.contact and not is_exercise(room) else []
-    identity = listing.describe(room.situation, site.name, numbers, site.address, site.need)
+    identity = listing.describe(room.situation, site.name, numbers, site.location, site.need)
     key = build_site_key(site.name, site.address)
-    place = {"lat": site.lat, "lon": site.lon, "is_unlocated": is_unlocated}
-    return Case(key=key, kind=CaseKind.SITE, territory_id=site.town_id, size=site.people or 1, **place, **identity)
+    return Case(
+        key=key,
+        kind=CaseKind.SITE,
+        territory_id=site.town_id,
+        size=site.people or 1,
+        is_unlocated=is_unlocated,
+        **identity,
+    )
 
 
-def _cannot_leave_alone(case: Case) -> bool:
-    return case.is_fragile or bool(engine.CANNOT_LEAVE_ALONE.search(text.fold(case.remarks)))
+def cannot_leave_alone(case: Case) -> bool:
+    is_unreachable = case.contact is not None and not case.phones
+    return is_unreachable or case.is_fragile or bool(engine.CANNOT_LEAVE_ALONE.search(text.fold(case.remarks)))

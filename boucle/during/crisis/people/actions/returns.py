@@ -78,21 +78,19 @@ def _add_stays(zone: Zone) -> None:
     situation = zone.room.situation
     impact = Impact(zone)
     stays = queries.select_cases(situation).filter(instruction="", key__startswith="stay:").exclude(address="")
-    from_zone = [each.pk for each in stays if impact.contains_address(each.address, situation.territory)]
+    from_zone = [each.pk for each in stays if impact.contains(each.location)]
     Case.objects.filter(pk__in=from_zone).update(zone=zone, instruction=Instruction.LEAVE)
     sharing.mark_ordered(situation=situation, case_ids=from_zone)
 
 
 def _pass_cases(zone: Zone, other: Zone) -> int:
     impact = Impact(other)
-    houses = impact.list_houses()
-    keys = {(house.territory_id, house.key) for house in houses}
-    keys |= {(impact.territory.pk, f"address:{house.address}") for house in houses}  # as earlier releases filed them
+    doors = set(map(addresses.identify_door, impact.list_houses()))
     shelters = {f"shelter:{shelter.pk}" for shelter in orders.list_shelters(impact)}
     held = [
         case
         for case in zone.cases.filter(continued_as=None).prefetch_related("territory")
-        if (case.territory_id, case.key) in keys or case.key in shelters or _may_live_in(case, impact)
+        if case.door in doors or case.key in shelters or _may_live_in(case, impact)
     ]
     for case in held:
         case.zone = other
@@ -106,8 +104,8 @@ def _may_live_in(case: Case, impact: Impact) -> bool:
     """Somebody whose address could never be placed is not sent home while it may be in another zone."""
     if case.kind == CaseKind.ADDRESS:
         return False
-    verdict = impact.contains_address(case.address, case.territory)
-    return case.is_unlocated if verdict is None else verdict
+    verdict = impact.contains(case.location)
+    return (case.is_unlocated or case.location.is_guess) if verdict is None else verdict
 
 
 @transaction.atomic

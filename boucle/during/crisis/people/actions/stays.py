@@ -22,7 +22,7 @@ from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.situations.models import Situation
 
-DESCRIBED = ("name", "name_key", "phones", "address", "size")
+DESCRIBED = ("name", "name_key", "phones", "size")
 
 
 def find_stays(case_ids: Collection[int]) -> dict[int, Stay | None]:
@@ -63,7 +63,7 @@ def _list_stays(situation: Situation, stays: Sequence[Household]) -> None:
         return
     home = _find_home(situation)
     drafts = [_build_case(home, stay) for stay in stays]
-    for stay, case in zip(stays, listing.add_cases(situation=home, drafts=drafts), strict=True):
+    for stay, case in zip(stays, new_cases.add_rows(situation=home, rows=drafts), strict=True):
         stay.case = case
     bulk_update(stays, ["case"])
 
@@ -79,13 +79,15 @@ def _follow_correction(case: Case, stay: Household) -> None:
     is_renamed = (case.name, case.phones, case.address) != (draft.name, draft.phones, draft.address)
     fields = {name: getattr(draft, name) for name in DESCRIBED}
     Case.objects.filter(pk=case.pk).exclude(**fields).update(**fields)
+    if case.location.key != draft.location.key or case.address != draft.address:
+        new_cases.change_address(row=case, address=draft.location)
     if is_renamed and not case.merged_into_id:
         links.propose_links(case.situation, [Case.objects.get(pk=case.pk)])
 
 
 def _build_case(situation: Situation, stay: Household) -> Case:
-    identity = listing.describe(situation, stay.name, [stay.phone], stay.address, "")
-    territory = new_cases.find_commune(situation, stay.address)
+    identity = listing.describe(situation, stay.name, [stay.phone], stay.location, "")
+    territory = new_cases.find_commune(situation, stay.location)
     return Case(key=f"stay:{stay.form_key}", kind=CaseKind.HOUSEHOLD, territory=territory, size=stay.size, **identity)
 
 

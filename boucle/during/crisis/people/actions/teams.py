@@ -14,6 +14,7 @@ from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
+from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext
 from boucle.foundation.tasks.models import Task
 
@@ -36,7 +37,7 @@ def send_team(
     asking = signals.filter(queue.URGENT).first() or signals.filter(reading=MessageCategory.REQUEST).first()
     signal = asking or _create_signal(case, room, user)
     if not signal.place:
-        Signal.objects.filter(pk=signal.pk).update(place=case.address)
+        Signal.objects.filter(pk=signal.pk).update(place=fit(Signal, "place", case.full_address))
     signal.last_seen_message = last_read
     return triage.assign_task(signal=signal, user=user, title=title, to=to)
 
@@ -47,7 +48,7 @@ def _create_signal(case: Case, room: Room, user: User) -> Signal:
     is_urgent = case.status in engine.EMERGENCIES and not requests.exists()
     text = site_gettext("Entry no. %(number)s") % {"number": case.pk} + f" · {case.get_status_display()}"
     now = clock.now()
-    place = {"place": case.address, "lat": case.lat, "lon": case.lon}
+    place = {"place": fit(Signal, "place", case.full_address), "lat": case.lat, "lon": case.lon}
     signal = Signal.objects.create(
         room=room,
         title=text,

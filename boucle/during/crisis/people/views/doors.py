@@ -116,7 +116,7 @@ def _build_doors_context(request: HttpRequest, team: Team) -> dict[str, Any]:
 
 def _build_door(team: Team, case: Case) -> doors.Door:
     others = queries.select_doors(team.situation, [case.street]).filter(number=case.number)
-    found = (each for each in doors.list_doors(list(others)) if each.row.case == case)
+    found = (each for each in doors.list_doors(list(others)) if each.row.case == case and not each.is_unlisted)
     return next(found, doors.Door(display.Row(case)))
 
 

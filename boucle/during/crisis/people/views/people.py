@@ -53,6 +53,7 @@ def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
     context["unannounced"] = [
         zone for zone in orders_in_force if not situation.is_closed and alerts_queries.find_order_alert(zone) is None
     ]
+    context["unplaced_count"] = queries.select_unplaced(situation).count()
     context["figures"] = figures.list_open_figures(ctx.room, tally)
     if search.is_valid():
         found = list(queries.search(situation, search.cleaned_data["query"]).select_related("situation")[:PAGE_SIZE])
@@ -103,14 +104,17 @@ def redirect_to_next_call(request: HttpRequest, ctx: RoomContext) -> HttpRespons
 def add_case(request: HttpRequest, number: int) -> HttpResponseBase:
     """Add a person, a household or a site to the list, such as somebody whom a relative is looking for."""
     ctx = get_room_context(request, number)
+    territory = ctx.room.situation.territory
     initial = {"status": CaseStatus.MISSING} if "missing" in request.GET else {}
     if "sought" in request.POST:  # a search's words, posted so that no name is in a URL
-        form = CaseForm(initial={**initial, **_sort_sought(request.POST["sought"])})
+        form = CaseForm(territory=territory, initial={**initial, **_sort_sought(request.POST["sought"])})
     else:
-        form = CaseForm(form_actions.get_post_data(request), initial=initial)
+        form = CaseForm(form_actions.get_post_data(request), territory=territory, initial=initial)
 
     def save(data: dict[str, Any]) -> Case:
-        draft = new_cases.CaseDraft(**{name: data[name] for name in ("kind", "name", "size", "phone", "address")})
+        draft = new_cases.CaseDraft(
+            **{name: data[name] for name in ("kind", "name", "size", "phone", "address", "location")}
+        )
         reported = {name: data[name] for name in ("status", "place", "note")}
         report = reports.Report(source=StatusSource.STAFF, user=ctx.user, **reported)
         return additions.add_entry(

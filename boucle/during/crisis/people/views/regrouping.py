@@ -82,7 +82,9 @@ def correct_case(request: HttpRequest, number: int, pk: int) -> HttpResponseBase
         CorrectionForm,
         title=_("Correct this entry"),
         lede=Row(case).heading,
-        save=lambda data: new_cases.correct_case(case=case, user=ctx.user, **data),
+        save=lambda data: new_cases.correct_case(
+            case=case, user=ctx.user, size=data["size"], name=data.get("name"), location=data.get("location")
+        ),
         success=_("Your changes are saved."),
         next_url=url,
         form_options={"case": case},

@@ -164,6 +164,7 @@ def _build_list_context(request: HttpRequest, ctx: RoomContext, streets: list[di
     return {
         "rosters": [(each, sum(remaining.get(street, 0) for street in each.team.streets)) for each in listed],
         "streets": [each | {"team": owners.get(each["street"], "")} for each in streets],
+        "unplaced_count": queries.select_unplaced(room.situation).count(),
         "maps": list(filter(None, map(maps.build_door_map, addresses.select_evacuated_zones(room.situation)))),
         "link": build_shared_url(request, reverse("crisis:join", args=[room.pk, room.join_key])) if can_join else "",
     }

@@ -1,6 +1,6 @@
 """Open, edit and close shelters, and manage the check-in link used by staff without an account."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 from uuid import UUID
 
@@ -30,13 +30,14 @@ from boucle.foundation.accounts.rules import DENIED_MESSAGES
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext, site_language
-from boucle.foundation.core.text import tokenize
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.actions.notifier import Email, notify
 from boucle.foundation.personal_data.actions import endings
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.addresses import geocoder
+from boucle.foundation.territories.addresses import reader, stored
+from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.models import Territory
 
 
 @dataclass(frozen=True)
@@ -47,6 +48,14 @@ class ShelterDraft:
     access: str = ""
     capacity: int | None = None
     is_declared_full: bool = False
+    location: Address | None = field(default=None, repr=False)  # of `address`, if a form has read it
+
+    @property
+    def values(self) -> dict[str, Any]:
+        return {name: value for name, value in vars(self).items() if name != "location"}
+
+    def locate(self, territory: Territory) -> Address:
+        return self.location or reader.read_address(self.address, territory)
 
 
 @transaction.atomic
@@ -76,7 +85,7 @@ def open_refuge(*, room: Room, user: User, refuge: Refuge) -> tuple[Shelter, boo
 
 
 def _build_shelter(room: Room, refuge: Refuge, capacity: int | None) -> Shelter:
-    copied = {name: getattr(refuge, name) for name in ("name", "address", "lat", "lon", "access")}
+    copied = {name: getattr(refuge, name) for name in ("name", "address", *stored.COLUMNS, "access")}
     return Shelter(room=room, territory=refuge.town, refuge=refuge, capacity=capacity, **copied)
 
 
@@ -161,16 +170,15 @@ def open_shelter(*, room: Room, user: User, draft: ShelterDraft, form_key: UUID)
     for shelter in queries.select_shelters(room).filter(closed_at=None):
         if build_name_key(f"{shelter.name} {shelter.address}") == wanted:
             return shelter, False
-    return _save_and_publish(
-        Shelter(room=room, territory=room.situation.territory, form_key=form_key, **vars(draft)), user
-    ), True
+    shelter = Shelter(room=room, territory=room.situation.territory, form_key=form_key, **draft.values)
+    shelter.location = draft.locate(shelter.territory)
+    return _save_and_publish(shelter, user), True
 
 
 def _save_and_publish(shelter: Shelter, user: User) -> Shelter:
     if shelter.room.situation.is_closed:
         raise NotAllowedError(_("This situation is closed."))
-    if shelter.lat is None:
-        _geocode_address(shelter)
+    shelter.store_location()
     _assign_commune(shelter)
     shelter.phone = shelter.phone or fit(Shelter, "phone", find_help_phone(shelter.territory))
     shelter.opened_at = clock.now()
@@ -184,11 +192,6 @@ def _save_and_publish(shelter: Shelter, user: User) -> Shelter:
     return shelter
 
 
-def _geocode_address(shelter: Shelter) -> None:
-    point = geocoder.find_point(shelter.address, inside=shelter.territory) if shelter.address else None
-    shelter.lat, shelter.lon = point or (None, None)
-
-
 def _assign_commune(shelter: Shelter) -> None:
     """Set the shelter's territory to the commune that it is in, so that it appears in that commune's public list."""
     if shelter.territory.level == Level.COMMUNE:
@@ -196,10 +199,7 @@ def _assign_commune(shelter: Shelter) -> None:
     if shelter.lat is not None and shelter.lon is not None:
         found = territories_queries.find_commune_at(shelter.lat, shelter.lon, inside=shelter.territory)
     else:
-        address = ["", *tokenize(shelter.address)]
-        communes = territories_queries.list_communes(shelter.territory)
-        named = [each for each in communes if " ".join(address).endswith(" ".join(["", *tokenize(each.name)]))]
-        found = max(named, key=lambda each: len(each.name), default=None)
+        found = reader.find_commune(shelter.location, shelter.territory)
     shelter.territory = found or shelter.territory
 
 
@@ -216,14 +216,14 @@ def update_shelter(*, shelter: Shelter, user: User, draft: ShelterDraft, point: 
         raise PermissionDenied(DENIED_MESSAGES[Right.DECIDE])
     locked = register.lock_shelter(shelter)
     before = dict(vars(locked))
-    for name, value in vars(draft).items():
+    for name, value in draft.values.items():
         setattr(locked, name, value)
     has_moved = locked.address != before["address"] and point == (locked.lat, locked.lon)
     if point is None or has_moved:
-        _geocode_address(locked)
+        locked.location = draft.locate(locked.territory)
     else:
         locked.lat, locked.lon = point
-    if any(getattr(locked, name) != before[name] for name in (*vars(draft), "lat", "lon")):
+    if any(getattr(locked, name) != before[name] for name in (*draft.values, "lat", "lon")):
         _assign_commune(locked)
         locked.save()
         if locked.is_lent and locked.closed_at is None:

@@ -4,7 +4,7 @@ In these functions, `user` is None for staff who use the shelter's check-in link
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from uuid import NAMESPACE_URL, UUID, uuid5
 
@@ -35,6 +35,7 @@ from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.actions.situation import invalidate_pages
+from boucle.foundation.territories.addresses.values import Address
 
 LINK_GRACE = timedelta(days=1)  # the link still works this long after closing, for late check-ins
 
@@ -47,6 +48,7 @@ class HouseholdDraft:
     address: str = ""
     needs: str = ""
     is_urgent: bool = False  # True if staff declared an emergency, regardless of the detector
+    location: Address | None = field(default=None, repr=False)  # of `address`, if a form has read it
 
     @property
     def may_be_in_danger(self) -> bool:
@@ -140,6 +142,7 @@ def _copy_draft_fields(household: Household, draft: HouseholdDraft) -> None:
     household.name, household.name_key, household.size = draft.name, build_name_key(draft.name), draft.size
     household.phone = draft.phone
     household.address = draft.address
+    household.location = draft.location or household.location
     household.needs = draft.needs
 
 

@@ -135,8 +135,10 @@ def _serve_register(
     if post.get("do") not in (None, "edit"):
         _run_household_command(request, household, user)
         return redirect(request.path)
-    form = HouseholdForm(post if "name" in post else None, country=country, initial=household and vars(household))
-    paper = PaperForm(post if "lines" in post else None, country=country, auto_id="paper_%s")
+    territory = shelter.room.situation.territory
+    initial = household and {**vars(household), "location": household.location}
+    form = HouseholdForm(post if "name" in post else None, territory=territory, country=country, initial=initial)
+    paper = PaperForm(post if "lines" in post else None, territory=territory, country=country, auto_id="paper_%s")
     if form_actions.run_form_action(form, lambda: _save_household(request, shelter, household, user, form)):
         return redirect(request.path)
     if paper.is_checked and form_actions.run_form_action(paper, lambda: _save_paper(request, shelter, user, paper)):

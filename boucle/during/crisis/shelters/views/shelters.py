@@ -44,15 +44,16 @@ def shelter_list(request: HttpRequest, number: int) -> HttpResponseBase:
     """List the shelters, open one, or search their registers. A search is a POST, so that no name is in a URL."""
     ctx = get_room_context(request, number)
     room = ctx.room
+    territory = room.situation.territory
     post = request.POST
     if "refuge" in post:
-        refuges = presets.select_usable_entries(Refuge, room.situation.territory)
+        refuges = presets.select_usable_entries(Refuge, territory)
         refuge = get_object_or_404(refuges, pk=get_post_int(request, "refuge"))
         form_actions.run_with_message(
             request, "", lambda: _flash_opening(request, *opening.open_refuge(room=room, user=ctx.user, refuge=refuge))
         )
         return redirect("crisis:board" if "overview" in post else "crisis:shelters", number)
-    form = ShelterForm(post if "name" in post else None, country=room.situation.territory.country)
+    form = ShelterForm(post if "name" in post else None, territory=territory, country=territory.country)
 
     def open_from_form(data: dict[str, Any]) -> None:
         draft = form.build_draft()
@@ -60,9 +61,8 @@ def shelter_list(request: HttpRequest, number: int) -> HttpResponseBase:
         _flash_opening(request, *opening.open_shelter(room=room, user=ctx.user, draft=draft, form_key=key))
 
     def get_context() -> dict[str, Any]:
-        shelters = sorted(
-            queries.select_shelters(room).select_related("refuge__town"), key=lambda each: each.closed_at is not None
-        )
+        rows = queries.select_shelters(room).select_related("refuge__town")
+        shelters = sorted(rows, key=lambda each: each.closed_at is not None)
         readable = [each for each in shelters if each.room_id == room.pk or rules.can_enter(each.room, ctx.user)]
         return {
             "shelters": shelters,

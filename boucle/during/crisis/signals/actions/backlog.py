@@ -17,6 +17,8 @@ from boucle.during.crisis.signals.actions import attention, indexing, ingest, so
 from boucle.during.crisis.signals.engine.grouping import SignalMatch
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.live import actions as live_actions
+from boucle.foundation.territories.addresses import stored
+from boucle.foundation.territories.addresses.values import NO_ADDRESS
 
 BATCH_SIZE = 100  # reports a run, which bounds the CPU taken from the web processes
 TRANSACTION_SIZE = 50  # reports, which bounds how long forms wait for the lock
@@ -105,10 +107,21 @@ def _save_groups(room: Room, signal_ids: list[int], reports: list[_Report]) -> N
             _absorb(target, signal, report)
             moves.append((report, target))
         indexed.append((target, report.item.features))
+    _save_addresses(reports)
     if moves:
         _move_messages(moves)
     indexing.index_signals(room, indexed)
     live_actions.broadcast(room.channel, what="signal", id=indexed[-1][0].pk, count=len(reports))
+
+
+def _save_addresses(reports: list[_Report]) -> None:
+    unread = [each for each in reports if each.message.place and each.message.address_parts is None]
+    unchanged = Message.objects.filter(pk__in=[each.message.pk for each in unread], address_parts__isnull=True)
+    places = dict(unchanged.values_list("pk", "place"))
+    for report in unread:
+        report.message.address_parts = stored.serialize(report.item.draft.location or NO_ADDRESS)
+    messages = [each.message for each in unread if places.get(each.message.pk) == each.message.place]
+    core_actions.bulk_update(messages, ["address_parts"])
 
 
 def _save_location(signal: Signal, report: _Report) -> None:

@@ -38,6 +38,7 @@ def record_call(
         external_id=key,
         author=form_data["phone"] if any(map(str.isdigit, form_data["phone"])) else form_data["name"],
         place=form_data["place"],
+        location=form_data.get("location"),
         contact=create_sender_contact(room, name=form_data["name"], phone=form_data["phone"]),
         is_urgent=form_data["is_urgent"],
         entered_by=user,

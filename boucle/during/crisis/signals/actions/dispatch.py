@@ -40,13 +40,14 @@ def create_task(*, signal: Signal, user: User, title: str, role: str) -> Task:
 
 
 def notify_address_change(*, signal: Signal, former: str) -> None:
-    """Send a signal's corrected address to the assignees of its open tasks. `former` is the old address.
+    """Pass a signal's corrected address on to its people and its teams. `former` is the old address."""
+    if signal.place and signal.place != former:
+        events.signal_moved.send(Signal, moved=signal, former=former)
+        notify_assignees_of_move(signal=signal, former=former)
 
-    A team may already be on its way there.
-    """
-    if not signal.place or signal.place == former:
-        return
-    events.signal_moved.send(Signal, moved=signal, former=former)
+
+def notify_assignees_of_move(*, signal: Signal, former: str) -> None:
+    """A team may already be on its way to the former address."""
     text = _("Address corrected: %(new)s (before: %(old)s).") % {"new": signal.place, "old": former or "?"}
     for task in signal.tasks.open():
         entry = entries.create_entry(

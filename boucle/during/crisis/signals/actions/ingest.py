@@ -28,6 +28,8 @@ from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.models import Contact, Contribution
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
+from boucle.foundation.territories.addresses import reader, stored
+from boucle.foundation.territories.addresses.values import NO_ADDRESS, Address
 
 BATCH_SIZE = 250  # messages per transaction, which bounds how long log writers wait
 RUSH_BACKLOG = 5  # ungrouped reports
@@ -47,6 +49,7 @@ class MessageDraft:
     place: str = ""
     lat: float | None = None
     lon: float | None = None
+    location: Address | None = None  # of `place`, once it has been read
     source: Source | None = None
     contribution: Contribution | None = None
     contact: Contact | None = None
@@ -122,10 +125,10 @@ def analyse_draft(
 ) -> AnalysedDraft:
     """Geocode a classified draft and extract its features. `text` is its cleaned text."""
     place_text = fit(Message, "place", core_text.clean_line(draft.place))
-    if draft.lat is not None and draft.lon is not None:
-        place: GeocodedPlace | None = GeocodedPlace(place_text, draft.lat, draft.lon, is_exact=True)
-    elif place_text:
-        place = classifier.geocode_place_field(place_text, room.situation.territory)
+    location = draft.location or reader.read_address(place_text, room.situation.territory)
+    location = location._replace(words=place_text).with_position(draft.lat, draft.lon)
+    if location.position or place_text:
+        place = classifier.geocode_place_field(location, room.situation.territory)
     else:
         place = classifier.geocode_text(text, room.situation.territory)
     lat, lon = (place.lat, place.lon) if place and place.is_exact else (None, None)
@@ -134,7 +137,12 @@ def analyse_draft(
     features = similarity_index.extract_features(
         text, draft.origin, place_text, lat, lon, classification.reading, is_urgent=is_urgent
     )
-    return AnalysedDraft(replace(draft, text=text, place=place_text, lat=lat, lon=lon), classification, features, place)
+    return AnalysedDraft(
+        replace(draft, text=text, place=place_text, lat=lat, lon=lon, location=location),
+        classification,
+        features,
+        place,
+    )
 
 
 def fill_signal_location(signal: Signal, item: AnalysedDraft) -> None:
@@ -315,6 +323,7 @@ def _build_message(
         entered_by=draft.entered_by,
         address=draft.address,
         place=draft.place,
+        address_parts=stored.serialize(draft.location or NO_ADDRESS),
         lat=draft.lat,
         lon=draft.lon,
         said_at=min(draft.said_at or now, now),

@@ -26,6 +26,7 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.personal_data.actions import columns
 from boucle.foundation.personal_data.engine import MASK
+from boucle.foundation.territories.addresses import reader
 
 MAX_INDEXED_MESSAGES = 200  # per signal, for matching later messages
 
@@ -234,9 +235,9 @@ def correct_message(
     former_place = signal.place
     has_moved = message.place != fit(Message, "place", place)
     message.text = text
-    message.place = fit(Message, "place", place)
-    message.lat = lat
-    message.lon = lon
+    message.location = reader.read_address(fit(Message, "place", place), room.situation.territory).with_position(
+        lat, lon
+    )
     message.save(update_fields=["text", "place", "lat", "lon"])
     if has_moved and signal.messages_count > 1:  # the message was grouped with the others because of its old address
         signal = _split_off(signal, message, [message.pk])

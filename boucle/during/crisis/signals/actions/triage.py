@@ -25,6 +25,7 @@ from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.engine import points
 
 CHOICE_FIELDS = {
@@ -105,7 +106,8 @@ def _update_coordinates(signal: Signal, changes: Mapping[str, str]) -> None:
     if point and point != points.parse_point(format_coordinates(signal)):
         signal.lat, signal.lon = point
     elif place and place != signal.place:
-        geocoded = classifier.geocode_place_field(place, signal.room.situation.territory)
+        territory = signal.room.situation.territory
+        geocoded = classifier.geocode_place_field(reader.read_address(place, territory), territory)
         signal.lat, signal.lon = (geocoded.lat, geocoded.lon) if geocoded else (None, None)
     elif "point" in changes and not raw_point:
         signal.lat = signal.lon = None

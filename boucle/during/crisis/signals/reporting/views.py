@@ -35,6 +35,7 @@ from boucle.foundation.lifecycle.views.contribution_pages import ContributionPag
 from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.models import Territory
 
 PHOTO_DROPPED = gettext_lazy("Your photo could not be read. Your report was recorded without it.")
@@ -80,7 +81,13 @@ class ReportPages(ContributionPages):
     def build_form(self, request: HttpRequest, own: Observation) -> CorrectReportForm:
         row = own.contribution
         point = "" if row.lat is None else f"{row.lat}, {row.lon}"
-        initial = {"text": row.text, "address": row.address, "point": point, "seen": queries.get_version(row)}
+        initial: dict[str, Any] = {
+            "text": row.text,
+            "address": row.address,
+            "point": point,
+            "seen": queries.get_version(row),
+        }
+        initial["location"] = reader.read_address(row.address, row.territory).with_position(row.lat, row.lon)
         return CorrectReportForm(
             form_actions.get_post_data(request), request.FILES or None, territory=row.territory, initial=initial
         )
@@ -146,6 +153,7 @@ def create_report(request: HttpRequest, slug: str) -> HttpResponseBase:
 
     def write() -> ProposalResult | HttpResponse:
         context["warning"] = str(PHOTO_DROPPED) if form.is_photo_dropped else ""
+        context["is_unplaced"] = form.location.is_doubtful
         content = form.get_content()
         route = routing.find_route(form.place, content, running, form.cleaned_data["crisis"])
         if route.situation is None:

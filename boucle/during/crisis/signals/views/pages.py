@@ -234,6 +234,7 @@ def record_call(request: HttpRequest, number: int) -> HttpResponseBase:
     return form_actions.form_page(
         request,
         CallForm,
+        form_options={"territory": ctx.room.situation.territory},
         save=lambda data: calls.record_call(
             room=ctx.room, user=ctx.user, form_data=data, role=ctx.role, is_logged=data["log"]
         ),

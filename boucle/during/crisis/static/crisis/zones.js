@@ -4,13 +4,12 @@
   const holder = document.getElementById('zone-map');
   const form = document.getElementById('zone-form');
   const data = holder.dataset;
-  const LABEL_ZOOM = 16;
   const OVERLAP = 16; // pixels
   window.boucleMap(holder, document.getElementById('zone-drawing'), show, () => {});
 
   function show(shown) {
     const { L, map } = shown;
-    if (!data.tiles) showStreets(shown);
+    holder.dispatchEvent(new CustomEvent('map:shown', { bubbles: true, detail: shown }));
     for (const { kind, geometry } of JSON.parse(document.getElementById('zone-shapes').textContent)) {
       const style = { className: 'zone ' + kind + (geometry.type.endsWith('Polygon') ? ' area' : ''), interactive: false };
       L.geoJSON(geometry, { style, pointToLayer: (_, at) => L.circleMarker(at, { radius: 2, ...style }) }).addTo(map);
@@ -59,33 +58,6 @@
     }
     map.on('zoomend', countHidden);
     countHidden();
-  }
-
-  // Without a basemap, streets are traced from the address base.
-  function showStreets({ L, map }) {
-    const layer = L.layerGroup().addTo(map);
-    let latest = 0;
-    async function refresh() {
-      const number = ++latest;
-      const box = map.getBounds().pad(0.3);
-      const response = await fetch(`${data.streets}?box=${[box.getSouth(), box.getWest(), box.getNorth(), box.getEast()]}`);
-      const { streets } = await response.json();
-      if (number !== latest) return;
-      layer.clearLayers();
-      L.polyline(streets.flatMap(street => street.lines), { className: 'street', interactive: false }).addTo(layer);
-      const taken = [];
-      for (const street of streets) {
-        const at = map.project(street);
-        const gap = map.getZoom() < LABEL_ZOOM ? 60 : 20;
-        if (taken.some(other => Math.abs(other.y - at.y) < gap && Math.abs(other.x - at.x) < 140)) continue;
-        taken.push(at);
-        const html = Object.assign(document.createElement('span'), { textContent: street.name });
-        const icon = L.divIcon({ className: 'street-name', html, iconSize: [200, 16] });
-        L.marker([street.lat, street.lon], { icon, interactive: false, keyboard: false, zIndexOffset: -4000 }).addTo(layer);
-      }
-    }
-    map.on('moveend', refresh);
-    refresh();
   }
 
   // The field follows every point, so that the form can be sent without finishing the shape.

@@ -13,12 +13,13 @@ from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.alerts.display import AlertText
 from boucle.during.crisis.enums import AlertChannel, CapMessageType, CapStatus
 from boucle.during.crisis.models import AlertCall, AlertDispatch, AlertPush, AlertSubscriber, PublicAlert
-from boucle.during.crisis.subscribers import queries
+from boucle.during.crisis.subscribers import deliveries, queries
 from boucle.during.crisis.subscribers.audience import (
     Audience,
     Callees,
     Recipient,
     get_channel,
+    list_recipients,
     load_subscribers,
 )
 from boucle.foundation.core import clock, formatting, wakeup
@@ -57,8 +58,8 @@ def _cancel_unsent(alert_id: int) -> None:
 
 
 def cancel_messages(alert_id: int) -> None:
-    enqueue.cancel_batch(batch=queries.get_batch(alert_id))
-    queries.select_emails(alert_id).filter(next_at__isnull=False, taken_by="").update(
+    enqueue.cancel_batch(batch=deliveries.get_batch(alert_id))
+    deliveries.select_emails(alert_id).filter(next_at__isnull=False, taken_by="").update(
         next_at=None, once={}, error_type=""
     )
     AlertPush.objects.filter(alert=alert_id, next_at__isnull=False).update(next_at=None, status=Status.FAILED)
@@ -100,12 +101,12 @@ def queue_current_alerts(subscriber_id: int) -> None:
     """Send the alerts in force to somebody who has just subscribed."""
     for alert in queries.select_dispatched().exclude(type=CapMessageType.CANCEL):
         audience = Audience(alert)
-        rows = AlertSubscriber.objects.filter(pk=subscriber_id).values_list(*Recipient._fields)
-        recipients = list(filter(audience.includes, map(Recipient._make, rows)))
+        rows = list_recipients(AlertSubscriber.objects.filter(pk=subscriber_id))
+        recipients = list(filter(audience.includes, rows))
         # A batch allows one row per number. A row left by an earlier STOP would therefore block the new message.
         numbers = [each.destination for each in recipients]
         OutgoingSms.objects.filter(
-            batch=queries.get_batch(alert.pk), number__in=numbers, error=ErrorType.OPTED_OUT
+            batch=deliveries.get_batch(alert.pk), number__in=numbers, error=ErrorType.OPTED_OUT
         ).delete()
         _queue_recipients(alert, _group_recipients(audience, recipients))
 
@@ -132,7 +133,7 @@ def _queue_recipients(alert: PublicAlert, groups: list[Group]) -> None:
     for channel, text, group in groups:
         if channel == AlertChannel.SMS:
             enqueue.enqueue_many(
-                batch=queries.get_batch(alert.pk),
+                batch=deliveries.get_batch(alert.pk),
                 numbers=[each.destination for each in group],
                 text=text.local_sms,
                 territory=alert.room.situation.territory,
@@ -181,7 +182,7 @@ def _add_pushes(alert: PublicAlert, recipients: list[Recipient]) -> None:
 def _build_email(alert: PublicAlert, text: AlertText, recipient: Recipient) -> OutgoingEmail:
     return OutgoingEmail(
         template=Template.ALERT,
-        dedupe=f"{queries.get_batch(alert.pk)}:{hashlib.sha256(recipient.destination.encode()).hexdigest()}",
+        dedupe=f"{deliveries.get_batch(alert.pk)}:{hashlib.sha256(recipient.destination.encode()).hexdigest()}",
         contact_id=recipient.contact_id,
         language=text.language if text.language in dict(settings.LANGUAGES) else settings.LANGUAGE_CODE,
         context={**_build_email_context(alert, text), "territory_id": alert.room.situation.territory_id},
@@ -213,10 +214,10 @@ def rewrite_unsent(alert: PublicAlert, **kwargs: Any) -> None:
     for language, place in concerned.order_by().values_list("language", "territory").distinct():
         text = audience.get_text(language, place)
         subscribers = AlertSubscriber.objects.filter(language=language, territory=place)
-        emails = queries.select_emails(alert.pk).filter(sent_at=None, contact__in=subscribers.values("contact"))
+        emails = deliveries.select_emails(alert.pk).filter(sent_at=None, contact__in=subscribers.values("contact"))
         emails.update(context=_build_email_context(alert, text))
         messages = OutgoingSms.objects.filter(
-            batch=queries.get_batch(alert.pk), number__in=subscribers.values("destination")
+            batch=deliveries.get_batch(alert.pk), number__in=subscribers.values("destination")
         )
         enqueue.replace_text(messages=messages, text=text.local_sms, territory=territory)
 
@@ -230,14 +231,14 @@ def update_call_lists() -> int:
 
 
 def _update_call_list(alert: PublicAlert) -> int:
-    messages = OutgoingSms.objects.filter(batch=queries.get_batch(alert.pk))
+    messages = OutgoingSms.objects.filter(batch=deliveries.get_batch(alert.pk))
     is_unreached = Q(status=Status.FAILED) & ~Q(error=ErrorType.OPTED_OUT)
     if sms_queries.get_blocking_error(alert.room.situation.territory_id):
         is_unreached |= Q(status=Status.QUEUED, created_at__lt=clock.now() - MAX_PENDING)
     unreached = messages.filter(is_unreached).values("number")
     subscribers = AlertSubscriber.objects.filter(destination__in=unreached, confirmed_at__isnull=False)
     unlisted = subscribers.exclude(pk__in=alert.calls.values("subscriber"))
-    rows = list(map(Recipient._make, unlisted.values_list(*Recipient._fields)))
+    rows = list_recipients(unlisted)
     added = _add_calls(alert, list(filter(Audience(alert).includes, rows))) if rows else 0
     reached = messages.filter(status__in=(Status.SENT, Status.DELIVERED), number=OuterRef("subscriber__destination"))
     needless = queries.select_waiting_calls().filter(Exists(reached), alert=alert)

@@ -16,11 +16,10 @@ from boucle.during.crisis.subscribers import changes, consent, queries, refusals
 from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.during.mutual_aid.register import matching, names, parser
 from boucle.during.mutual_aid.register.importer import PeopleImporter, attach_warnings
-from boucle.foundation.core import phones, text
+from boucle.foundation.core import phones
 from boucle.foundation.sms import queries as sms_queries
-from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.addresses import geocoder
-from boucle.foundation.territories.enums import Level
+from boucle.foundation.territories.addresses import display, reader
+from boucle.foundation.territories.addresses.values import Address
 from boucle.foundation.territories.models import Territory
 
 
@@ -59,16 +58,22 @@ class SubscriberImporter(PeopleImporter):
             destinations = [each for _person, row in accepted for each in row.destinations]
             listed = queries.select_subscribers(self.territory).filter(destination__in=destinations)
             imports_actions.confirm(AlertSubscriber, listed.values_list("pk", flat=True))
+        own_reader = reader.Reader(self.territory)
         seen: set[tuple[str, ...]] = set()
         for person, row in accepted:
-            wanted = _list_details(person, row, self.territory)
-            keys = {(each.destination, *text.tokenize(each.address)) for each in wanted}
+            location = own_reader.read(row.address)
+            wanted = _list_details(person, row, location, self.territory)
+            keys = {(each.destination, location.key) for each in wanted}
             outcome = Outcome.KNOWN if keys <= seen else _foresee_outcome(wanted, findings)
             seen |= keys
             numbers = (phones.format_for_display(each, self.territory.country) for each in row.numbers)
-            details = [row.address, *numbers, *row.emails, *row.remarks]
+            details = [display.describe(location), *numbers, *row.emails, *row.remarks]
             report.add(
-                person.line, Display(person.name, details, wanted[0].lat, wanted[0].lon), outcome, source=person.source
+                person.line,
+                Display(person.name, details, *(location.position or (None, None))),
+                outcome,
+                display.describe_doubt(location),
+                source=person.source,
             )
             for each in () if is_dry_run else wanted:
                 if subscriptions.enrol(each, user=self.user) and (created := subscriptions.find_same(each)):
@@ -131,7 +136,7 @@ def _select_rows_to_enrol(
     outdated = changes.list_warnings(accepted, [row for _person, row in listed], territory)
     sections = parsed.describe_sections(person for person, _row in accepted)
     findings.warnings = [*findings.skipped, *sections, *findings.warnings, *outdated, *differences]
-    return findings, _number_namesakes(accepted, territory.country)
+    return findings, _number_namesakes(accepted, reader.Reader(territory))
 
 
 def _list_consent_columns(parsed: parser.ParsedRegister) -> list[str]:
@@ -140,7 +145,7 @@ def _list_consent_columns(parsed: parser.ParsedRegister) -> list[str]:
 
 
 def _number_namesakes(
-    accepted: list[tuple[parser.ListedPerson, rows.Row]], country: str
+    accepted: list[tuple[parser.ListedPerson, rows.Row]], own_reader: reader.Reader
 ) -> list[tuple[parser.ListedPerson, rows.Row]]:
     """Add a suffix such as “(2)” to different people who have the same name and the same phone number or email.
 
@@ -149,7 +154,7 @@ def _number_namesakes(
     profiles_by_key: dict[tuple[str, ...], list[matching.Profile]] = defaultdict(list)
     numbered = []
     for person, row in accepted:
-        profile = matching.build_profile(person, country)
+        profile = matching.build_profile(person, own_reader)
         rank = 0
         for destination in row.destinations:
             others = profiles_by_key[(destination, *names.build_key(person.name))]
@@ -206,7 +211,9 @@ def _report_existing_subscriptions(
             findings.warnings.append(warning % {**vars(person), "details": details})
 
 
-def _list_details(person: parser.ListedPerson, row: rows.Row, territory: Territory) -> list[subscriptions.Details]:
+def _list_details(
+    person: parser.ListedPerson, row: rows.Row, location: Address, territory: Territory
+) -> list[subscriptions.Details]:
     """Return a subscription for each of a person's mobile numbers and email addresses.
 
     A person without a mobile is subscribed by their first landline. Their other landlines are saved for the call list.
@@ -214,12 +221,9 @@ def _list_details(person: parser.ListedPerson, row: rows.Row, territory: Territo
     mobiles = list(filter(phones.is_mobile, row.numbers))
     destinations = dict.fromkeys(mobiles, AlertChannel.SMS) or dict.fromkeys(row.numbers[:1], AlertChannel.CALL)
     landlines = [number for number in row.numbers if number not in destinations]
-    place, lat, lon = _geocode_address(row.address, territory)
-    shared: dict[str, Any] = {"name": person.name, "address": row.address, "language": row.language}
+    shared: dict[str, Any] = {"name": person.name, "location": location, "language": row.language}
     shared |= {
-        "territory": place,
-        "lat": lat,
-        "lon": lon,
+        "territory": reader.find_commune(location, territory),
         "other_numbers": landlines,
         "remarks": "\n".join(row.remarks),
     }
@@ -227,14 +231,3 @@ def _list_details(person: parser.ListedPerson, row: rows.Row, territory: Territo
         subscriptions.Details(channel=channel, destination=destination, **shared)
         for destination, channel in (destinations | dict.fromkeys(row.emails, AlertChannel.EMAIL)).items()
     ]
-
-
-def _geocode_address(address: str, territory: Territory) -> tuple[Territory, float | None, float | None]:
-    if address and geocoder.has_addresses(territory) and (found := geocoder.geocode(address, inside=territory).only):
-        return Territory.objects.get(pk=found.territory_id), found.lat, found.lon
-    if "," in address and territory.level != Level.COMMUNE:
-        candidates = territories_queries.search_places(address.rpartition(",")[2], inside=territory).candidates
-        communes = [each.territory for each in candidates if each.is_inside and each.is_exact]
-        if len(communes) == 1:
-            return communes[0], None, None
-    return territory, None, None

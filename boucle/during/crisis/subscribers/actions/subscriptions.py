@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass, field
 from datetime import date, timedelta
-from typing import Any
 
 from django.conf import settings
 from django.db import transaction
@@ -21,8 +20,7 @@ from boucle.during.crisis.subscribers import queries
 from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.during.mutual_aid.register import names, remarks
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, text
-from boucle.foundation.core.actions import bulk_update
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -32,7 +30,7 @@ from boucle.foundation.personal_data.actions import endings, suppression
 from boucle.foundation.personal_data.suppressions import compute_digest
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue, receive
-from boucle.foundation.territories.addresses import coverage
+from boucle.foundation.territories.addresses.values import NO_ADDRESS, Address
 from boucle.foundation.territories.models import Territory
 
 MAX_CODES_A_DAY = 5  # to one number or address
@@ -48,10 +46,8 @@ class Details:
     destination: str
     language: str
     name: str = ""
-    address: str = ""
+    location: Address = NO_ADDRESS
     remarks: str = ""
-    lat: float | None = None
-    lon: float | None = None
     push_keys: dict[str, str] | None = None
     other_numbers: list[str] = field(default_factory=list)
 
@@ -154,7 +150,7 @@ def _confirm_subscriber(subscriber: AlertSubscriber) -> AlertSubscriber:
     earlier.filter(enrolled_by=None).update(language=subscriber.language, push_keys=subscriber.push_keys)
     for previous in earlier:
         is_covered = not subscriber.address and previous.enrolled_by_id is None  # no address: every alert is sent
-        if not is_covered and previous.address and text.tokenize(previous.address) != text.tokenize(subscriber.address):
+        if not is_covered and previous.address and not _is_same_address(previous, subscriber.location):
             continue
         previous.calls.exclude(alert__in=subscriber.calls.values("alert")).update(subscriber=subscriber)
         subscriber.name = subscriber.name or previous.name
@@ -178,8 +174,12 @@ def replace_subscriber(previous: AlertSubscriber, *, by: AlertSubscriber) -> Non
 @transaction.atomic
 def find_same(details: Details) -> AlertSubscriber | None:
     known = list(_select_same_destination(details.territory.pk, details.destination))
-    words = text.tokenize(details.address)
-    return next((each for each in known if text.tokenize(each.address) == words), None)
+    return next((each for each in known if _is_same_address(each, details.location)), None)
+
+
+def _is_same_address(subscriber: AlertSubscriber, address: Address) -> bool:
+    """The same words may have been placed by a person since."""
+    return subscriber.address == address.words or subscriber.location.is_same_place(address)
 
 
 def enrol(details: Details, *, user: User) -> bool:
@@ -204,9 +204,9 @@ def enrol(details: Details, *, user: User) -> bool:
     if details.name and not has_name(same, details.name):
         same.name = ", ".join(filter(None, [same.name, details.name]))
     same.other_numbers = list(dict.fromkeys([*same.other_numbers, *details.other_numbers]))
-    if details.lat is not None:  # the address base may have been loaded since the first enrolment
-        same.lat, same.lon = details.lat, details.lon
-    same.save(update_fields=["name", "remarks", "other_numbers", "lat", "lon"])
+    if details.location.is_confirmed or details.location.pin:
+        same.location = details.location._replace(words=same.address)
+    same.save(update_fields=["name", "remarks", "other_numbers", "address"])
     return False
 
 
@@ -243,16 +243,3 @@ def purge_unconfirmed() -> int:
     return remove_subscribers(
         AlertSubscriber.objects.filter(confirmed_at=None, created_at__lt=clock.now() - queries.CODE_VALIDITY)
     )
-
-
-def locate_subscribers(**kwargs: Any) -> None:
-    """Give a point to those who signed up before their commune's addresses were loaded."""
-    waiting = AlertSubscriber.objects.filter(lat=None).exclude(address="")
-    for territory in Territory.objects.filter(pk__in=waiting.values("territory")):
-        locator = coverage.Locator(territory)
-        located = []
-        for subscriber in waiting.filter(territory=territory).only("address"):
-            if position := locator.locate(subscriber.address, territory):
-                subscriber.lat, subscriber.lon = position.lat, position.lon
-                located.append(subscriber)
-        bulk_update(located, ["lat", "lon"])

@@ -11,7 +11,8 @@ const NAMES_COPY = /\/offers\/$/, REFRESH_NAMES_AFTER = 55 * 1000; // the picker
 const PRIVATE_LIFETIME = 7 * 24 * 3600 * 1000; // a phone may be lost
 const MAX_PAGES = 60; // per cache
 const PLAN = /^\/plans\/[-\w]+\//, PLAN_COPY = /^\/plans\/[-\w]+\/offline\/(copy|lasting)\/$/;
-const FILE_URLS = /(?:href|src)="(\/static\/[^"]+\.(?:css|js|svg))"/g, HASHED = /\.[0-9a-f]{12}\.\w+$/;
+const FILE_URLS = /(?:href|src|data-streets)="(\/static\/[^"]+\.(?:css|js|svg)|\/territories\/street-names\/[^"]+)"/g;
+const FILE = /^\/(static|territories\/street-names)\//, HASHED = /\.[0-9a-f]{12}\.\w+$/;
 const GONE = [403, 404, 410];
 let saving = new AbortController(); // aborted and replaced at sign-out
 
@@ -31,7 +32,7 @@ self.addEventListener("notificationclick", event => {
 self.addEventListener("fetch", event => {
   const { request } = event, url = new URL(request.url);
   if (request.method !== "GET" || url.origin !== location.origin) return;
-  if (url.pathname.startsWith("/static/")) event.respondWith(serveFile(request));
+  if (FILE.test(url.pathname)) event.respondWith(serveFile(request));
   // Downloads, whose paths have no final slash, are left to the browser.
   else if (url.pathname.endsWith("/") && (request.mode === "navigate" || url.pathname === CONFIG.fallback)) event.respondWith(servePage(event, url));
 });

@@ -8,6 +8,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
+from boucle.foundation.core import progress
 from boucle.foundation.territories.addresses import actions as addresses_actions
 from boucle.foundation.territories.addresses import files
 
@@ -27,7 +28,9 @@ class Command(BaseCommand):
 
     def load(self, options: dict[str, Any]) -> None:
         try:
-            report = addresses_actions.load_addresses(paths=options["files"], on_progress=self.print_progress)
+            report = addresses_actions.load_addresses(
+                paths=options["files"], on_progress=self.print_progress, on_refresh=progress.print_to(self.stdout)
+            )
         except files.AddressFileError as error:
             raise CommandError(_format_file_error(error)) from None
         except addresses_actions.NoKnownCommuneError as error:
@@ -44,6 +47,8 @@ class Command(BaseCommand):
         self.print_details(report)
 
     def print_details(self, report: addresses_actions.ImportReport) -> None:
+        if report.lost:
+            self.stdout.write(report.describe_lost())
         if report.without_point:
             message = ngettext(
                 "%(count)d address has no position in the file: it is found by its street.",

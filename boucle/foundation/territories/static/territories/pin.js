@@ -51,6 +51,7 @@
       event.preventDefault();
       selectPoint(map.getCenter());
     });
+    holder.dispatchEvent(new CustomEvent('map:shown', { bubbles: true, detail: shown }));
     shown.place.focus();
   }
 })();

@@ -172,9 +172,10 @@ def _load_addresses(delivery: Delivery) -> str:
         paths=delivery.paths,
         on_progress=lambda count: delivery.on_progress(_("%(count)d addresses read…") % {"count": count}),
         only_ids=delivery.commune_ids,
+        on_refresh=delivery.on_progress,
     )
     summary = _("Addresses: %(addresses)d. Streets: %(streets)d.") % vars(report)
-    return _add_coverage(summary, report.communes, delivery)
+    return f"{_add_coverage(summary, report.communes, delivery)} {report.describe_lost()}".strip()
 
 
 def _load_streets(delivery: Delivery) -> str:

@@ -1,0 +1,90 @@
+"""Say which house an unclear address is. The answer goes to the record that gave it, so nobody is asked twice."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from django.db import transaction
+from django.db.models import QuerySet
+
+from boucle.before.town.models import Stake
+from boucle.during.cases import queries
+from boucle.during.cases.actions import status
+from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.crisis.models import AlertSubscriber, Household, Message, Signal
+from boucle.during.crisis.people import addresses
+from boucle.during.crisis.people.actions import new_cases, orders, residents, room
+from boucle.during.crisis.signals.actions import dispatch as signals_dispatch
+from boucle.during.crisis.subscribers.actions import dispatch
+from boucle.foundation.accounts.models import User
+from boucle.foundation.core import clock, params
+from boucle.foundation.core.columns import fit
+from boucle.foundation.core.languages import site_gettext
+from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.territories.addresses.values import Address
+
+
+@transaction.atomic
+def place_case(*, case: Case, chosen: Address, user: User | None) -> None:
+    """Keep the case's words, and give them this meaning. Only a member's answer takes it out of a zone."""
+    room.lock_list(situation=case.situation)
+    address = case.location.confirm_as(chosen)._replace(words=case.address or chosen.words or chosen.line)
+    for row in Case.objects.filter(queries.match_group(case), address=case.address):
+        former = row.full_address
+        _place_sources(row, address)
+        new_cases.change_address(row=row, address=address)
+        _move_signals(row, former)
+    case.refresh_from_db()
+    source = StatusSource.STAFF if user else StatusSource.SELF
+    note = site_gettext("The address was placed.")
+    status.add_updates([StatusUpdate(case=case, source=source, user=user, at=clock.now(), note=note)])
+    if not (user and case.is_evacuating):
+        return
+    if addresses.is_outside_every_order(case):
+        orders.remove_from_zone(case=case, user=user)
+    elif not case.is_unlocated and _cannot_leave_alone(case):
+        orders.presume_transport([case.pk])
+
+
+def _place_sources(row: Case, address: Address) -> None:
+    for records in _iter_sources(row):
+        records.filter(**{records.model.WORDS: row.address}).update(**records.model.build_columns(address))
+    for subscriber in _select_subscriptions(row):
+        dispatch.queue_current_alerts(subscriber.pk)
+
+
+def _move_signals(row: Case, former: str) -> None:
+    if row.full_address == former:
+        return
+    for signal in Signal.objects.filter(messages__case=row, place=fit(Signal, "place", former)).distinct():
+        signal.place = fit(Signal, "place", row.full_address)
+        signal.lat = row.lat
+        signal.lon = row.lon
+        signal.save(update_fields=["place", "lat", "lon"])
+        signals_dispatch.notify_assignees_of_move(signal=signal, former=former)
+
+
+def _cannot_leave_alone(case: Case) -> bool:
+    return residents.cannot_leave_alone(case) or _select_sites(case).filter(variety__in=residents.CARE_SITES).exists()
+
+
+def _select_sites(row: Case) -> QuerySet[Stake]:
+    return Stake.objects.filter(town=row.territory_id, name=row.name) if row.origin == "site" else Stake.objects.none()
+
+
+def _iter_sources(row: Case) -> Iterator[QuerySet[Any]]:
+    yield Contact.objects.filter(pk=row.contact_id or 0)
+    yield Contact.objects.authors().filter(contribution__need__case=row)
+    yield Household.objects.filter(case=row)
+    yield Message.objects.filter(case=row)
+    yield _select_subscriptions(row)
+    yield _select_sites(row)
+
+
+def _select_subscriptions(row: Case) -> QuerySet[AlertSubscriber]:
+    """Somebody who gave both a number and an email address has two."""
+    own = AlertSubscriber.objects.filter(pk=params.parse_int(row.key.removeprefix("subscriber:"), 0))
+    if not row.name:
+        return own
+    same = {name + "__in": own.values(name) for name in ("territory", "name", "address")}
+    return AlertSubscriber.objects.filter(**same, confirmed_at__isnull=False)

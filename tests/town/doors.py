@@ -1,0 +1,180 @@
+"""What residents and staff do in the ledger's night, and its two checks."""
+
+from uuid import uuid4
+
+from django.urls import reverse
+from lxml import html
+
+from boucle.during.cases.models import Case
+from boucle.during.crisis.models import PublicAlert, Team
+from boucle.during.crisis.people.actions import mentions
+from boucle.during.crisis.subscribers.actions import dispatch
+from boucle.foundation.sms.models import OutgoingSms
+from tests.factories import address_towns, addresses, spellings
+from tests.town import checks, staff, world
+from tests.town.ledger import BELGIAN_STREETS, FRENCH_STREETS, NUMBERS, Ledger, Order, Resident
+
+NAMES = "Collard Bouzid Thonnard Lambotte Renkin Dethier Monfort Servais Closset Pirard Hansenne Gilson".split()
+
+
+def build_ledger(front, seed: int, country: str) -> Ledger:
+    """Each street has three households, two of them in one house."""
+    is_belgian = country == "BE"
+    town = world.build_belgian_town(front, seed) if is_belgian else world.build_town(front, seed)
+    commune = town.communes[0]
+    postal_code, prefix = ("4870", "+324700001") if is_belgian else ("30250", "+336399801")
+    streets = tuple(town.rng.sample(BELGIAN_STREETS if is_belgian else FRENCH_STREETS, 4))
+    load = address_towns.load_belgian if is_belgian else addresses.load
+    load(
+        (str(n), "", street, postal_code, each.code, each.name, each.lat + at * 0.002, each.lon + n * 0.0003)
+        for each in town.communes
+        for at, street in enumerate(streets)
+        for n in NUMBERS
+    )
+    houses = [spellings.House(n, "", street, postal_code, commune.name) for street in streets for n in (3, 8, 8)]
+    residents = [Resident(NAMES[at], f"{prefix}{at:02}", house) for at, house in enumerate(houses)]
+    staff.start_crisis(town, commune)
+    return Ledger(town, streets, residents, town.crises[commune])
+
+
+def _url(ledger: Ledger, route: str, *args) -> str:
+    return reverse(f"crisis:{route}", args=[ledger.crisis.pk, *args])
+
+
+def _press(ledger: Ledger, url: str, **fields):
+    page = ledger.secretary.press(url, **fields)
+    assert page.status_code == 200, checks.read_text(page)
+    return page
+
+
+def subscribe(ledger: Ledger, resident: Resident) -> None:
+    """Staff copy a paper form, and cannot say more than it does."""
+    page = ledger.secretary.get(f"/t/{ledger.commune.slug}/alerts/subscribers/")
+    who = {"name": resident.name, "destination": resident.phone, "address": ledger.write_address(resident)}
+    page = ledger.secretary.submit(page, "has_agreed", has_agreed="on", spot="-", do="enrol", **who)
+    assert page.status_code == 200, checks.read_text(page)
+    resident.is_subscribed = True
+
+
+def register(ledger: Ledger, resident: Resident) -> None:
+    url = reverse("mutual_aid:add_registered_person", args=[ledger.commune.slug])
+    _press(ledger, url, name=resident.name, phones=resident.phone, address=ledger.write_address(resident), spot="-")
+
+
+def ask_for_transport(ledger: Ledger, resident: Resident) -> None:
+    visitor = ledger.town.front.open()
+    who = {"name": resident.name, "phone": resident.phone, "address": ledger.write_address(resident)}
+    page = visitor.submit(visitor.get(f"/t/{ledger.commune.slug}/evacuation/"), "note", status="transport", **who)
+    assert page.status_code == 200, "The form was refused."
+    resident.has_given_news = True
+
+
+def phone(ledger: Ledger, resident: Resident) -> None:
+    who = {"name": resident.name, "phone": resident.phone, "place": ledger.write_address(resident)}
+    call = {"text": f"Nous sommes bloqués {ledger.town.make_word()}", "is_urgent": "on", "origin": "phone"}
+    _press(ledger, _url(ledger, "call"), case="new", **who, **call)
+    resident.has_given_news = True
+
+
+def add_without_address(ledger: Ledger, resident: Resident) -> None:
+    ledger.town.note(f"A relative asks about {resident.name}, and does not know the address.")
+    who = {"name": resident.name, "kind": "household", "size": 1}
+    _press(ledger, _url(ledger, "add_party"), form_key=uuid4(), status="to_warn", **who)
+    resident.has_given_news = True
+
+
+def link_duplicates(ledger: Ledger) -> None:
+    for resident in ledger.residents:
+        cases = _list_cases(resident)
+        for other in cases[1:]:
+            ledger.town.note(f"Staff link the entries of {resident.name}.")
+            _press(ledger, _url(ledger, "party_link", cases[0].pk), other=other.pk)
+
+
+def give(ledger: Ledger, *lines: tuple[str, str]) -> Order:
+    order = Order(list(lines))
+    ledger.town.note(f"Staff evacuate “{order.text}”.")
+    form = ledger.secretary.get(_url(ledger, "give_order"))
+    fields = {"kind": "evacuated", "event": "flood", "to": "streets", "streets": order.text}
+    _approve(ledger, order, ledger.secretary.submit(form, "streets", **fields))
+    ledger.orders.append(order)
+    return order
+
+
+def widen(ledger: Ledger, order: Order, line: tuple[str, str]) -> None:
+    order.lines.append(line)
+    ledger.town.note(f"Staff widen an order to “{order.text}”.")
+    form = ledger.secretary.get(_url(ledger, "change_order", order.zone_id))
+    _approve(ledger, order, ledger.secretary.submit(form, "streets", streets=order.text))
+
+
+def end(ledger: Ledger, order: Order) -> None:
+    ledger.town.note(f"Staff end the order for “{order.text}”.")
+    form = ledger.secretary.get(_url(ledger, "end_order", order.zone_id))
+    streets = html.fromstring(form.text).xpath("//input[@name='streets']/@value")
+    _approve(ledger, order, ledger.secretary.submit(form, "form_key", streets=streets))
+    ledger.orders.remove(order)
+
+
+def _approve(ledger: Ledger, order: Order, page) -> None:
+    alert = PublicAlert.objects.filter(sent_at=None).first()
+    assert alert is not None, checks.read_text(page)
+    mayor = ledger.town.mayors[ledger.commune]
+    mayor.submit(mayor.get(_url(ledger, "alert", alert.pk)), "seen", approve="")
+    alert.refresh_from_db()
+    order.zone_id = alert.zone_id
+    order.alert_ids.append(alert.pk)
+
+
+def _list_cases(resident: Resident) -> list[Case]:
+    return list(Case.objects.filter(name=resident.name, merged_into=None))
+
+
+def check(ledger: Ledger) -> None:
+    mentions.catch_up()
+    dispatch.queue_next_chunks()
+    check_orders_reach_their_people(ledger)
+    check_everybody_is_at_their_door(ledger)
+
+
+def check_orders_reach_their_people(ledger: Ledger) -> None:
+    """Everybody known to live under an order is listed with it and, if subscribed, was sent it. Nobody else is."""
+    for resident in (each for each in ledger.residents if each.has_given_address):
+        holding = ledger.list_orders(resident)
+        listed = {case.zone_id for case in _list_cases(resident) if case.instruction == "leave"}
+        expected = {each.zone_id for each in (ledger.orders if resident.is_vague else holding)}
+        assert listed <= expected, f"{resident.name} is listed with an order for other people."
+        assert listed or not holding, f"{resident.name} is not listed with their order."
+        for order in ledger.orders if resident.is_subscribed else ():
+            batches = [f"alert:{pk}" for pk in order.alert_ids]
+            is_sent = OutgoingSms.objects.filter(batch__in=batches, number=resident.phone).exists()
+            assert is_sent or order not in holding, f"{resident.name} was not sent their order."
+            assert not is_sent or order.zone_id in expected, f"{resident.name} was sent an order for other people."
+
+
+def check_everybody_is_at_their_door(ledger: Ledger) -> None:
+    """Everybody who was named is found. Under an order, they are at their own door or among the addresses to place."""
+    rows = _read_sheet(ledger)
+    to_place = ledger.secretary.get(f"/room/{ledger.crisis.pk}/people/unplaced/").text
+    for resident in ledger.residents:
+        assert _list_cases(resident) or not resident.has_given_news, f"{resident.name} is lost."
+        door = f"{resident.house.number} {resident.house.street}"
+        found = [title for title, words in rows if resident.name in words]
+        if resident.is_vague and resident.name in to_place:
+            continue
+        if resident.has_given_address and ledger.list_orders(resident):
+            assert found == [door], f"{resident.name} lives at {door}, and the team reads {found}."
+
+
+def _read_sheet(ledger: Ledger) -> list[tuple[str, str]]:
+    """Give every street to one team, and return the address and the words of each row of its sheet."""
+    page = ledger.secretary.get(_url(ledger, "door_streets"))
+    streets = html.fromstring(page.text).xpath("//input[@name='streets']/@value")
+    if not streets:
+        return []
+    ledger.secretary.submit(page, "streets", name="Alpha", streets=streets)
+    sheet = ledger.secretary.get(_url(ledger, "team_sheet", Team.objects.get().pk))
+    return [
+        (th.text.partition(",")[0].strip(), th.text_content())
+        for th in html.fromstring(sheet.text).xpath("//tbody//th")
+    ]

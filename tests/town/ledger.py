@@ -1,0 +1,71 @@
+"""One commune's night, door by door: who lives where, and what staff truly ordered. It uses no rule of the product."""
+
+from dataclasses import dataclass, field
+
+from boucle.foundation.situations.models import Situation
+from tests.factories import spellings
+from tests.town.world import Town
+
+FRENCH_STREETS = ("Rue du Moulin", "Rue du Moulin Neuf", "Avenue du 8 Mai 1945", "Chemin des Tanneurs")
+BELGIAN_STREETS = ("Rue de la Fenderie", "Grand'Rue", "Chaussée de Verviers", "Rue du Rivage")
+NUMBERS = range(1, 9)
+PARTS = {"": NUMBERS, "côté pair": (2, 4, 6, 8), "côté impair": (1, 3, 5, 7), "du 1 au 4": (1, 2, 3, 4)}
+PARTS["jusqu'au pont"] = NUMBERS
+LANDMARKS = ("la ferme après le pont", "derrière l'église")
+
+
+@dataclass(eq=False)
+class Resident:
+    name: str
+    phone: str  # in E.164
+    house: spellings.House
+    is_careful: bool = False
+    is_subscribed: bool = False
+    has_given_address: bool = False
+    is_vague: bool = False  # they gave a landmark, or mistyped their street
+    has_given_news: bool = False
+
+
+@dataclass
+class Order:
+    lines: list[tuple[str, str]]  # a street, and a key of `PARTS`
+    zone_id: int = 0
+    alert_ids: list[int] = field(default_factory=list)
+
+    @property
+    def text(self) -> str:
+        return "\n".join(f"{street} {part}".strip() for street, part in self.lines)
+
+    def holds(self, house: spellings.House) -> bool:
+        return any(house.street == street and house.number in PARTS[part] for street, part in self.lines)
+
+
+@dataclass
+class Ledger:
+    town: Town
+    streets: tuple[str, ...]
+    residents: list[Resident]
+    crisis: Situation | None = None
+    orders: list[Order] = field(default_factory=list)  # in force
+
+    @property
+    def commune(self):
+        return self.town.communes[0]
+
+    @property
+    def secretary(self):
+        return self.town.secretaries[self.commune]
+
+    def list_orders(self, resident: Resident) -> list[Order]:
+        return [each for each in self.orders if each.holds(resident.house)]
+
+    def write_address(self, resident: Resident) -> str:
+        rng = self.town.rng
+        way = rng.choice([*spellings.list_ways(resident.house), "landmark", "landmark"])
+        if resident.is_careful and way in ("landmark", "typo"):
+            way = "box"
+        resident.has_given_address = True
+        resident.is_vague |= way in ("landmark", "typo")
+        words = rng.choice(LANDMARKS) if way == "landmark" else spellings.write(resident.house, rng, way)
+        self.town.note(f"{resident.name}, of {resident.house.number} {resident.house.street}, writes “{words}”.")
+        return words

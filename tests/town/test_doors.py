@@ -1,0 +1,76 @@
+"""Play a French and a Belgian commune against their ledger, and show that it catches faults about orders."""
+
+from functools import partial
+
+import pytest
+
+from boucle.during.cases.actions import links
+from boucle.during.crisis.people.actions import returns
+from boucle.during.crisis.zones import actions as zones_actions
+from boucle.foundation.core import clock
+from tests.town import doors
+from tests.town.ledger import PARTS, Ledger
+from tests.town.town_helpers import ALL_SEEDS, STEP
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("gateway")]
+
+
+def list_steps(ledger: Ledger):
+    """Yield what happens next. Every night has a link, a widening and a return under another order."""
+    rng = ledger.town.rng
+    first, second, third, _spared = ledger.streets
+    known = [ledger.residents[0], ledger.residents[3]]  # at number 3 of the first two streets
+    others = rng.sample([each for each in ledger.residents if each not in known], 10)
+    for resident in known:
+        resident.is_careful = True
+    doors.add_without_address(ledger, known[0])
+    for resident in [*known, *others[:4]]:
+        doors.subscribe(ledger, resident)
+    for resident in others[3:6]:
+        doors.register(ledger, resident)
+    holding_three = [part for part, numbers in PARTS.items() if 3 in numbers]
+
+    def give_news():
+        rng.choice([doors.phone, doors.ask_for_transport, doors.subscribe])(ledger, others.pop())
+
+    yield give_news
+    yield partial(doors.give, ledger, (first, rng.choice(holding_three)))
+    yield partial(doors.link_duplicates, ledger)
+    yield give_news
+    yield partial(doors.widen, ledger, ledger.orders[0], (second, rng.choice(holding_three)))
+    yield give_news
+    yield partial(doors.give, ledger, (first, ""), (third, rng.choice(list(PARTS))))
+    yield give_news
+    yield partial(doors.end, ledger, ledger.orders[0])
+
+
+def play(ledger: Ledger) -> None:
+    start = clock.now()
+    with ledger.town.telling_its_story():
+        for number, step in enumerate(list_steps(ledger), 1):
+            with clock.freeze(start + number * STEP):
+                step()
+                doors.check(ledger)
+
+
+@pytest.mark.parametrize("seed", [0, 1, *(pytest.param(n, marks=pytest.mark.exhaustive) for n in range(2, ALL_SEEDS))])
+def test_everybody_has_the_right_door_and_the_right_order(front, now, seed):
+    play(doors.build_ledger(front, seed, "BE" if seed % 2 else "FR"))
+
+
+FAULTS = {
+    "linking loses the order": (links, "copy_order", lambda source, target: None),
+    "widening lists nobody new": (
+        zones_actions,
+        "widen_order",
+        lambda zone, user, draft: zones_actions._set_area(zone, draft),
+    ),
+    "a return ignores another order": (returns, "_pass_cases", lambda zone, other: 0),
+}
+
+
+@pytest.mark.parametrize("fault", FAULTS)
+def test_the_ledger_catches_a_planted_fault(front, now, monkeypatch, fault):
+    monkeypatch.setattr(*FAULTS[fault])
+    with pytest.raises(AssertionError, match="is not listed with their order"):
+        play(doors.build_ledger(front, 1, "BE"))
