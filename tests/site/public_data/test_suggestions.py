@@ -151,6 +151,11 @@ def test_a_plan_made_afterwards_prints_who_is_exposed_for_its_staff_only(fetched
         for each in (True, False)
     )
     assert "Rue du Quai (2)" in staff and NURSERY in staff and "Rue du Quai (2)" not in public
+
+
+def test_the_map_of_a_plan_made_afterwards_shows_who_is_exposed(fetched):
+    fetched.save()
+    fetched.answer(ANSWERS | {"contacts": {}})
     assert "Rue du Quai (2)" in fetched.client.get(f"/plans/{fetched.plan.slug}/map/").text
 
 

@@ -51,8 +51,11 @@ class ImportedRow:
 def import_people(*, territory: Territory, user: User, people: Sequence[ListedPerson]) -> list[ImportedRow]:
     """Add new people to the register and update known ones, without removing anybody. Return one result per row."""
     own_reader = reader.Reader(territory)
-    located = [replace(each, location=each.location or own_reader.read(each.address)) for each in people]
-    return _save_people(own_reader, user, located)
+    return _save_people(own_reader, user, _locate(people, own_reader))
+
+
+def _locate(people: Sequence[ListedPerson], own_reader: reader.Reader) -> list[ListedPerson]:
+    return [replace(each, location=each.location or own_reader.read(each.address)) for each in people]
 
 
 @transaction.atomic
@@ -96,8 +99,9 @@ def _save_people(own_reader: reader.Reader, user: User, people: Sequence[ListedP
 
 def preview_import(*, territory: Territory, user: User, people: Sequence[ListedPerson]) -> list[ImportedRow]:
     """Run the import without saving it, and log the reading of the entries that its rows match."""
+    located = _locate(people, reader.Reader(territory))
     with transaction.atomic():
-        rows = import_people(territory=territory, user=user, people=people)
+        rows = import_people(territory=territory, user=user, people=located)
         transaction.set_rollback(True)
     shown = {row.person.contact_id for row in rows if row.is_known}
     log_access(territory=territory, user=user, action=Access.VIEW, contacts=Contact.objects.filter(pk__in=shown))
@@ -181,7 +185,9 @@ def purge_register() -> int:
 
 
 def to_listed_person(person: RegisteredPerson) -> ListedPerson:
-    return ListedPerson(person.contact.name, person.contact.street, tuple(person.phones), person.remarks)
+    contact = person.contact
+    location = contact.location if contact.address_parts else None
+    return ListedPerson(contact.name, contact.street, tuple(person.phones), person.remarks, location=location)
 
 
 def _select_running_calls() -> QuerySet[Callee]:

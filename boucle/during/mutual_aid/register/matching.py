@@ -62,7 +62,7 @@ def build_profile(person: ListedPerson, own_reader: reader.Reader) -> Profile:
         elif not ROW_LABEL.fullmatch(label) and columns.classify_header(label) != "phone":
             values[label] = value
     numbers = frozenset(phones.normalize(phone, own_reader.territory.country) for phone in person.phones)
-    return Profile(person.name, numbers, own_reader.read(person.address), values, frozenset(titles))
+    return Profile(person.name, numbers, person.location or own_reader.read(person.address), values, frozenset(titles))
 
 
 def find_match(row: Profile, namesakes: Mapping[int, Profile], in_file: Mapping[int, Sequence[Profile]]) -> int | None:
