@@ -94,3 +94,9 @@ def parse_drawing(polygon: str, circle: str) -> shapes.Shape | None:
 def list_uncovered(stretches: Iterable[Stretch], by: Iterable[Stretch]) -> list[Stretch]:
     others = list(by)
     return [each for each in stretches if not any(other.covers(each) for other in others)]
+
+
+def drop_corrected(former: list[Stretch], new: list[Stretch]) -> list[Stretch]:
+    """Return what an order must keep. A line that matched no street may give way to streets of the base."""
+    is_corrected = any(each.is_in_base for each in list_uncovered(new, by=former))
+    return [each for each in former if each.is_in_base or each in new or not is_corrected]

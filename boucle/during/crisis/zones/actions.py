@@ -72,7 +72,9 @@ def widen_order(*, zone: Zone, user: User, draft: ZoneDraft) -> None:
     """Give an order a wider area, and list those whom it adds. Those already listed keep their status."""
     rules.check_publish(zone.room, user)
     _lock_open_zone(zone)
+    unknown = [each for each in zone.list_stretches() if not each.is_in_base]
     _set_area(zone, draft)
+    orders.release_lines(zone, [each for each in unknown if each not in zone.list_stretches()])
     _list_cases(zone)
 
 

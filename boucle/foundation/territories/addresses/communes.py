@@ -37,6 +37,9 @@ class Directory:
     def is_commune(self, words: str) -> bool:
         return _fold(words) in self.by_name
 
+    def is_place(self, words: str) -> bool:
+        return self.is_commune(words) or _fold(words) in _list_localities(self.territory)
+
     def find(self, segments: Iterable[str], postal_code: str) -> Territory | None:
         named = {pk for each in segments for pk in self.by_name.get(_fold(each), ())}
         coded = self.by_code.get(postal_code, set())
@@ -94,6 +97,12 @@ def has_all_addresses(territory: Territory) -> bool:
     """In a group, a street may have a namesake in a commune that has no address base."""
     has_streets = Exists(Street.objects.filter(territory=OuterRef("pk")))
     return territory.level == Level.COMMUNE or not queries.list_communes(territory).filter(~has_streets).exists()
+
+
+@revision_cache.cache_by_revision
+def _list_localities(territory: Territory) -> set[str]:
+    streets = Street.objects.filter(queries.match_within([territory.pk])).exclude(locality="").order_by()
+    return set(map(_fold, streets.values_list("locality", flat=True).distinct()))
 
 
 def get_code(territory: Territory) -> str:

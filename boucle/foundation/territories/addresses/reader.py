@@ -22,6 +22,7 @@ from boucle.foundation.territories.engine import points
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries.revision_cache import get_across_revisions
 
+FIRST_POSTAL_CODE = 1000  # in Belgium, where it is written like a house number
 MAX_MATCHES = 20
 MAX_CANDIDATES = 6
 MAX_REMEMBERED = 20_000  # spellings of streets
@@ -106,7 +107,11 @@ class Reader:
         return [match for _words, _score, name in close for match in _find_meaning(name, street.place).streets]
 
     def split(self, words: str) -> Parts:
-        return split_address(words, self.territory.country)
+        parts = split_address(words, self.territory.country)
+        may_be_code = parts.number >= FIRST_POSTAL_CODE and not parts.postal_code
+        if may_be_code and str(parts.number) in communes.get_directory(self.territory).by_code:
+            return parts._replace(number=0, postal_code=str(parts.number))
+        return parts
 
     def find_street(self, parts: Parts) -> NamedStreet:
         return self._find_street(parts.street, parts.before, parts.after, parts.postal_code)
@@ -120,6 +125,8 @@ class Reader:
             segments.append(commune)
         place = directory.find(segments, code) or self.territory
         meaning = _find_meaning(name, place)
+        if meaning.is_sure and not meaning.is_exact and directory.is_place(name):  # `Lecques` is not the road to it
+            meaning = meaning._replace(is_sure=False)
         local = [each for each in meaning.streets if _names_locality(each, [name, *segments])]
         coded = [each for each in meaning.streets if code and each.postal_code == code]
         remarks = [each for each in segments if not any(_names_locality(match, [each]) for match in local)]
@@ -181,7 +188,8 @@ def _is_sure(street: NamedStreet, candidate: Address) -> bool:
     if not candidate.is_in_base:
         return True
     is_borne_out = street.meaning.is_exact or candidate.precision == Precision.HOUSE or not candidate.number
-    return street.meaning.is_sure and is_borne_out and communes.has_all_addresses(street.place)
+    has_no_namesake = street.has_locality or communes.has_all_addresses(street.place)
+    return street.meaning.is_sure and is_borne_out and has_no_namesake
 
 
 def _build_written(parts: Parts, street: NamedStreet) -> Address:

@@ -21,6 +21,9 @@ QUALIFIER = re.compile(
 LEADING_RANGE = re.compile(r"(?:du )?\d+ ?(?:-|à|au?) ?\d+,? ", re.IGNORECASE)
 JOINT = re.compile(r"(, ?| [-–/+&] | et (?:la |le |l['’])?)(?![^(]*\))", re.IGNORECASE)
 OPEN_INTERVAL = re.compile(r"\bentre\b(?!.* et )", re.IGNORECASE)
+BRACKETS = re.compile(r" ?\(([^()]*)\)")
+# After one of these, a street only says where another ends.
+LIMIT_WORDS = frozenset("entre jusqu depuis a au sauf hors angle cote between from to except".split())
 SIDES = dict.fromkeys("pair pairs paire paires even".split(), Side.EVEN)
 SIDES |= dict.fromkeys("impair impairs impaire impaires odd".split(), Side.ODD)
 FILLERS = frozenset(
@@ -56,7 +59,15 @@ class LineReader:
         self.reader = reader.Reader(self.territory)
 
     def split(self, line: str) -> list[str]:
-        """Cut a line that names several streets."""
+        """Cut a line that names several streets. A commune or a hamlet that heads it follows each of them."""
+        heading, _colon, streets = (each.strip() for each in line.partition(":"))
+        if tokens.names_street(streets) and communes.get_directory(self.territory).is_place(heading):
+            return [f"{each} ({heading})" for each in self.split(streets)]
+        added = filter(None, map(_find_added_street, BRACKETS.findall(line)))
+        rest = BRACKETS.sub(lambda found: "" if _find_added_street(found[1]) else found[0], line)
+        return [each for part in (rest, *added) for each in self._split_at_joints(part)]
+
+    def _split_at_joints(self, line: str) -> list[str]:
         first, *rest = JOINT.split(line)
         lines = [first]
         for joint, piece in zip(rest[::2], rest[1::2], strict=True):
@@ -99,6 +110,11 @@ class LineReader:
             if found := next(filter(None, matches), None):
                 stretch = _choose(stretch, [found])
         return replace(stretch.widen_to_street(), label=line)
+
+    def read_published(self, line: str) -> list[Stretch]:
+        """Like `read_whole`, but a line that names several known streets gives each of them."""
+        streets = list(map(self.read_whole, self.split(line)))
+        return streets if streets[1:] and all(each.is_in_base for each in streets) else [self.read_whole(line)]
 
     def read_again(self, stretch: Stretch) -> Stretch:
         """Follow a new address base, which may have gained the street, renamed it or lost it."""
@@ -165,6 +181,14 @@ class LineReader:
             where = "".join(f" ({each})" for each in dict.fromkeys(places) if each not in qualifiers)
             choices.append(replace(choice, label=f"{choice.street}{qualifiers}{where}"))
         return list(dict.fromkeys(choices))[: reader.MAX_CANDIDATES]
+
+
+def _find_added_street(remark: str) -> str:
+    """Return `impasse Haydn` for `y compris impasse Haydn`, and nothing for `jusqu'à l'impasse Haydn`."""
+    if not LIMIT_WORDS.isdisjoint(text.tokenize(remark)[:1]) or re.search(r" à (?!\d)", remark):
+        return ""
+    road = next((each for each in re.finditer(r"\w+", remark) if tokens.names_road(each[0])), None)
+    return remark[road.start() :] if road else ""
 
 
 def _list_name_ends(line: str) -> list[int]:

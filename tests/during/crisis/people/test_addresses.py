@@ -1,5 +1,7 @@
 """The SMS, the list of people, the doors and the residents' check read one address in one way."""
 
+import zlib
+
 import pytest
 from django.apps import apps
 from django.test import Client
@@ -303,3 +305,23 @@ def test_erasing_the_words_erases_their_meaning(crew, mayor):
     for model in (Case, Contact, Stake):
         assert "lavoir" not in str(list(model.objects.values())).lower()
         assert set(model.objects.values_list("lat")) == {(None,)}
+
+
+def test_the_upgrade_lists_both_streets_of_one_line(crew, mayor):
+    orders.give_order(mayor, crew.room, streets="rue du Lavoir")
+    for model in (Zone, PublicAlert):
+        model.objects.update(stretches=None, streets=["rue du Four et rue du Lavoir"])
+    refresh.read_missing(lambda line: None)
+    assert list_ordered() == ["Ana", "Bob", "Cléo", "Dan?"]
+    assert ask_all(crew, ["1 rue du Four", "2 chemin de la Côte"]) == ["leave", "none"]
+
+
+def test_a_line_that_matched_nothing_is_corrected_without_a_return(crew, mayor):
+    kept = {f"street_{zlib.crc32(b'rue du Boulanger')}": "-"}
+    orders.give_order(mayor, crew.room, streets="rue du Lavoir\nrue du Boulanger", **kept)
+    zone = Zone.objects.get()
+    assert orders.draft_order(mayor, crew.room, zone=zone, streets="rue du Lavoir").status_code == 422
+    orders.give_order(mayor, crew.room, zone=zone, streets="rue du Lavoir\nrue du Four")
+    assert Zone.objects.get().streets == ["rue du Lavoir", "rue du Four"]
+    assert ask_all(crew, ["1 rue du Four", "2 chemin de la Côte"]) == ["leave", "none"]
+    assert not list_rows(crew, "rue du Boulanger")

@@ -4,9 +4,11 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
+from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.addresses import reader, stored
 from boucle.foundation.territories.addresses.areas import Area
 from boucle.foundation.territories.addresses.street_lines import LineReader
+from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.factories import address_towns
 
@@ -55,6 +57,7 @@ def test_french_addresses_are_placed_only_when_they_can_mean_nothing_else(towns)
 def test_a_belgian_box_is_never_the_house(towns):
     expected = {
         "Rue de la Fenderie 8 bte 3": "8 Rue de la Fenderie, bte 3",
+        "rue du Rivage, 4870": "Rue du Rivage",
         "Rue de la Fenderie 8/1": "8 Rue de la Fenderie, bte 1",
         "8/1 rue de la Fenderie": "8 Rue de la Fenderie, bte 1",
         "fenderie 8 b2, B-4870 Trooz, Belgique": "8 Rue de la Fenderie, bte 2",
@@ -125,6 +128,10 @@ def test_a_line_gives_its_houses_or_a_question(towns):
         "route du Col": ["Route du Col (Le Haut)", "Route du Col (Les Rives)"],
         "rue du Moulin côté pair": ["Rue du Moulin Neuf côté pair"],
         "rue du Lavoir et du Four": ["Rue du Four", "Rue du Lavoir"],
+        "Les Rives : route du Col du 1 au 3": "1 3",
+        "Nantua : rue du Four côté pair": "2",
+        "rue du Four (y compris le chemin de la Côte)": "1 2 3 1 2",
+        "rue du Four (jusqu'au chemin de la Côte)": "1 2 3",
         "le bas du village": [],
     }
     assert {line: list_covered(towns[0], line) for line in expected} == expected
@@ -142,3 +149,15 @@ def test_any_words_are_read_kept_and_stored_without_loss(towns, words):
     assert not words or loaded.serialize() == address.serialize()
     lines = LineReader(towns[0])
     assert all(lines.read(each).stretch.label for each in lines.split(words))
+
+
+def test_a_hamlet_is_not_the_road_that_leads_to_it(towns):
+    address_towns.load_nantua([*address_towns.NANTUA_STREETS, ("Route de Montval", "", "", "1 2", 46.15, 5.61)])
+    assert "Route de Montval" in list_covered(towns[0], "Montval")
+    assert reader.read_address("2 Montval", towns[0]).is_doubtful
+
+
+def test_a_hamlet_gives_its_commune_in_a_group_that_lacks_some_bases(towns):
+    group = territories_actions.save_basin(name="Lac", communes=list(Territory.objects.filter(code__startswith="012")))
+    expected = {"5 route du Col, Les Rives": "5 Route du Col, Les Rives", "2 rue du Four": "several"}
+    assert read_all(group, expected) == expected

@@ -111,7 +111,8 @@ class OrderForm(AlertForm):
         return list(self.initial.get("stretches", ())) if self.zone else super().list_known_streets()
 
     def reject_dropped_streets(self, zone: Zone, streets: list[Stretch]) -> None:
-        if dropped := [each.label for each in maps_areas.list_uncovered(zone.list_stretches(), by=streets)]:
+        kept = maps_areas.drop_corrected(zone.list_stretches(), streets)
+        if dropped := [each.label for each in maps_areas.list_uncovered(kept, by=streets)]:
             error = _("Keep these streets, or end the order for them first: %(streets)s.")
             self.add_error("streets", error % {"streets": ", ".join(dropped)})
 

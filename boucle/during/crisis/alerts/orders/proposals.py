@@ -60,6 +60,9 @@ def build_zone_draft(alert: PublicAlert, kind: str) -> ZoneDraft:
     shape = _load_shape(alert)
     if shape is None and not (zone and zone.is_drawn):
         known = zone.list_stretches() if zone else []
+        shown = alert.follows.list_stretches() if alert.follows else known  # only what its author saw is corrected
+        kept = maps_areas.drop_corrected(known, alert.list_stretches())
+        known = [each for each in known if each in kept or each not in shown]
         added = [_add_commune(each, alert) for each in maps_areas.list_uncovered(alert.list_stretches(), by=known)]
         return build_street_draft(kind, [*maps_areas.list_uncovered(known, by=added), *added], hazard)
     if zone and zone.geometry:

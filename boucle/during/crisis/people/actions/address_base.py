@@ -24,10 +24,10 @@ from boucle.foundation.territories.addresses.areas import Area
 def store_street_keys(**kwargs: Any) -> None:
     """Give their keys to the zones and alerts of an earlier release."""
     for alert in PublicAlert.objects.filter(stretches__isnull=True):
-        alert.set_stretches(alert.list_stretches())
-        bulk_update([alert], ["stretches"])
+        _read_published(alert)
+        bulk_update([alert], ["streets", "stretches"])
     for zone in Zone.objects.filter(stretches__isnull=True):
-        zone.set_stretches(zone.list_stretches())
+        _read_published(zone)
         _save_area(zone)
 
 
@@ -64,6 +64,10 @@ def follow_cases(*, ids: Sequence[int], **kwargs: Any) -> None:
         _follow_teams(situation, renamed)
 
 
+def _read_published(row: Zone | PublicAlert) -> None:
+    row.set_stretches([each for line in row.streets for each in row.build_line_reader().read_published(line)])
+
+
 def _read_again(row: Zone | PublicAlert) -> None:
     lines_reader = row.build_line_reader()
     row.set_stretches([lines_reader.read_again(each) for each in row.list_stretches()])
@@ -76,7 +80,7 @@ def _save_area(zone: Zone) -> None:
     if is_in_force and zone.streets and not zone.is_drawn:
         houses = Area(situation.territory, tuple(zone.list_stretches())).shape
         zone.geometry = shapely.geometry.mapping(houses) if houses else zone.geometry
-    bulk_update([zone], ["stretches", "geometry"])
+    bulk_update([zone], ["streets", "stretches", "geometry"])
     if is_in_force:
         invalidate_pages(situation)
     # `list_earlier_evacuations` lists an order that has no case at all.

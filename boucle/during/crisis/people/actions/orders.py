@@ -32,7 +32,7 @@ from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.queries import list_overlapping
 from boucle.foundation.territories.addresses.stored import COLUMNS, serialize
-from boucle.foundation.territories.addresses.values import Address
+from boucle.foundation.territories.addresses.values import Address, Stretch
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_granting
@@ -69,6 +69,13 @@ def complete_evacuation(*, zone: Zone) -> None:
     inside = [case.pk for case in zone.cases.filter(is_unlocated=True) if impact.contains(case.location)]
     for chunk in status.iter_chunks(inside):
         Case.objects.filter(pk__in=chunk).update(is_unlocated=False)
+
+
+def release_lines(zone: Zone, lines: list[Stretch]) -> None:
+    """A corrected line is no longer a door to knock at, unless a team has news of it."""
+    doors = [addresses.identify_door(each.as_address()) for each in lines]
+    rows = zone.cases.filter(queries.IS_ADDRESS, door__in=doors, status=CaseStatus.TO_WARN)
+    rows.update(zone=None, instruction=Instruction.RETURN)
 
 
 @transaction.atomic
