@@ -9,10 +9,10 @@ from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Value, Whe
 from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine
-from boucle.during.cases.engine import matching, mentions, visits
+from boucle.during.cases.engine import matching, visits
 from boucle.during.cases.enums import LIFTED, MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case, Listing, StatusUpdate
-from boucle.foundation.core import clock, fast_select
+from boucle.foundation.core import clock, fast_select, person_names
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses import stored
@@ -306,7 +306,7 @@ def find_sure_match(row: Case) -> Case | None:
     if len(users) != 1 or users[0].pk in (row.distinct_ids or ()):
         return None
     if row.name and users[0].name:  # two people may share a phone and a house
-        return users[0] if mentions.has_same_name(row.name, users[0].name) else None
+        return users[0] if person_names.may_be_same(row.name, users[0].name) else None
     return users[0] if row.location.is_same_home(users[0].location) else None
 
 

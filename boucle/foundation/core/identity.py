@@ -5,8 +5,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
-from boucle.foundation.core import honorifics, phones
-from boucle.foundation.core.text import fold, tokenize
+from boucle.foundation.core import phones
+from boucle.foundation.core.person_names import Likeness, Name
+from boucle.foundation.core.text import fold
 
 JOB_TITLE = re.compile(
     r",|\b(maire|mairie|bourgmestre|adjoint|echevin|secretari?a[ti]|responsable|referent|coordi|direct|service|chef)"
@@ -22,13 +23,12 @@ class Identity:
     country: str
 
     @cached_property
-    def tokens(self) -> list[str]:
-        return tokenize(self.name)
+    def spelt(self) -> Name:
+        return Name(self.name)
 
-    @cached_property
+    @property
     def words(self) -> list[str]:
-        words = self.tokens
-        return words[1:] if words[1:] and words[0] in honorifics.INDIVIDUAL else words
+        return self.spelt.words
 
     @cached_property
     def numbers(self) -> set[str]:
@@ -65,10 +65,11 @@ def score_match(one: Identity, other: Identity) -> int:
     if not one.keys & other.keys:
         return 0
     has_same_email = bool(one.email) and one.email.casefold() == other.email.casefold()
-    if not are_names_compatible(one, other):
+    likeness = one.spelt.compare(other.spelt)
+    if likeness == Likeness.DIFFERENT:
         may_be_one = one.is_job_title or other.is_job_title or one.words[0] == other.words[0]
         return MAILBOX_ONLY if has_same_email and may_be_one and not one.has_other_mobile(other) else 0
-    has_same_name = _is_same_name(one.words, other.words)
+    has_same_name = bool(one.words) and likeness == Likeness.SAME
     has_same_phone = bool(one.numbers & other.numbers if has_same_name else one.mobiles & other.mobiles)
     if not (has_same_email or has_same_phone):
         is_namesake = one.has_other_mobile(other) and (one.has_other_email(other) or len(one.words) < 2)
@@ -86,20 +87,3 @@ def pair(left: Sequence[Identity], right: Sequence[Identity]) -> dict[int, int]:
         if not is_contested and i not in pairs and j not in pairs.values():
             pairs[i] = j
     return pairs
-
-
-def _is_same_name(one: list[str], other: list[str]) -> bool:
-    """Compare in any word order and without spaces, so that “LEGOFF Hélène” is “Hélène Le Goff”."""
-    rotations = {"".join(one[at:] + one[:at]) for at in range(len(one))}
-    return "".join(other) in rotations or (bool(one) and sorted(one) == sorted(other))
-
-
-def are_names_compatible(one: Identity, other: Identity) -> bool:
-    """Return whether two names may belong to one person. Either may be empty or abbreviated, as in “H. Le Goff”."""
-    titles = {word for each in (one, other) for word in each.tokens[:1]}
-    if titles & honorifics.MALE and titles & honorifics.FEMALE:
-        return False
-    return _is_same_name(one.words, other.words) or any(
-        all(word in full or any(each[0] == word for each in full) for word in short)
-        for short, full in ((one.words, other.words), (other.words, one.words))
-    )

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
-from boucle.foundation.core import honorifics, identity
+from boucle.foundation.core import honorifics, identity, person_names
 from boucle.foundation.core.text import fold
 
 MASK = "[---]"  # the append-only triggers accept no other change
@@ -41,7 +41,7 @@ def group_people(records: Sequence[Details]) -> list[list[int]]:
 
     def is_compatible(left: list[int], right: list[int]) -> bool:
         ones, others = ({records[at].who for at in side} for side in (left, right))
-        return all(identity.are_names_compatible(one, other) for one in ones for other in others)
+        return all(person_names.may_be_same(one.name, other.name) for one in ones for other in others)
 
     # Full names come first, so that a shared phone is known to be shared when a nameless record arrives.
     for index in sorted(range(len(records)), key=lambda at: -len("".join(records[at].who.words))):

@@ -19,7 +19,6 @@ from boucle.after.recovery.models import File, Recovery
 from boucle.after.recovery.queries import deadlines, recoveries
 from boucle.after.recovery.queries import files as queries
 from boucle.after.recovery.views import lookups, uploads
-from boucle.during.cases.engine.matching import Name
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.rules import can_operate
 from boucle.foundation.accounts import rules as accounts_rules
@@ -27,6 +26,7 @@ from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
 from boucle.foundation.core import clock, params, text
 from boucle.foundation.core.form_pages import form_page, get_post_data
+from boucle.foundation.core.person_names import Name
 from boucle.foundation.documents.responses import send_document
 from boucle.foundation.lifecycle.views.form_actions import run_with_message
 

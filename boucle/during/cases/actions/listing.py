@@ -7,13 +7,13 @@ from django.db import transaction
 
 from boucle.during.cases import events, queries
 from boucle.during.cases.actions import links, sharing, status
-from boucle.during.cases.engine.matching import build_name_key
 from boucle.during.cases.engine.statuses import LIFE_SUPPORT
 from boucle.during.cases.enums import CaseKind
 from boucle.during.cases.models import Case
 from boucle.foundation.core import phones, text
 from boucle.foundation.core.actions import bulk_insert
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.person_names import build_name_key
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses.stored import COLUMNS

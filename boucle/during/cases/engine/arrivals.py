@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from boucle.during.cases.engine.matching import Name
+from boucle.foundation.core.person_names import Likeness, Name
 
 
 class Arrival(NamedTuple):
@@ -17,7 +17,7 @@ def find_twin(new: Arrival, earlier: Sequence[Arrival], site_name: str = "") -> 
     name = Name(new.name)
     if name.is_within(Name(site_name)):
         return []
-    return [each for each in earlier if each.size == new.size and Name(each.name).is_same(name)][-1:]
+    return [each for each in earlier if each.size == new.size and Name(each.name).compare(name) == Likeness.SAME][-1:]
 
 
 def find_excess(new: Arrival, earlier: Sequence[Arrival], expected: int) -> list[Arrival]:

@@ -5,10 +5,13 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
 
-from boucle.during.cases.engine import matching
 from boucle.foundation.core import text
+from boucle.foundation.core.person_names import Likeness, Name
 
 LISTS = ("register", "subscriber", "site")  # origins that say who lives here, and give no news
+NAME_POINTS = {Likeness.SAME: 3, Likeness.PERHAPS: 1, Likeness.DIFFERENT: 0}
+PHONE_POINTS = 2
+HOUSE_POINTS = 3
 
 
 @dataclass(frozen=True)
@@ -23,8 +26,8 @@ class Entry:
     house: str = ""  # see `Address.house_key`
 
     @cached_property
-    def spelt(self) -> matching.Name:
-        return matching.Name(self.name)
+    def spelt(self) -> Name:
+        return Name(self.name)
 
     @cached_property
     def numbers(self) -> frozenset[str]:
@@ -66,14 +69,17 @@ def may_be_same(entry: Entry, other: Entry) -> bool:
 
 
 def score(entry: Entry, other: Entry) -> int:
-    """An address alone counts only for somebody without a name: a block of flats has many households."""
-    is_within = entry.spelt.is_within(other.spelt)
-    contains = other.spelt.is_within(entry.spelt)
-    shares_phone = not entry.numbers.isdisjoint(other.numbers)
-    points = 2 * shares_phone + (is_within or contains) + 2 * (is_within and contains)
-    shares_house = bool(entry.house) and entry.house == other.house
-    is_nameless = not (entry.name and other.name)
-    return points + 3 * (shares_house and bool(points)) + (shares_house and is_nameless)
+    """A block of flats has many households, so a house alone counts only for relatives, or without a name."""
+    are_named = bool(entry.name and other.name)
+    points = NAME_POINTS[entry.spelt.compare(other.spelt)] if are_named else 0
+    if not entry.numbers.isdisjoint(other.numbers):
+        points += PHONE_POINTS
+    if not entry.house or entry.house != other.house:
+        return points
+    if points:
+        return points + HOUSE_POINTS
+    has_news = entry.origin not in LISTS or other.origin not in LISTS
+    return int(not are_named or (has_news and entry.spelt.may_be_relative(other.spelt)))
 
 
 def comes_from(entry: Entry, site: Entry) -> bool:

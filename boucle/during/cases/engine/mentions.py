@@ -2,9 +2,9 @@
 
 import re
 
-from boucle.during.cases.engine import matching
 from boucle.during.cases.engine.statuses import EMERGENCIES, GRAVE
 from boucle.foundation.core import text
+from boucle.foundation.core.person_names import Name
 
 MESSAGE, REQUEST = "message", "request"  # the origins of the rows that stand for one
 SMS_ANSWERS = {
@@ -47,8 +47,8 @@ def is_about_somebody_else(message: str, sender: str) -> bool:
         return False
     if SOMEBODY_ELSE.search(_fold(message)):
         return True
-    named = [matching.Name(each) for each in TITLED_NAME.findall(message)]
-    return bool(named) and not any(each.is_within(matching.Name(sender)) for each in named)
+    named = [Name(each) for each in TITLED_NAME.findall(message)]
+    return bool(named) and not any(each.is_within(Name(sender)) for each in named)
 
 
 def may_be_about_a_person(message: str) -> bool:
@@ -66,13 +66,6 @@ def read_sms_answer(message: str) -> str:
     if "?" in message and answer not in EMERGENCIES:
         return ""
     return answer
-
-
-def has_same_name(name: str, other: str) -> bool:
-    """Return whether one name has every word of the other. With the same phone number, that is sure."""
-    first = matching.Name(name)
-    second = matching.Name(other)
-    return first.is_within(second) or second.is_within(first)
 
 
 def may_join_unchecked(status: str, listed_status: str) -> bool:

@@ -3,7 +3,6 @@
 from typing import Any
 
 from boucle.during.cases import engine
-from boucle.during.cases.engine import matching
 from boucle.during.cases.enums import CaseKind, CaseStatus
 from boucle.during.cases.models import Case
 from boucle.during.cases.queries import match_group, select_history
@@ -18,7 +17,8 @@ from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.callees import read_case, select_callees
 from boucle.during.mutual_aid.queries.needs import select_open_needs
-from boucle.foundation.core import phones
+from boucle.foundation.core import person_names, phones
+from boucle.foundation.core.person_names import Name
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.territories.enums import GroupAccess
@@ -66,6 +66,6 @@ def list_similar_requests(case: Case) -> list[tuple[Need, Contact]]:
     return [
         (needs[each.contribution_id or 0], each)
         for each in Contact.objects.authors().filter(contribution__in=needs)
-        if matching.Name(each.name).is_same(matching.Name(case.name))
+        if (case.name and Name(each.name).words and person_names.may_be_same(each.name, case.name))
         or numbers.intersection(phones.list_numbers(each.phone, territory.country))
     ]

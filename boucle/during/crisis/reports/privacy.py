@@ -5,7 +5,6 @@ from collections.abc import Iterator
 
 from django.db.models import Q
 
-from boucle.during.cases.engine.matching import build_name_key
 from boucle.during.cases.models import StatusUpdate
 from boucle.during.cases.queries import match_listed, select_all
 from boucle.during.crisis.enums import Channel, Direction
@@ -14,6 +13,7 @@ from boucle.during.crisis.reports.sections import CITATION
 from boucle.during.crisis.shelters.queries import select_real_shelters
 from boucle.during.crisis.signals.privacy import PUBLIC_ORIGINS
 from boucle.during.mutual_aid.models import Callee, Need, RegisteredPerson
+from boucle.foundation.core.person_names import build_name_key
 from boucle.foundation.core.text import fold
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.territories.enums import GroupAccess

@@ -27,13 +27,13 @@ from boucle.before.town.models import Refuge
 from boucle.during.cases import engine
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.engine import matching
-from boucle.during.cases.engine.matching import build_name_key
 from boucle.during.cases.enums import Instruction
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Household, Room, Shelter
 from boucle.during.crisis.queries import is_exercise
 from boucle.foundation.core import clock, text
 from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
+from boucle.foundation.core.person_names import build_name_key
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses.values import Address

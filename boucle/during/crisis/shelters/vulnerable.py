@@ -5,11 +5,11 @@ A match on a name or phone number is only a hint: it never marks anybody as safe
 
 from collections.abc import Iterable
 
-from boucle.during.cases.engine.matching import build_name_key
 from boucle.during.crisis.models import Household
 from boucle.during.crisis.shelters.queries import select_real_shelters
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import phones
+from boucle.foundation.core.person_names import build_name_key
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_granting, match_within
@@ -21,7 +21,9 @@ def match_stays(
     """Map each person to a stay with the same name or phone number. People without one are left out."""
     index: dict[str, Household] = {}
     for stay in stays:
-        index |= dict.fromkeys(filter(None, [stay.name_key, *phones.list_numbers(stay.phone, country)]), stay)
+        index |= dict.fromkeys(
+            filter(None, [build_name_key(stay.name), *phones.list_numbers(stay.phone, country)]), stay
+        )
     if not index:
         return {}
     matches = {}

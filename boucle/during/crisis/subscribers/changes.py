@@ -9,8 +9,8 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers import queries, rows
-from boucle.during.mutual_aid.register import names, parser, remarks
-from boucle.foundation.core import phones, text
+from boucle.during.mutual_aid.register import parser, remarks
+from boucle.foundation.core import person_names, phones, text
 from boucle.foundation.files.cells.refusals import MOVED_OUT
 from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.models import Territory
@@ -24,7 +24,8 @@ def list_warnings(
     outdated = _find_outdated(listed, territory)
     for person, row in accepted:
         warnings = []
-        if details := outdated.get(names.build_key(person.name)):
+        namesakes = outdated.get(person_names.build_name_key(person.name), ())
+        if details := [shown for name, shown in namesakes if person_names.is_same(name, person.name)]:
             warning = _(
                 "%(name)s (%(source)s): this name is also subscribed with %(details)s."
                 " Delete these details if they are out of date."
@@ -89,8 +90,8 @@ def _list_stored_only(stored: AlertSubscriber, household: Sequence[rows.Row], co
     ]
 
 
-def _find_outdated(listed: Sequence[rows.Row], territory: Territory) -> dict[tuple[str, ...], list[str]]:
-    """Return the stored contact details that the imported list no longer has, keyed by subscriber name."""
+def _find_outdated(listed: Sequence[rows.Row], territory: Territory) -> dict[str, list[tuple[str, str]]]:
+    """Return the stored (name, contact details) that the imported list no longer has, by name key."""
     read = reader.Reader(territory).read
     in_file = {(each, read(row.address).key) for row in listed for each in (*row.destinations, *row.refused)}
     stored = queries.select_subscribers(territory).exclude(channel=AlertChannel.PUSH).exclude(name="")
@@ -98,6 +99,6 @@ def _find_outdated(listed: Sequence[rows.Row], territory: Territory) -> dict[tup
     for name, destination, address in stored.values_list("name", "destination", "address"):
         if (destination, read(address).key) not in in_file:
             shown = phones.format_for_display(destination, territory.country)
-            for key in {names.build_key(each) for each in (name, *name.split(", "))}:
-                outdated[key].append(f"{shown} ({address})" if address else shown)
+            for each in {name, *name.split(", ")}:
+                outdated[person_names.build_name_key(each)].append((each, f"{shown} ({address})" if address else shown))
     return outdated

@@ -6,9 +6,8 @@ from collections.abc import Sequence
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis.subscribers.rows import Row
-from boucle.during.mutual_aid.register import names
 from boucle.during.mutual_aid.register.parser import ListedPerson
-from boucle.foundation.core import text
+from boucle.foundation.core import person_names, text
 
 Listed = Sequence[tuple[ListedPerson, Row]]
 
@@ -30,7 +29,7 @@ class Refusals:
     def find_withdrawal(self, person: ListedPerson, row: Row) -> str:
         """Return the location in the file of another row in which this person refuses alerts, or ""."""
         others = (other for key in _list_keys(row) for other in self.people.get(key, ()))
-        return next((other.source for other in others if names.is_same(other.name, person.name)), "")
+        return next((other.source for other in others if person_names.is_same(other.name, person.name)), "")
 
     def remove_refused(self, row: Row) -> None:
         note = _("%(destination)s is left out, because of the refusal on %(source)s")

@@ -18,11 +18,12 @@ from boucle.during.mutual_aid.enums import Access
 from boucle.during.mutual_aid.models import Callee, RegisterAccess, RegisteredPerson, RegisterPhoneKey
 from boucle.during.mutual_aid.models.calls import REGISTER_RETENTION
 from boucle.during.mutual_aid.queries.callees import OPEN_CALLEE
-from boucle.during.mutual_aid.register import matching, names, remarks
+from boucle.during.mutual_aid.register import matching, remarks
 from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, phones
+from boucle.foundation.core import clock, person_names, phones
 from boucle.foundation.core.columns import fit
+from boucle.foundation.core.person_names import Name
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -64,11 +65,11 @@ def _save_people(own_reader: reader.Reader, user: User, people: Sequence[ListedP
     # Lock the territory, so that a form submitted twice does not add the same people twice.
     Territory.objects.select_for_update(no_key=True).get(pk=territory.pk)
     entries = {each.pk: each for each in RegisteredPerson.objects.filter(territory=territory).select_related("contact")}
-    by_name: dict[tuple[str, ...], dict[int, matching.Profile]] = defaultdict(dict)
+    by_name: dict[str, dict[int, matching.Profile]] = defaultdict(dict)
     by_number: dict[str, list[matching.Profile]] = defaultdict(list)
     for pk, entry in entries.items():
         profile = matching.build_profile(to_listed_person(entry), own_reader)
-        by_name[names.build_key(profile.name)][pk] = profile
+        by_name[person_names.build_name_key(profile.name)][pk] = profile
         for number in profile.numbers:
             by_number[number].append(profile)
     in_file: dict[int, list[matching.Profile]] = {}
@@ -76,7 +77,7 @@ def _save_people(own_reader: reader.Reader, user: User, people: Sequence[ListedP
     rows = []
     for listed in people:
         profile = matching.build_profile(listed, own_reader)
-        namesakes = by_name[names.build_key(listed.name)]
+        namesakes = by_name[person_names.build_name_key(listed.name)]
         if (match := matching.find_match(profile, namesakes, in_file)) is None:
             person = RegisteredPerson(territory=territory)
             housemates = [
@@ -197,8 +198,8 @@ def _select_running_calls() -> QuerySet[Callee]:
 def _format_duplicate_warning(name: str, housemates: list[str], *, has_namesake: bool) -> str:
     if not housemates:
         return _("added; another entry has the same name: check for a duplicate") if has_namesake else ""
-    words = " ".join(names.build_key(name))
-    closest = max(housemates, key=lambda each: SequenceMatcher(None, words, " ".join(names.build_key(each))).ratio())
+    words = person_names.build_name_key(name)
+    closest = max(housemates, key=lambda each: SequenceMatcher(None, words, person_names.build_name_key(each)).ratio())
     return _("added; same phone and address as %(name)s: check for a duplicate") % {"name": closest}
 
 
@@ -221,7 +222,7 @@ def _update_person(
         merged, person.contact.location, listed.location or NO_ADDRESS, None if first_source else person.confirmed_on
     )
     # Keep the title (M., Mme), so that a spouse with the same name is not merged later.
-    merged = replace(merged, name=max(stored.name, listed.name, key=lambda each: bool(names.find_titles(each))))
+    merged = replace(merged, name=max(stored.name, listed.name, key=lambda each: bool(Name(each).sexes)))
     numbers = {phones.normalize(phone, country) for phone in stored.phones}
     changes = [phone for phone in merged.phones if phones.normalize(phone, country) not in numbers]
     changes += [merged.address] if merged.address != stored.address else []

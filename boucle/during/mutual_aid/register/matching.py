@@ -9,7 +9,8 @@ from dataclasses import dataclass
 
 from boucle.during.mutual_aid.register import columns, names, remarks
 from boucle.during.mutual_aid.register.parser import ListedPerson
-from boucle.foundation.core import phones
+from boucle.foundation.core import person_names, phones
+from boucle.foundation.core.person_names import Name
 from boucle.foundation.territories.addresses import reader
 from boucle.foundation.territories.addresses.values import Address
 
@@ -55,10 +56,10 @@ class Profile:
 
 def build_profile(person: ListedPerson, own_reader: reader.Reader) -> Profile:
     values = {}
-    titles = names.find_titles(person.name)
+    titles = Name(person.name).sexes
     for label, value in remarks.list_current_values(person.remarks):
         if columns.TITLE_COLUMN.fullmatch(label) and (title := names.parse_title(value)):
-            titles |= names.find_titles(title)
+            titles |= Name(title).sexes
         elif not ROW_LABEL.fullmatch(label) and columns.classify_header(label) != "phone":
             values[label] = value
     numbers = frozenset(phones.normalize(phone, own_reader.territory.country) for phone in person.phones)
@@ -80,6 +81,6 @@ def find_match(row: Profile, namesakes: Mapping[int, Profile], in_file: Mapping[
         if not (has_same_phone or (has_same_home and (may_add_phone or not (row.numbers or entry.numbers)))):
             continue
         is_other = row.is_somebody_else(entry) or any(map(row.differs_in_file, in_file.get(key, ())))
-        if not is_other and names.is_same(row.name, entry.name):
+        if not is_other and person_names.is_same(row.name, entry.name):
             ranks[key] = (not has_same_phone, not has_same_home, row.count_differences(entry))
     return min(ranks, key=ranks.__getitem__, default=None)

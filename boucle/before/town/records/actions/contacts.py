@@ -10,7 +10,7 @@ from boucle.before.town.enums import EntryVerb
 from boucle.before.town.models import HELD_MODELS, Entry, Held, Holder, Person, PersonPhoneKey
 from boucle.before.town.records import queries
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, phones, text
+from boucle.foundation.core import clock, person_names, phones, text
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.lifecycle.actions import contact as contact_actions
 from boucle.foundation.lifecycle.enums import Purpose
@@ -59,9 +59,7 @@ def release(contact_ids: Iterable[int | None]) -> list[int]:
 
 def is_same_person(old_name: str, new_name: str) -> bool:
     """Return whether a new name only completes or shortens the old one. Any other name is a successor's."""
-    old = set(text.tokenize(old_name))
-    new = set(text.tokenize(new_name))
-    return old == new or (bool(old and new) and (old <= new or new <= old))
+    return bool(old_name) == bool(new_name) and person_names.may_be_same(old_name, new_name)
 
 
 def set_contact(entry: Held, details: ContactDetails, user: User | None) -> bool:

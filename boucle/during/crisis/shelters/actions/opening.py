@@ -11,7 +11,6 @@ from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import presets
 from boucle.before.town.models import Refuge
-from boucle.during.cases.engine.matching import build_name_key
 from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.models import Household, ResourceRequest, Room, Shelter
 from boucle.during.crisis.neighbour_sites import offers
@@ -30,6 +29,7 @@ from boucle.foundation.accounts.rules import DENIED_MESSAGES
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext, site_language
+from boucle.foundation.core.person_names import build_name_key
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages.actions.notifier import Email, notify
 from boucle.foundation.personal_data.actions import endings

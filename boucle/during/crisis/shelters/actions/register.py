@@ -14,7 +14,6 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.during.cases.actions.picks import Pick
-from boucle.during.cases.engine.matching import build_name_key
 from boucle.during.cases.rules import NAME_RETENTION
 from boucle.during.crisis import actions, events, rules
 from boucle.during.crisis.enums import Channel, Direction, Origin
@@ -29,6 +28,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext, site_language
+from boucle.foundation.core.person_names import build_name_key
 from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle.enums import Purpose

@@ -1,7 +1,9 @@
 // The tolerant search of `cases/engine/matching.py`, for a device that is offline. One table of examples tests both.
 "use strict";
 const caseMatching = (() => {
-  const TITLES = new Set("famille family m mr mrs mme mlle monsieur madame et".split(" "));
+  const TITLES = new Set(`m mr monsieur dhr meneer herr mme madame mlle melle mademoiselle veuve vve mrs ms mevr mevrouw frau
+    famille family mm mmes et`.split(/\s+/));
+  const LEADING_TITLES = new Set(["dr", "docteur", "docteure", "maitre"]);
   const LETTERS = { œ: "oe", æ: "ae", ß: "ss", ł: "l", ø: "o", đ: "d", ı: "i" };
   const MIN_PHONE_DIGITS = 6, PHONE_END = 9, MIN_MISSPELT_LETTERS = 5;
   const isNumber = word => /^\d+$/.test(word);
@@ -13,6 +15,7 @@ const caseMatching = (() => {
 
   function listWords(value) {
     const words = tokenize(value), untitled = words.filter(word => !TITLES.has(word));
+    if (untitled.length > 1 && LEADING_TITLES.has(untitled[0])) return untitled.slice(1);
     return untitled.length ? untitled : words;
   }
 

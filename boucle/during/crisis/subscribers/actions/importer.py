@@ -14,9 +14,9 @@ from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers import changes, consent, queries, refusals, rows
 from boucle.during.crisis.subscribers.actions import subscriptions
-from boucle.during.mutual_aid.register import matching, names, parser
+from boucle.during.mutual_aid.register import matching, parser
 from boucle.during.mutual_aid.register.importer import PeopleImporter, attach_warnings
-from boucle.foundation.core import phones
+from boucle.foundation.core import person_names, phones
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.territories.addresses import display, reader
 from boucle.foundation.territories.addresses.values import Address
@@ -157,7 +157,7 @@ def _number_namesakes(
         profile = matching.build_profile(person, own_reader)
         rank = 0
         for destination in row.destinations:
-            others = profiles_by_key[(destination, *names.build_key(person.name))]
+            others = profiles_by_key[(destination, person_names.build_name_key(person.name))]
             index = next((i for i, each in enumerate(others) if not profile.differs_in_file(each)), len(others))
             others += [profile] * (index == len(others))
             rank = max(rank, index)
@@ -195,7 +195,7 @@ def _report_existing_subscriptions(
     removed = set()
     remaining = set()
     for each in queries.select_subscribers(territory).filter(destination__in=destinations):
-        if each.destination in withdrawn and each.enrolled_by_id and names.is_same(person.name, each.name):
+        if each.destination in withdrawn and each.enrolled_by_id and person_names.is_same(person.name, each.name):
             findings.withdrawn.append(each.pk)
             removed.add(each.destination)
         else:

@@ -18,9 +18,9 @@ from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers import queries
 from boucle.during.crisis.subscribers.actions import dispatch
-from boucle.during.mutual_aid.register import names, remarks
+from boucle.during.mutual_aid.register import remarks
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, person_names
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -195,7 +195,7 @@ def enrol(details: Details, *, user: User) -> bool:
         events.subscribed.send(AlertSubscriber, subscriber=created)
         dispatch.queue_current_alerts(created.pk)
         return True
-    if names.is_same(details.name, same.name):
+    if person_names.is_same(details.name, same.name):
         same.remarks = remarks.merge(
             same.remarks, details.remarks, timezone.localdate(same.confirmed_at or clock.now())
         )
@@ -213,7 +213,7 @@ def enrol(details: Details, *, user: User) -> bool:
 def has_name(subscriber: AlertSubscriber, name: str) -> bool:
     """Return whether a name is in a subscription's comma-separated list of names."""
     listed = [subscriber.name, *subscriber.name.split(", ")]
-    return f", {name}, " in f", {subscriber.name}, " or any(names.is_same(name, each) for each in listed)
+    return f", {name}, " in f", {subscriber.name}, " or any(person_names.is_same(name, each) for each in listed)
 
 
 def _merge_lines(*texts: str) -> str:
