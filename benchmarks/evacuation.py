@@ -16,6 +16,7 @@ from benchmarks import figures, ground, room, web, zones
 ADDRESSES, TEAMS, REGISTERED, SUBSCRIBERS = 20_000, 30, 400, 4000
 DRAWING = "45.74,4.85 45.74,4.93 45.80,4.93 45.80,4.85"
 MAX_ORDER_MS, MAX_LIST_MS, MAX_SEARCH_MS = 2000, 100, 200
+ANSWERS, MAX_LOCK_MS = 30, 5
 QUERIES = ("bench", "N'Diaye", "1 rue Chibaganchi")  # many matches, none, and an address
 MARK_INTERVAL = 2.0  # seconds: each team marks a door a minute
 EVENT = re.compile(rb"id: (\d+)\n")
@@ -61,6 +62,7 @@ def main() -> None:
     figures.report("list of people", median, "ms", at_most=MAX_LIST_MS)
     searches = [partial(client.post, f"{base}people/", {"query": each}) for each in QUERIES * 3]
     figures.report("search of that list", statistics.median(map(_time, searches)), "ms", at_most=MAX_SEARCH_MS)
+    _time_answers(crisis)
     headers = {"Cookie": f"sessionid={client.session.session_key}", "Accept-Encoding": "gzip"}
     with web.run_site() as port:
         room.warm_up(port, web.build_request(f"{base}?part=1", **headers))
@@ -76,6 +78,36 @@ def _draft_order(client: Any, crisis: Any) -> Callable[[], Any]:
     page = client.post(f"/room/{crisis.pk}/map/order/", fields | {"polygon": DRAWING}).url
     figures.report("who is inside, before approval", _time(partial(client.get, page)), "ms")
     return partial(client.post, f"{page}decide/", {"seen": crisis.alerts.get().written_at, "override_reason": "bench"})
+
+
+def _time_answers(crisis: Any) -> None:
+    """Time "we are safe" as the released form sends it, and the part of that time spent under the write lock."""
+    from django.db import connection, transaction
+    from django.test import Client
+
+    from boucle.during.crisis.people.actions import mentions
+
+    held: list[float] = []
+
+    def watch(execute: Callable[..., Any], sql: str, *rest: Any) -> Any:
+        if connection.in_atomic_block and not connection.run_on_commit:
+            started = time.perf_counter()
+            transaction.on_commit(lambda: held.append((time.perf_counter() - started) * 1000))
+        return execute(sql, *rest)
+
+    homes = list(crisis.situation.held_cases.filter(kind="address").values_list("address", flat=True)[:ANSWERS])
+    send = partial(Client().post, f"/t/{crisis.situation.territory.slug}/evacuation/")
+    times, locks = [], []
+    for number, home in enumerate(homes):
+        with connection.execute_wrapper(watch):
+            times.append(_time(partial(send, {"status": "left", "name": f"Foyer{number}", "size": 3, "address": home})))
+        locks.append(sum(held))
+        held.clear()
+    figures.report("“we are safe”", statistics.median(times), "ms")
+    figures.report("of which under the write lock", statistics.median(locks), "ms", at_most=MAX_LOCK_MS)
+    started = time.perf_counter()
+    mentions.catch_up()
+    figures.report("the worker's share of each", (time.perf_counter() - started) * 1000 / ANSWERS, "ms")
 
 
 def _time(request: Callable[[], Any]) -> float:

@@ -64,14 +64,14 @@ def register(ledger: Ledger, resident: Resident) -> None:
 def ask_for_transport(ledger: Ledger, resident: Resident) -> None:
     visitor = ledger.town.front.open()
     who = {"name": resident.name, "phone": resident.phone, "address": ledger.write_address(resident)}
-    page = visitor.submit(visitor.get(f"/t/{ledger.commune.slug}/evacuation/"), "note", status="transport", **who)
+    page = visitor.submit(visitor.get(f"/t/{ledger.commune.slug}/evacuation/"), "what", what="transport", **who)
     assert page.status_code == 200, "The form was refused."
     resident.has_given_news = True
 
 
 def phone(ledger: Ledger, resident: Resident) -> None:
-    who = {"name": resident.name, "phone": resident.phone, "place": ledger.write_address(resident)}
-    call = {"text": f"Nous sommes bloqués {ledger.town.make_word()}", "is_urgent": "on", "origin": "phone"}
+    who = {"name": resident.name, "phone": resident.phone, "address": ledger.write_address(resident)}
+    call = {"text": f"Nous sommes bloqués {ledger.town.make_word()}", "is_news": "1", "what": "danger", "caller": "own"}
     _press(ledger, _url(ledger, "call"), case="new", **who, **call)
     resident.has_given_news = True
 

@@ -30,21 +30,21 @@ def _pick_own_case(night: Night, crisis, household: Household):
 
 
 def declare(night: Night, household: Household) -> None:
-    status = night.town.rng.choice(["left", "left", "transport"])
+    status = night.town.rng.choice(["safe", "safe", "transport"])
     night.town.note(f"{household.name}, {household.address}, fill in the evacuation form: {status}.")
     visitor = night.town.front.open()
     who = {"name": household.name, "phone": household.phone, "size": household.size, "address": household.address}
-    receipt = visitor.submit(visitor.get(f"/t/{household.commune.slug}/evacuation/"), "note", status=status, **who)
+    receipt = visitor.submit(visitor.get(f"/t/{household.commune.slug}/evacuation/"), "what", what=status, **who)
     assert receipt.status_code == 200, "The form was refused."
-    night.hear(household, is_well=status == "left")
+    night.hear(household, is_well=status == "safe")
 
 
 def phone(night: Night, household: Household) -> None:
     crisis = night.pick_crisis(household)
     case = _pick_own_case(night, crisis, household)
     night.town.note(f"{household.name}, {household.address}, phone {crisis} for help; picked: {case}.")
-    who = {"name": household.name, "phone": household.phone, "place": _write_address(household, crisis)}
-    call = {"text": f"Nous sommes bloqués {night.town.make_word()}", "is_urgent": "on", "origin": "phone"}
+    who = {"name": household.name, "phone": household.phone, "address": _write_address(household, crisis)}
+    call = {"text": f"Nous sommes bloqués {night.town.make_word()}", "is_news": "1", "what": "danger", "caller": "own"}
     page = night.get_secretary(crisis).press(
         reverse("crisis:call", args=[crisis.pk]), case=case or "new", **who, **call
     )

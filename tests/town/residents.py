@@ -19,7 +19,7 @@ def report(town: Town, household: Household, page: str = "commune", **answers):
     place = household.commune if page == "commune" else town.group
     form = visitor.get(f"/t/{place.slug}/report/")
     text = _write(town, household, "reports", page, answers)
-    fields = {"text": text, "address": household.address, "in_danger": town.rng.choice(["yes", "no"])}
+    fields = {"text": text, "address": household.address, "what": town.rng.choice(["danger", "information"])}
     return visitor.submit(form, "text", **fields | answers)
 
 
@@ -29,7 +29,7 @@ def ask_for_help(town: Town, household: Household, page: str = "commune", **answ
     form = visitor.get(f"/t/{place.slug}/neighbours/ask/")
     text = _write(town, household, "asks for help", page, answers)
     fields = {"text": text, "address": household.address, "phone": household.phone, "theme": "manger"}
-    return visitor.submit(form, "text", **fields | {"in_danger": "no"} | answers)
+    return visitor.submit(form, "text", **fields | {"what": "need", "in_danger": "no"} | answers)
 
 
 def ask_for_transport(town: Town, household: Household, page: str = "commune", **answers):
@@ -37,8 +37,8 @@ def ask_for_transport(town: Town, household: Household, page: str = "commune", *
     place = household.commune if page == "commune" else town.group
     form = visitor.get(f"/t/{place.slug}/evacuation/")
     note = _write(town, household, "asks for transport", page, answers)
-    fields = {"status": "transport", "name": household.name, "phone": household.phone, "size": household.size}
-    return visitor.submit(form, "note", **fields | {"address": household.address, "note": note} | answers)
+    fields = {"what": "transport", "name": household.name, "phone": household.phone, "size": household.size}
+    return visitor.submit(form, "text", **fields | {"address": household.address, "text": note} | answers)
 
 
 def send_sms(town: Town, household: Household) -> None:

@@ -16,7 +16,7 @@ from boucle.foundation.sms.models import OutgoingSms
 from tests.town import checks, residents, staff
 from tests.town.checks import read_text
 
-TRAPPED = {"text": "Mon voisin est coincé dans sa cave", "address": "5 rue du Pont", "in_danger": "yes"}
+TRAPPED = {"text": "Mon voisin est coincé dans sa cave", "address": "5 rue du Pont", "what": "danger"}
 
 
 @pytest.fixture
@@ -86,7 +86,7 @@ def test_the_ticked_event_counts(night):
 
 def test_a_report_from_a_village_without_a_crisis_goes_to_its_own_staff(night):
     villevieille = night.communes[2]
-    receipt = residents.report(night, night.households[45], in_danger="yes")
+    receipt = residents.report(night, night.households[45], what="danger")
     assert "Aucune" in read_text(receipt) and (list_holders(night), list_offered()) == (["Villevieille"], [])
     assert night.calls[-1].word in read_text(night.secretaries[villevieille].get("/open-items/"))
 
@@ -108,7 +108,7 @@ def test_without_a_commune_it_goes_to_the_group_and_the_first_room_to_accept_get
 
 
 def test_an_emergency_without_a_commune_wakes_every_room_and_counts_once_for_the_group(night):
-    residents.report(night, night.households[3], page="group", in_danger="yes")
+    residents.report(night, night.households[3], page="group", what="danger")
     escalation.escalate_emergencies()
     woken = OutgoingEmail.objects.filter(dedupe__startswith=escalation.DANGER_KEY)
     assert {email.user.scopes.get().territory for email in woken} == {night.group, *night.communes[:2]}
@@ -151,7 +151,7 @@ def test_an_item_that_is_passed_on_stays_with_its_room_until_the_other_accepts(n
 
 def test_a_transfer_that_nobody_answers_is_reminded_and_can_be_taken_back(night):
     lecques, salinelles, villevieille = night.communes
-    residents.report(night, night.households[25], in_danger="no", text="Le lampadaire est éteint")
+    residents.report(night, night.households[25], what="information", text="Le lampadaire est éteint")
     signal = Signal.objects.get()
     url = f"/rooms/pass-on/signal/{signal.pk}/"
     assert night.secretaries[villevieille].get(url).status_code == 403

@@ -9,14 +9,17 @@ from boucle.before.town.models import Refuge
 from boucle.demo.villeurbanne import alerts, context, evacuation, listings, mutual_aid, plan
 from boucle.demo.villeurbanne.context import load_data, minutes_ago
 from boucle.during.crisis import actions as crisis_actions
-from boucle.during.crisis.enums import AlertChannel, ZoneKind
+from boucle.during.crisis.enums import AlertChannel, Origin, ZoneKind
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Room
+from boucle.during.crisis.news.actions.intake import take_answers
+from boucle.during.crisis.news.actions.staff import StaffDesk
+from boucle.during.crisis.news.answers import Answers, What
 from boucle.during.crisis.people.actions import mentions
 from boucle.during.crisis.reports import engine as reports_engine
 from boucle.during.crisis.reports.actions import drafts, signatures
 from boucle.during.crisis.shelters.actions import opening, register
-from boucle.during.crisis.signals.actions import attention, calls
+from boucle.during.crisis.signals.actions import attention
 from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.during.crisis.team.actions import tasks
 from boucle.during.crisis.workspace import actions as workspace_actions
@@ -77,8 +80,19 @@ def _seed_report(room: Room, mayor: User, texts: dict[str, str]) -> None:
 
 
 def _seed_call(room: Room, user: User, call: dict[str, Any], phone: str) -> None:
-    caller = {"name": "Personne inventée", "phone": phone, "is_urgent": False}
-    calls.record_call(room=room, user=user, form_data=caller | call, is_logged=True)
+    place = room.situation.territory
+    answers = Answers(
+        key=ids.uuid7(),
+        place=place,
+        what=call.get("what", What.INFORMATION),
+        location=reader.read_address(call["place"], place),
+        name=call.get("name", ""),
+        size=call.get("size"),
+        is_own="name" in call,
+        phone=phone,
+        note=call["text"],
+    )
+    take_answers(answers=answers, desk=StaffDesk(room=room, user=user, origin=Origin(call["origin"]), is_logged=True))
     if "task" in call:
         role, title = call["task"]
         signal = room.signals.latest("pk")

@@ -3,6 +3,8 @@
 from django.db import models
 from django.utils.translation import pgettext_lazy
 
+MESSAGE, REQUEST = "message", "request"  # the origins of the rows that stand for one
+
 
 class CaseKind(models.TextChoices):
     PERSON = "person", pgettext_lazy("party", "Person")

@@ -14,7 +14,7 @@ from boucle.foundation.territories.models import Territory
 USER = settings.AUTH_USER_MODEL
 COMPUTED = (
     "status status_at source place expires_at rival headcount counts evacuated unanswered tried_at visit_at "
-    "is_displaced"
+    "is_displaced is_at_least"
 ).split()
 DOOR_FIELDS = ("street", "number", "door")
 RARE_LINKS = ("contact", "similar_to", "merged_into", "split_from", "continued_as", "taken_by")
@@ -45,12 +45,14 @@ class Case(Addressed):
     door = models.TextField(blank=True, default="")  # the key of that house. A linked row's address may have given it.
     remarks = models.TextField(blank=True)
     size = models.PositiveIntegerField(default=1)  # 0 for an address, whose occupants are not known
+    is_size_unknown = models.BooleanField(default=False)  # nobody said how many they are, so `size` is 1
     is_fragile = models.BooleanField(default=False)
     # The order that holds it. It is named, not imported, because orders are given by the crisis room above.
     zone = models.ForeignKey("watch.Zone", models.SET_NULL, null=True, blank=True, related_name="cases")
     instruction = models.CharField(max_length=6, choices=Instruction.choices, blank=True)
     is_unlocated = models.BooleanField(default=False)  # the address may be outside the zone
     since = models.DateTimeField(null=True, blank=True)  # the last order or round: earlier good news does not count
+    is_uncompared = models.BooleanField(default=False)  # the worker has still to find its order and its lookalikes
     similar_to = models.ForeignKey("self", models.SET_NULL, related_name="+", **RARE)  # to confirm
     merged_into = models.ForeignKey("self", models.SET_NULL, related_name="merged", **RARE)
     distinct_ids = models.JSONField(null=True, blank=True)  # the lookalikes that staff said are other people
@@ -69,6 +71,7 @@ class Case(Addressed):
     expires_at = models.DateTimeField(null=True, blank=True)
     rival = models.CharField(max_length=9, choices=CaseStatus.choices, blank=True)  # what another source says
     headcount = models.PositiveIntegerField(default=1)  # with the merged rows
+    is_at_least = models.BooleanField(default=False)  # none of its rows says how many they are
     counts = models.JSONField(null=True, blank=True)  # of a site: left, arrived, missing
     evacuated = models.PositiveIntegerField(default=0)  # people who left, even if they have gone home since
     unanswered = models.PositiveIntegerField(default=0)  # tries since the last answer
@@ -83,6 +86,7 @@ class Case(Addressed):
             models.Index(fields=["situation", "kind", "status", "instruction", "is_displaced"], name="case_tally"),
             models.Index(fields=["status"], name="case_status"),
             models.Index(fields=["expires_at"], condition=models.Q(expires_at__isnull=False), name="case_expiry"),
+            models.Index(fields=["id"], condition=models.Q(is_uncompared=True), name="case_uncompared"),
             # Partial, because an order inserts up to 20,000 doors that have none of these.
             *(
                 models.Index(fields=[name], condition=models.Q((f"{name}__isnull", False)), name=f"case_{name}")
@@ -144,6 +148,7 @@ class StatusUpdate(models.Model):
     note = models.TextField(blank=True)
     counts = models.JSONField(null=True, blank=True)
     is_unanswered = models.BooleanField(default=False)
+    may_wait = models.BooleanField(default=False)  # a lift that was asked where nobody had to leave
     asks_visit = models.BooleanField(default=False)
     is_displaced = models.BooleanField(null=True, blank=True)  # None: the update does not say
 

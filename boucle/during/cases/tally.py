@@ -47,6 +47,9 @@ class Tally:
     self_declared: int = 0  # among the safe people
     in_doubt: int = 0  # said to be safe, but perhaps counted already
     oldest_at: datetime | None = None  # of the good news that still counts, apart from shelters' registers
+    uncompared: int = 0  # rows that wait for the worker
+    uncounted: set[str] = field(default_factory=set)  # the statuses that have a household of unknown size
+    is_open_at_least: bool = False
     has_head_counts: bool = False
     grave_addresses: Counter[str] = field(default_factory=Counter)
 
@@ -57,6 +60,9 @@ class Tally:
     @property
     def safe(self) -> int:
         return sum(self.people[status] for status in engine.SAFE) - self.in_doubt
+
+    def is_at_least(self, *statuses: str) -> bool:
+        return any(status in self.uncounted or self.grave_addresses[status] for status in statuses)
 
     def count(self, *statuses: str) -> int:
         """Count the people with these statuses. An address with a grave status stands for at least one person."""
@@ -105,7 +111,7 @@ def _add_doors(tally: Tally, status: str, instruction: str, is_displaced: bool, 
 
 
 def _add_people(cases: QuerySet[Case], is_evacuated: Q, total: Tally, by_commune: defaultdict[int, Tally]) -> None:
-    columns = ("territory", "current", "instruction", "source", "is_displaced")
+    columns = ("territory", "current", "instruction", "source", "is_displaced", "is_at_least", "is_uncompared")
     evacuated = Sum("evacuated", filter=is_evacuated, default=0)
     sums = {"rows": Count("id"), "people": Sum("headcount"), "evacuated": evacuated, "at": Min("status_at")}
     flags = {"is_by_head": IS_BY_HEAD, "is_away": IS_AWAY}
@@ -142,13 +148,13 @@ def _match_evacuated_by(situation: Situation) -> Q:
 def _list_doubtful(cases: QuerySet[Case]) -> list[Any]:
     asking = cases.exclude(similar_to=None)
     doubtful = cases.filter(Q(similar_to__isnull=False) | Q(pk__in=asking.values("similar_to")))
-    return list(doubtful.values_list(*DOUBT_COLUMNS, named=True))
+    return list(doubtful.filter(is_uncompared=False).values_list(*DOUBT_COLUMNS, named=True))
 
 
 def _take_lower_reading(tally: Tally, doubtful: list[Any]) -> None:
     """Until somebody answers, count possible duplicates as the same people wherever that gives the lower figure."""
     entries = list(map(_describe_doubt, doubtful))
-    tally.in_doubt = doubts.count_doubtfully_safe(entries)
+    tally.in_doubt += doubts.count_doubtfully_safe(entries)
     tally.evacuated -= min(tally.evacuated, doubts.count_evacuated_twice(entries))
 
 
@@ -172,6 +178,7 @@ def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
         if (status, group["source"]) == (CaseStatus.TO_WARN, StatusSource.ORDER):
             tally.to_tell += group["evacuated"]
     tally.evacuated += group["evacuated"]
+    _add_unknowns(tally, group)
     if status in engine.SAFE and group["source"] != StatusSource.SHELTER:
         tally.oldest_at = min(tally.oldest_at or group["at"], group["at"])
     if group["is_by_head"]:
@@ -180,6 +187,16 @@ def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
         tally.people[status] += group["people"]
         tally.open_people += group["people"] * opens
         tally.self_declared += group["people"] * (status in engine.SAFE and group["source"] in engine.SELF_DECLARED)
+
+
+def _add_unknowns(tally: Tally, group: Mapping[str, Any]) -> None:
+    status = group["current"]
+    if group["is_at_least"]:
+        tally.uncounted.add(status)
+        tally.is_open_at_least |= is_open(status, group["instruction"])
+    if group["is_uncompared"]:
+        tally.uncompared += group["rows"]
+        tally.in_doubt += group["people"] if status in engine.SAFE else 0
 
 
 def _get_tab(status: str, instruction: str) -> str:

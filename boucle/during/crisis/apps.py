@@ -44,6 +44,7 @@ class CrisisConfig(AppConfig):
         _connect_cases()
         _connect_mentions()
         _connect_stays()
+        _register_forms()
         _register_transfers()
         _register_redaction()
         _register_background_tasks()
@@ -152,13 +153,13 @@ def _connect_mentions() -> None:
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
     from boucle.foundation.tasks.events import finish_posted
 
-    events.call_recorded.connect(mentions.list_call)
     events.sms_received.connect(mentions.list_sms)
     events.signal_moved.connect(mentions.follow_address)
     events.messages_erased.connect(mentions.forget_erased)
     need_described.connect(help_requests.list_request)
     need_erasing.connect(mentions.forget_request)
     cases_events.linked.connect(mentions.apply_sms_answer)
+    cases_events.linked.connect(outcomes.end_lift)
     cases_events.reported.connect(outcomes.follow_report)
     finish_posted.connect(teams.save_task_news)
     register_periodic(PeriodicTask("people in messages", 3, mentions.catch_up, threads=1, rest_factor=20))
@@ -182,6 +183,14 @@ def _connect_stays() -> None:
     cases_events.separated.connect(identity.restore_stays)
     post_save.connect(stays.pass_occupants_to_new_room, sender=Room)
     register_periodic(PeriodicTask("shelters of closed crises", MINUTE_SECONDS, stays.pass_on_occupants))
+
+
+def _register_forms() -> None:
+    from boucle.during.crisis.news.views import residents, staff
+    from boucle.during.mutual_aid import registry
+
+    registry.RESIDENT_FORMS.append(residents.replace_request_form)
+    registry.STAFF_FORMS.append(staff.replace_request_form)
 
 
 def _register_transfers() -> None:

@@ -7,7 +7,6 @@ from django.dispatch import Signal
 
 emergencies_received = Signal()  # room, messages
 sms_received = Signal()  # message, number
-call_recorded = Signal()  # message, choice: a case's id, "new", or nothing
 signal_moved = Signal()  # moved: the signal whose address was corrected; former: its old address
 messages_erased = Signal()  # case_ids: the rows that they referred to
 others_concerned = Signal()  # item, place: it may be for any room in the place or, without one, on the site

@@ -127,3 +127,6 @@ class Access(models.TextChoices):
     EDIT = "edit", pgettext_lazy("register", "added or edited")
     REMOVE = "remove", pgettext_lazy("register", "removed")
     EXPIRE = "expire", pgettext_lazy("register", "deleted after the retention period")
+
+
+LIFT_THEME = "trajets"  # under an order to leave, a request of this theme is an emergency

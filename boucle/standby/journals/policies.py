@@ -121,6 +121,7 @@ POLICIES = {
     "plans.Recipient": Policy(_site_wins("email_id call_at called_at took_over_at reached_at reached_by_id")),
     "exchange.Need": Policy(
         {"attention_at": _least, "acknowledged_at": _least, "urgent_since": _least, "case_id": _least}
+        | {"is_compared": _least}
     ),
     "exchange.Offer": Policy({"times_asked": _greatest, "last_asked_at": _greatest}),
     "exchange.Callee": Policy(
@@ -160,6 +161,7 @@ POLICIES = {
     "cases.Case": Policy(
         dict.fromkeys([*COMPUTED, "similar_to_id", "taken_by_id", "taken_until"], keep_site)
         | {"since": _greatest, "size": _greatest, "instruction": _prefer_leaving, "zone_id": _greatest}
+        | {"is_size_unknown": _least, "is_uncompared": _least}
         | _site_wins("situation_id territory_id key merged_into_id distinct_ids lent")
         | _site_wins("street number door is_unlocated name name_key phones address"),
         is_duplicate_same=True,

@@ -144,7 +144,11 @@ def test_the_declaration_gets_the_address_without_a_url(room, bron, court_order,
     page = visitor.post(form.action, {**dict(form.form_values()), "status": status})
     [declaration] = html.fromstring(page.text).xpath("//main//form")
     values = dict(declaration.form_values())
-    assert (form.action, values["address"], values["status"]) == ("/t/bron/evacuation/", "3 Chemin de la Court", status)
+    assert (form.action, values["address"], values["what"]) == (
+        "/t/bron/evacuation/",
+        "3 Chemin de la Court",
+        status.replace("left", "safe"),
+    )
     assert Case.objects.count() == listed and "À corriger" not in page.text
     visitor.post(form.action, values | {"name": "Mme Neuve"})
     assert Case.objects.get(name="Mme Neuve").status == status

@@ -12,10 +12,12 @@ from django.urls import reverse
 
 from boucle.during.crisis.enums import Urgency
 from boucle.during.crisis.models import Message, Signal, SimilarityKey
-from boucle.during.crisis.people.actions import mentions
+from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions import backlog, ingest, source_counts, triage
 from boucle.foundation.core import clock
+from boucle.foundation.danger import detector
+from boucle.foundation.danger.detector import Grade
 from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
 from boucle.foundation.live import summaries
 from boucle.foundation.server.actions import scheduler
@@ -70,7 +72,8 @@ def test_an_emergency_checks_its_match_again_under_the_lock(
     backlog.group_next_batch()
     if is_erased:
         monkeypatch.setattr(ingest, "prepare_message", lambda **args: (prepare(**args), read(f"{link}erase/", go=1))[0])
-    send(crew, address="3 rue du Lac", in_danger="yes")
+    monkeypatch.setattr(detector, "grade_text", lambda text: Grade.DANGER)
+    send(crew, address="3 rue du Lac")
     assert list(Signal.objects.order_by("pk").values_list("messages_count", flat=True)) == counts
     assert Signal.objects.get(queue.OPEN, queue.URGENT).title == BRIDGE
 
@@ -198,7 +201,9 @@ def test_a_report_keeps_the_person_who_was_listed_while_it_was_compared(crew, mo
     def list_meanwhile(room, signal_ids):
         reports = find_matches(room, signal_ids)
         for message in Message.objects.all():
-            mentions.list_call(message=message, choice=mentions.NEW)
+            key = f"message:resident:{message.pk}"
+            message.case, _is_new = new_cases.add_row(situation=room.situation, draft=new_cases.UNNAMED, key=key)
+            message.save()
         return reports
 
     monkeypatch.setattr(backlog, "_find_matches", list_meanwhile)

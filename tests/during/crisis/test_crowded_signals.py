@@ -63,7 +63,8 @@ def test_a_command_on_a_signal_just_grouped_keeps_its_input(crew, mayor, typed):
 def test_an_emergency_is_not_grouped_with_a_namesake_street(crew, address, count):
     for place in ("98 avenue Hugo", address):
         send(crew, address=place, in_danger="yes")
-    assert Signal.objects.count() == count
+    backlog.group_next_batch()
+    assert Signal.objects.filter(merged_into=None).count() == count
 
 
 def test_a_closed_crisis_says_so_with_the_time_of_closing(crew, mayor):

@@ -99,7 +99,7 @@ def test_an_order_outlives_its_crisis(room):
         for page in read_pages(PAGES[:2]):
             assert LEAVE in page and "Mon adresse" in page and "Fin de la crise" not in page
         assert "Évacuation du bas" in read(Client().get("/t/bron/list/"))
-        assert 'name="status"' in Client().get("/t/bron/evacuation/").text
+        assert 'name="what"' in Client().get("/t/bron/evacuation/").text
 
 
 def test_lifting_an_alert_is_no_all_clear_while_its_order_holds(room, zone):

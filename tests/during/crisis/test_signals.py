@@ -143,14 +143,14 @@ def test_a_call_is_noted_in_seconds_and_one_press_more_writes_the_log(crew: Crew
     for _twice in range(2):
         page = read(client, address, **call, key=key, log="1")
     assert "Enregistré comme urgence" in page
-    message, entry = Message.objects.get(), LogEntry.objects.get()
+    message, entry = Message.objects.get(), LogEntry.objects.exclude(signal=None).get()
     assert entry.signal == message.signal and "06 00" not in entry.text + entry.sender
     assert message.signal.urgency == 2
     signal = f"/room/{crew.room.pk}/signals/{message.signal_id}/"
     assert "06 00 00 00 01" not in read(client, signal)
     assert "06 00 00 00 01" in read(client, f"{signal}?who=1") and ContactReading.objects.get().reader == crew.phone
     read(client, f"{signal}do/", do="log", message=message.pk)
-    assert LogEntry.objects.count() == 1
+    assert LogEntry.objects.exclude(signal=None).count() == 1
 
 
 def test_people_merge_signals_and_split_messages_off(crew: Crew) -> None:

@@ -17,7 +17,7 @@ from boucle.during.crisis.models import Household, Signal
 from boucle.during.crisis.reports.actions import readers
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.signals import routing
-from boucle.during.crisis.signals.actions import calls, outcomes, triage
+from boucle.during.crisis.signals.actions import outcomes, triage
 from boucle.during.crisis.signals.queries import select_cases
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
 from boucle.during.crisis.subscribers.actions import subscriptions
@@ -48,6 +48,7 @@ from boucle.together.workshops.people import actions as people_actions
 from tests.during.crisis.shelters_helpers import arrive, open_typed
 from tests.factories import accounts, consultations, contributions, mutual_aid, plan_entries, plans, recovery, workshops
 from tests.factories.lesson_pages import client_for
+from tests.factories.news import record_call
 
 NAME, PHONE, E164, EMAIL = "Zoé Kwartz", "06 39 98 77 41", "+33639987741", "zkwartz@exemple.fr"
 ADDRESS = "17 impasse des Xylophones"
@@ -69,7 +70,7 @@ def find_traces():
 
 def call(crew, text="Ma dialyse est prévue demain et la route est coupée", **changes):
     data = {"origin": "phone", "text": text, "name": NAME, "phone": PHONE, "place": ADDRESS, "is_urgent": False}
-    return calls.record_call(room=crew.room, user=crew.mayor, form_data=data | changes, is_logged=True)
+    return record_call(crew.room, crew.mayor, **data | changes, is_logged=True)
 
 
 def end_signal(crew, signal, outcome):

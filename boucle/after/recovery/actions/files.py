@@ -68,7 +68,7 @@ def describe_case(case: Case) -> dict[str, Any]:
         "street": case.address,
         "location": case.location,
         "phone": phone,
-        "size": case.headcount or None,
+        "size": None if case.is_at_least else case.headcount or None,
     }
     if case.status != CaseStatus.ARRIVED:  # a shelter's register stays the record of who is there
         values["lodging_place"] = case.place

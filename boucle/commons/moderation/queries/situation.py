@@ -55,6 +55,11 @@ def select_affected_by_closing(situation: Situation) -> QuerySet[Contribution]:
     return contributions.select_related("theme", "territory").order_by("id")
 
 
+def _select_listings(situation: Situation) -> QuerySet[Contribution]:
+    """A volunteer's offer ends with the crisis too, but it is never published and waits for nobody."""
+    return select_affected_by_closing(situation).exclude(kind="offer")
+
+
 def can_hand_over(situation: Situation) -> bool:
     """Return False for an exercise or a test, whose fiches are all archived and never reach open data."""
     return situation.nature in PUBLIC_NATURES
@@ -62,7 +67,7 @@ def can_hand_over(situation: Situation) -> bool:
 
 def group_by_theme(situation: Situation) -> list[ThemeGroup]:
     roots = dashboard.map_root_themes(situations_queries.get_theme_tree())
-    counted = select_affected_by_closing(situation).select_related(None).order_by().values_list("theme")
+    counted = _select_listings(situation).select_related(None).order_by().values_list("theme")
     groups: dict[int, ThemeGroup] = {}
     for theme_id, published, waiting in counted.annotate(
         published=Count("id", filter=Q(state=State.PUBLISHED)), waiting=Count("id", filter=~Q(state=State.PUBLISHED))
@@ -71,7 +76,7 @@ def group_by_theme(situation: Situation) -> list[ThemeGroup]:
         group.published, group.waiting = group.published + published, group.waiting + waiting
     total = sum(group.published + group.waiting for group in groups.values())
     if total <= MAX_LISTED_FICHES:
-        for contribution in select_affected_by_closing(situation):
+        for contribution in _select_listings(situation):
             _get_or_add_group(groups, roots.get(contribution.theme_id or 0)).rows.append(contribution)
     return sorted(groups.values(), key=lambda group: group.theme.rank if group.theme else len(roots))
 
@@ -96,7 +101,7 @@ def _expand_theme_ids(theme_ids: frozenset[int]) -> list[int]:
 
 
 def preview_closing(situation: Situation, hand_over: HandOver) -> ClosingPreview:
-    contributions = select_affected_by_closing(situation).order_by()
+    contributions = _select_listings(situation).order_by()
     total = contributions.count()
     published = contributions.filter(state=State.PUBLISHED).count()
     handed_over = contributions.filter(match_handed_over(situation, hand_over)).count()

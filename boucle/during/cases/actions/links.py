@@ -97,8 +97,10 @@ def link(*, case: Case, other: Case, is_part: bool = False) -> Case:
         absorb(kept, merged)
     Case.objects.filter(Q(similar_to=kept) | Q(similar_to__merged_into=kept), pk=kept.pk).update(similar_to=None)
     _ask_next_question(kept.pk)
+    [kept] = status.refresh([kept.pk])
     events.linked.send(Case, case=kept)
-    return status.refresh([kept.pk])[0]
+    kept.refresh_from_db()
+    return kept
 
 
 def rank_as_root(case: Case) -> tuple[bool, int, bool, bool, int]:

@@ -1,12 +1,12 @@
 """Put cases on a crisis's list. Somebody whom the commune already follows is not listed a second time."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from django.db import transaction
 
 from boucle.during.cases import events, queries
-from boucle.during.cases.actions import links, sharing, status
+from boucle.during.cases.actions import links, reports, sharing, status
 from boucle.during.cases.engine.statuses import LIFE_SUPPORT
 from boucle.during.cases.enums import CaseKind
 from boucle.during.cases.models import Case
@@ -69,7 +69,9 @@ def add_cases(*, situation: Situation, drafts: Sequence[Case]) -> list[Case]:
         same = stored.setdefault(draft.key, [])
         known = next((each for each in same if _is_same_place(each, draft, situation)), None)
         if known is None:
-            draft.situation, draft.headcount = situation, draft.size
+            draft.situation = situation
+            draft.headcount = draft.size
+            draft.is_at_least = draft.is_size_unknown
             same.append(draft)
             new.append(draft)
         found.append(known or draft)
@@ -78,6 +80,23 @@ def add_cases(*, situation: Situation, drafts: Sequence[Case]) -> list[Case]:
     links.propose_links(situation, new)
     status.announce(situation.pk)
     return found
+
+
+def prepare_uncompared(*, situation: Situation, row: Case, report: reports.Report) -> Callable[[], None]:
+    """Give a new row its status, and return the function that inserts it, to call inside a transaction.
+
+    Nothing is read under the write lock. The worker later finds the row's order and its lookalikes.
+    """
+    row.situation = situation
+    row.is_uncompared = True
+    updates = reports.build_updates(row, row, report)
+    status.set_first_standing(row, updates)
+
+    def insert() -> None:
+        bulk_insert([row])
+        bulk_insert(updates)
+
+    return insert
 
 
 def _load_stored(situation: Situation, keys: list[str]) -> dict[str, list[Case]]:

@@ -7,9 +7,8 @@ from django.db.models import Q, QuerySet
 
 from boucle.during.cases import engine, events
 from boucle.during.cases.actions import erasure, links, status
-from boucle.during.cases.engine.mentions import MESSAGE, REQUEST
 from boucle.during.cases.engine.statuses import RESETS
-from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.enums import MESSAGE, REQUEST, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.foundation.core.languages import site_gettext
 

@@ -27,6 +27,7 @@ class Report:
     note: str = ""
     details: str = ""  # kept with the note, but already understood, so they raise no alarm
     is_unanswered: bool = False
+    may_wait: bool = False
     asks_visit: bool = False
     counts: dict[str, int] | None = None
     is_displaced: bool | None = None
@@ -45,19 +46,27 @@ def record(*, case: Case, report: Report) -> Case:
         events.returning_home.send(Case, case=root, user=report.user)
     report = _keep_site_counts(root, replace(report, seen_at=_find_seen_at(root, report)))
     report = _settle_return(root, report)
-    values = dict(vars(report))
-    now = clock.acted_at()
-    values["note"] = f"{report.note} {values.pop('details')}".strip()
-    updates = [StatusUpdate(case=row, at=now, **values)]
-    if is_alarming := _is_alarming(root, report):
-        note = _("Set automatically, because this note may describe a danger.")
-        who = {"source": report.source, "user": report.user, "team": report.team}
-        updates.append(StatusUpdate(case=row, at=now, status=CaseStatus.HELP, note=note, **who))
+    updates = build_updates(row, root, report)
+    is_alarming = len(updates) > 1
     [saved] = status.add_updates(updates)
     if saved.taken_until and (saved.status != root.status or saved.status not in engine.GRAVE):
         Case.objects.filter(queries.match_group(root)).update(taken_by=None, taken_until=None)
     events.reported.send(Case, case=saved, former_status=root.status, report=report, is_alarming=is_alarming)
     return saved
+
+
+@site_language()
+def build_updates(row: Case, root: Case, report: Report) -> list[StatusUpdate]:
+    """Return the report's unsaved update, followed by a call for help if its note is alarming."""
+    values = dict(vars(report))
+    now = clock.acted_at()
+    values["note"] = f"{report.note} {values.pop('details')}".strip()
+    updates = [StatusUpdate(case=row, at=now, **values)]
+    if _is_alarming(root, report):
+        note = _("Set automatically, because this note may describe a danger.")
+        who = {"source": report.source, "user": report.user, "team": report.team}
+        updates.append(StatusUpdate(case=row, at=now, status=CaseStatus.HELP, note=note, **who))
+    return updates
 
 
 def _find_seen_at(case: Case, report: Report) -> datetime | None:
@@ -98,13 +107,17 @@ def _is_alarming(case: Case, report: Report) -> bool:
     """Whoever ends an emergency has read it, and may well repeat its words in their note."""
     if report.is_displaced and case.evacuated >= case.headcount > 0:  # it is about a house that they have left
         return detector.is_plain_danger(report.note)
+    if report.source == StatusSource.SELF and report.status in (CaseStatus.TRANSPORT, CaseStatus.REFUSES):
+        is_emergency = report.status == CaseStatus.TRANSPORT and not report.may_wait
+        check = detector.is_plain_danger if is_emergency else detector.may_be_in_danger
+        return bool(report.note) and check(report.note)
     is_judged = report.status in engine.GRAVITY or (case.status in engine.GRAVE and report.seen_at == case.status_at)
     return bool(report.note) and not is_judged and detector.may_be_in_danger(report.note)
 
 
 @transaction.atomic
 def record_counts(*, site: Case, expected: int, counts: dict[str, int], user: User, seen_at: datetime | None) -> Case:
-    Case.objects.filter(queries.match_group(site), kind=CaseKind.SITE).update(size=expected)
+    Case.objects.filter(queries.match_group(site), kind=CaseKind.SITE).update(size=expected, is_size_unknown=False)
     # A site that needs a coach still needs it until everybody has left.
     waiting = site.status if site.status in ("help", "transport", "refuses") else CaseStatus.WARNED
     new = engine.get_site_status(expected, counts, waiting)

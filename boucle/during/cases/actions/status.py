@@ -31,6 +31,14 @@ def refresh(case_ids: Iterable[int]) -> list[Case]:
     return [root for ids in iter_chunks(case_ids) for root in _refresh_chunk(ids)]
 
 
+def set_first_standing(row: Case, updates: Sequence[StatusUpdate]) -> None:
+    """Give an unsaved row the status that `refresh` would, without a query."""
+    facts = _gather_facts(row, [row], DEFAULT_ROUND_HOURS, {})
+    computed = standing.compute_standing(facts, updates, clock.now())
+    for name in COMPUTED:
+        setattr(row, name, getattr(computed, name))
+
+
 def iter_chunks(ids: Iterable[int]) -> Iterator[list[int]]:
     """Split ids, in order, so that no statement has too many parameters."""
     remaining = iter(sorted(set(ids)))
@@ -79,8 +87,9 @@ def _find_stays(ids: list[int]) -> dict[int, standing.Stay | None]:
 
 def _gather_facts(root: Case, group: list[Case], hours: int, stays: dict[int, standing.Stay | None]) -> standing.Facts:
     ids = {row.pk for row in group}
-    rejoined = [row for row in group if row.split_from_id in ids]
+    rejoined = [row for row in group if row.split_from_id and row.split_from_id in ids]
     entries = [row for row in group if row.pk not in stays and row not in rejoined]
+    counted = [row for row in group if row.size]
     return standing.Facts(
         kind=root.kind,
         instruction=root.instruction,
@@ -90,6 +99,7 @@ def _gather_facts(root: Case, group: list[Case], hours: int, stays: dict[int, st
         round_hours=hours,
         registered=sum(row.size for row in entries if row.kind == CaseKind.PERSON),
         largest_entry=max((row.size for row in entries), default=0) + sum(row.size for row in rejoined),
+        is_size_unknown=bool(counted) and all(row.is_size_unknown for row in counted),
         stays=[stay for row in group if (stay := stays.get(row.pk))],
         evacuated=root.evacuated,
     )

@@ -86,7 +86,9 @@ def is_reset(update: Update) -> bool:
 
 
 def is_outranked(update: Update, current: Update) -> bool:
-    """A grave status gives way only to a graver one, or to somebody who has seen it."""
+    """A grave status gives way only to a graver one, or to somebody who has seen it. A check-in ends a lift."""
+    if (update.source, update.status, current.status) == ("shelter", "arrived", "transport"):
+        return False
     return update.seen_at != current.at and GRAVITY.get(update.status, 0) < GRAVITY.get(current.status, 0)
 
 

@@ -3,6 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
+from itertools import accumulate
 
 from boucle.during.cases.engine import history, visits
 from boucle.during.cases.engine.history import Update
@@ -13,6 +14,8 @@ from boucle.during.cases.engine.statuses import GRAVITY, OUT, SAFE, SELF_DECLARE
 class Stay:
     size: int
     is_present: bool = True
+    left_behind: int = 0  # of their household, by their own account
+    arrived_at: datetime | None = None
     unsafe_shelter: str = ""  # its name, if it lies in an evacuated zone
 
 
@@ -28,7 +31,8 @@ class Facts:
     round_hours: int = 24
     registered: int = 0  # individual people
     largest_entry: int = 0  # apart from stays
-    stays: Sequence[Stay] = ()
+    is_size_unknown: bool = False
+    stays: Sequence[Stay] = ()  # in the order of arrival
     evacuated: int = 0  # as last computed
 
     @property
@@ -58,6 +62,7 @@ class Standing:
     expires_at: datetime | None = None
     rival: str = ""
     headcount: int = 1
+    is_at_least: bool = False
     counts: Mapping[str, int] | None = None
     evacuated: int = 0
     unanswered: int = 0
@@ -68,7 +73,7 @@ class Standing:
 
 def compute_standing(facts: Facts, updates: Sequence[Update], now: datetime) -> Standing:
     """Apply each rule in turn. `updates` are in the order in which they happened."""
-    state = history.resolve(list_own_updates(facts, updates), facts.since)
+    state = history.resolve(list_own_updates(facts, updates), find_last_question(facts))
     standing = _start_from(state, facts)
     standing = keep_last_place(standing, facts, updates)
     standing = treat_well_as_warned(standing, facts)
@@ -87,6 +92,7 @@ def _start_from(state: history.Resolution, facts: Facts) -> Standing:
         rival=state.rival.status if state.rival else "",
         counts=state.counts if facts.is_site else None,
         headcount=count_heads(facts),
+        is_at_least=facts.is_size_unknown,
         unanswered=len(state.missed),
         tried_at=state.tried_at,
     )
@@ -102,7 +108,20 @@ def list_own_updates(facts: Facts, updates: Sequence[Update]) -> list[Update]:
 
 def count_heads(facts: Facts) -> int:
     """Linked entries describe the same people, so they count as the largest, not as the sum."""
-    return max(facts.registered, facts.sheltered, facts.largest_entry)
+    return max(facts.registered, count_announced(facts.stays), facts.largest_entry)
+
+
+def count_announced(stays: Sequence[Stay]) -> int:
+    """Those who arrive later are first taken to be the people whom the others left behind."""
+    arrived = accumulate(stay.size for stay in stays)
+    return max((total + stay.left_behind for total, stay in zip(arrived, stays, strict=True)), default=0)
+
+
+def find_last_question(facts: Facts) -> datetime | None:
+    """Good news of a household says nothing of those who, it later tells a shelter, stayed behind."""
+    is_parted = facts.is_counted_by_head and not facts.is_site
+    told = [stay.arrived_at for stay in facts.stays if stay.left_behind and is_parted]
+    return max(filter(None, [facts.since, *told]), default=None)
 
 
 def is_asked_again(standing: Standing, facts: Facts) -> bool:

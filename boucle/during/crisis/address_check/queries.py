@@ -70,9 +70,12 @@ def check_address(territory: Territory, address: str, chosen: str = "") -> Answe
     suggestions = {each.label: each for each in own_reader.suggest(home)} if home.is_doubtful else {}
     if chosen in suggestions:
         home = home.confirm_as(suggestions[chosen])
-    answer = _judge(home, reader.find_commune(home, territory))
-    if home.is_doubtful:
-        answer = replace(answer, suggestions=list(suggestions))
+    answer = find_order(home, reader.find_commune(home, territory))
+    return replace(answer, suggestions=list(suggestions)) if home.is_doubtful else answer
+
+
+def find_order(home: Address, place: Territory) -> Answer:
+    answer = _judge(home, place)
     return _add_shelter(answer) if answer.may_have_to_leave else answer
 
 

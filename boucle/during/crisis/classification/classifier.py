@@ -51,8 +51,14 @@ class GeocodedPlace:
     is_exact: bool
 
 
+def read_direct(text: str, category: MessageCategory) -> Classification:
+    """What a person tells the town has the category that they chose. Only the danger detector reads its words."""
+    urgency = Urgency.SOON if category == MessageCategory.REQUEST else Urgency.LOW
+    return _apply_grade(Classification(category, Topic.OTHER, urgency, certainty=1.0), detector.grade_text(text))
+
+
 def classify_with_danger(messages: Sequence[str]) -> list[Classification]:
-    """Classify texts and run the danger detector on each. Only the detector can assign the highest urgency."""
+    """Classify texts of watched sources or files, and run the danger detector. Only that one raises an emergency."""
     pairs = zip(classify_texts(messages), map(detector.grade_text, messages), strict=True)
     return [_apply_grade(result, grade) for result, grade in pairs]
 

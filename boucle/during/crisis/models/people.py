@@ -15,7 +15,7 @@ class Declaration(models.Model):
 
     need = models.OneToOneField(Need, models.CASCADE, primary_key=True, related_name="declaration")
     status = models.CharField(max_length=9, choices=CaseStatus.choices)
-    size = models.PositiveIntegerField()
+    size = models.PositiveIntegerField()  # 0: not known
 
     def __str__(self) -> str:
         return str(self.pk)

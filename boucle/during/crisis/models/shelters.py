@@ -64,6 +64,7 @@ class Household(Addressed):
     name = models.CharField(max_length=120, blank=True)
     name_key = models.TextField(blank=True)  # the name's words, sorted, without case or accents
     size = models.PositiveSmallIntegerField()
+    left_behind = models.PositiveSmallIntegerField(null=True, blank=True)  # people of the household who did not come
     phone = models.CharField(max_length=60, blank=True)
     address = models.CharField(max_length=200, blank=True)
     needs = models.TextField(blank=True)

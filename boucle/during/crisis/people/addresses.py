@@ -141,8 +141,11 @@ def find_evacuating_situation(place: Territory, address: Address) -> Situation |
     zones = Zone.objects.filter(kind=ZoneKind.EVACUATED, ended_at=None).values("room")
     covering = Situation.objects.public().filter(match_containing(place.pk), Q(closed_at=None) | Q(territory=place))
     found = sorted(
-        covering.filter(pk__in=zones).order_by("-pk"), key=lambda each: (each.territory_id != place.pk, each.is_closed)
+        covering.filter(pk__in=zones).select_related("territory").order_by("-pk"),
+        key=lambda each: (each.territory_id != place.pk, each.is_closed),
     )
+    if len(found) == 1 and not found[0].is_closed:
+        return found[0]
     holders = (each for each in found if EvacuatedZones(each).find(address))
     return next(holders, None) or next((each for each in found if not each.is_closed), None)
 

@@ -23,6 +23,11 @@ class KeyFigure:
     url: str
     note: str = ""
     tone: str = ""
+    is_at_least: bool = False
+
+
+def format_count(count: int, *, is_at_least: bool) -> str:
+    return _("at least %(count)d") % {"count": count} if is_at_least else str(count)
 
 
 def describe_safe(tally: Tally) -> str:
@@ -30,7 +35,7 @@ def describe_safe(tally: Tally) -> str:
     count = tally.self_declared
     declared = ngettext("%(count)d self-declared", "%(count)d self-declared", count) % {"count": count}
     doubt = _("%(count)d more in doubt") % {"count": tally.in_doubt} if tally.in_doubt else ""
-    safe = _("Safe: %(count)d") % {"count": tally.safe}
+    safe = _("Safe: %(count)s") % {"count": format_count(tally.safe, is_at_least=tally.is_at_least(*engine.SAFE))}
     away = _("to tell of the return: %(count)d") % {"count": tally.to_tell} if tally.to_tell else ""
     parts = [safe, away, doubt, declared if count else "", format_age(tally.oldest_at)]
     return " · ".join(filter(None, parts)) if tally.safe or tally.in_doubt or away else ""
@@ -42,22 +47,37 @@ def list_open_figures(room: Room, tally: Tally) -> list[KeyFigure]:
     grave = tally.count(*engine.GRAVE)
     figures = []
     if tally.total:
-        parts = ((_("in difficulty: %(count)d"), grave), (_("to tell of the return: %(count)d"), tally.to_tell))
-        note = " · ".join(label % {"count": count} for label, count in parts if count) or format_age(tally.oldest_at)
+        shown = format_count(grave, is_at_least=tally.is_at_least(*engine.GRAVE))
+        difficulty = _("in difficulty: %(count)s") % {"count": shown} if grave else ""
+        to_tell = _("to tell of the return: %(count)d") % {"count": tally.to_tell} if tally.to_tell else ""
+        note = " · ".join(filter(None, [difficulty, to_tell])) or format_age(tally.oldest_at)
         if grave:
             tone = "danger"
         elif tally.open_people:
             tone = "warning"
         else:
             tone = ""
-        figures.append(KeyFigure(tally.open_people, tally.total, _("people not accounted for"), url, note, tone))
+        figures.append(
+            KeyFigure(
+                tally.open_people, tally.total, _("people not accounted for"), url, note, tone, tally.is_open_at_least
+            )
+        )
     if tally.addresses:
         doors = reverse("crisis:door_streets", args=[room.pk])
         tone = "warning" * bool(tally.open_addresses)
         figures.append(KeyFigure(tally.open_addresses, tally.addresses, _("doors to check"), doors, tone=tone))
     if count := tally.count(*engine.CASUALTIES):
         note = _("deceased: %(count)d") % {"count": tally.count("deceased")} if tally.count("deceased") else ""
-        figures.append(KeyFigure(count, None, _("casualties"), f"{url}?show=casualties", note))
+        figures.append(
+            KeyFigure(
+                count,
+                None,
+                _("casualties"),
+                f"{url}?show=casualties",
+                note,
+                is_at_least=tally.is_at_least(*engine.CASUALTIES),
+            )
+        )
     return figures
 
 

@@ -1,40 +1,29 @@
-"""Forms of the list of people: a status, a site's counts, a new entry, a round, a team, and a resident's own word."""
+"""Forms of the list of people: a status, a site's counts, a round, a team, a split and a correction."""
 
 from collections.abc import Sequence
 from typing import Any
 
 from django import forms
-from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, pgettext_lazy
 
 from boucle.during.cases import engine
 from boucle.during.cases.actions.reports import Report
-from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
+from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.forms import KeyedForm, PickForm, SeenField
+from boucle.during.crisis.forms import KeyedForm, SeenField
 from boucle.during.crisis.people.actions import new_cases
-from boucle.during.crisis.people.actions.new_cases import CaseDraft
 from boucle.during.crisis.people.display import DISPLACED, HABITABLE, OTHER_LABELS, UNANSWERED
-from boucle.during.crisis.shelters.head_counts import parse_head_count
 from boucle.during.mutual_aid.calls.views import CampaignForm
 from boucle.foundation.core.columns import fit
-from boucle.foundation.core.fields import LineField, TextField, UncheckedPhoneField, textarea
-from boucle.foundation.core.languages import site_gettext
-from boucle.foundation.guard.forms import HelpRequestForm
-from boucle.foundation.lifecycle.models import Contact
+from boucle.foundation.core.fields import LineField, TextField, textarea
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.addresses import coverage, reader
+from boucle.foundation.territories.addresses import coverage
 from boucle.foundation.territories.addresses.fields import KEEP_AS_TYPED, AddressField, AddressForm, AddressMixin
 from boucle.foundation.territories.addresses.values import Address, Precision
 from boucle.foundation.territories.engine import points
-from boucle.foundation.territories.enums import Level
-from boucle.foundation.territories.forms import offer_communes
-from boucle.foundation.territories.models import Territory
 
 MAX_PEOPLE = 100_000
-MAX_STREET_LENGTH = 150  # leaves room for the commune
-MAX_HOUSEHOLD = 999
 MAX_NOTE_LENGTH = 2000
 STAFF_SOURCES = (StatusSource.CALL, StatusSource.DOOR, StatusSource.STAFF)
 
@@ -99,23 +88,6 @@ class CountsForm(forms.Form):
         return data
 
 
-class CaseForm(AddressForm, KeyedForm, PickForm):
-    name = LineField(label=pgettext_lazy("party", "Name"), max_length=160)
-    kind = forms.TypedChoiceField(
-        label=gettext_lazy("Who"),
-        coerce=CaseKind,
-        choices=[(each.value, each.label) for each in (CaseKind.PERSON, CaseKind.HOUSEHOLD, CaseKind.SITE)],
-    )
-    size = forms.IntegerField(label=gettext_lazy("Number of people"), min_value=1, max_value=MAX_PEOPLE, initial=1)
-    status = forms.ChoiceField(label=gettext_lazy("Status"), choices=CaseStatus.choices, initial=CaseStatus.TO_WARN)
-    address = AddressField(label=gettext_lazy("Home address"), required=False)
-    phone = UncheckedPhoneField(label=gettext_lazy("Phone"), required=False)
-    place = LineField(label=gettext_lazy("Where they are, or are going"), max_length=200, required=False)
-    note = TextField(
-        label=gettext_lazy("Observations to pass on"), max_length=MAX_NOTE_LENGTH, required=False, widget=textarea(2)
-    )
-
-
 class RoundForm(forms.Form):
     is_for_all = forms.TypedChoiceField(
         label=gettext_lazy("Whom to ask for news"),
@@ -164,105 +136,6 @@ class TeamForm(forms.Form):
         field.choices = [(each, each) for each in streets]
 
 
-class DeclarationForm(AddressMixin, HelpRequestForm):
-    checks_address_live = False
-
-    spot = LineField(required=False, widget=forms.HiddenInput)  # the house that was chosen in the address check
-    status = forms.ChoiceField(
-        label=gettext_lazy("Your situation"),
-        choices=[
-            (CaseStatus.LEFT.value, gettext_lazy("We have left")),
-            (CaseStatus.TRANSPORT.value, gettext_lazy("We need transport")),
-            (CaseStatus.REFUSES.value, gettext_lazy("We are staying")),
-        ],
-        widget=forms.RadioSelect,
-        error_messages={"required": gettext_lazy("Choose one of these answers.")},
-    )
-    address = AddressField(
-        label=gettext_lazy("Home address"),
-        error_messages={"required": gettext_lazy("Give your address or your number, so that you can be found.")},
-        max_length=None,
-        is_own=True,
-    )
-    name = LineField(
-        label=gettext_lazy("Your name"), required=False, widget=forms.TextInput(attrs={"autocomplete": "name"})
-    )
-    phone = UncheckedPhoneField(label=gettext_lazy("Your telephone"), required=False)
-    size = LineField(
-        label=gettext_lazy("Number of people"), required=False, widget=forms.TextInput(attrs={"inputmode": "numeric"})
-    )
-    place = LineField(label=gettext_lazy("Where you are going"), required=False)
-    note = TextField(label=gettext_lazy("A problem, or somebody left behind?"), required=False, widget=textarea(2))
-
-    def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
-        super().__init__(*args, **options)
-        self.territory = self.address_territory = territory
-        self.group = territories_queries.find_group(territory)
-        if self.group.level != Level.COMMUNE:
-            initial = territory.name if territory.level == Level.COMMUNE else ""
-            self.fields["commune"] = LineField(label=_("Commune"), required=False, initial=initial)
-            offer_communes(self.fields["commune"], self.group)
-
-    def find_place(self) -> Territory:
-        """Read the address, and return the commune that was typed or that it gives, or else the page's territory."""
-        typed = self.cleaned_data.get("commune", "")
-        named = territories_queries.search_places(typed, inside=self.group).best_inside if typed else []
-        place = named[0].territory if len(named) == 1 else self.territory
-        address = self.read_address("address", place)
-        return place if place != self.territory else reader.find_commune(address, place)
-
-    def describe(self) -> str:
-        """Return the answers as a text, for staff who have no list of people. It leaves out the contact details."""
-        answers = self.cleaned_data
-        status = str(CaseStatus(self.build_report().status).label)
-        names = ("commune", "size", "place", "note")
-        lines = [f"{self.fields[name].label} — {answers[name]}" for name in names if answers.get(name)]
-        return "\n".join([capfirst(status), *lines])
-
-    def clean(self) -> dict[str, Any]:
-        data = super().clean()
-        # A call for help is accepted with anything that may lead to its author.
-        for name, fallbacks in (("address", ("phone", "name")), ("status", ("note",))):
-            if name in self.errors and any(map(data.get, fallbacks)):
-                del self.errors[name]
-                data[name] = ""
-        may_call_for_help = data.get("status") == CaseStatus.TRANSPORT or data.get("note")
-        if data.get("size") and self._read_size() is None and not may_call_for_help:
-            self.add_error("size", _("Write how many you are, as a number. Any problem goes in the last box."))
-        return data
-
-    def _read_size(self) -> int | None:
-        size = parse_head_count(self.cleaned_data["size"])
-        return size if size and size <= MAX_HOUSEHOLD else None
-
-    def build_draft(self) -> CaseDraft:
-        data = self.cleaned_data
-        return CaseDraft(
-            kind=CaseKind.HOUSEHOLD,
-            name=data["name"],
-            size=self._read_size() or 1,
-            phone=fit(Contact, "phone", data["phone"]),
-            address=data["address"][:MAX_STREET_LENGTH],
-            location=self.location,
-        )
-
-    def build_report(self) -> Report:
-        data = self.cleaned_data
-        # Somebody who only wrote a note must be read by a person.
-        status = data["status"] or CaseStatus.HELP
-        note = data["note"]
-        details = ""
-        if data["size"] and self._read_size() is None:
-            question = site_gettext("Number of people to check: “%(text)s”.") % {"text": data["size"][:200]}
-            note = f"{question} {note}".strip()
-        elif not data["size"].isdecimal():
-            details = data["size"][:200]  # such as "2 adults and a baby"
-        place = fit(Case, "place", data["place"])
-        return Report(
-            source=StatusSource.SELF, status=status, place=place, note=note[:MAX_NOTE_LENGTH], details=details
-        )
-
-
 class SplitForm(KeyedForm):
     member = forms.TypedChoiceField(
         label=gettext_lazy("Who is no longer with the others?"),
@@ -300,7 +173,13 @@ class CorrectionForm(AddressForm):
 
     def __init__(self, *args: Any, case: Case, **options: Any) -> None:
         super().__init__(*args, territory=case.territory, **options)
-        self.initial = {"name": case.name, "location": case.location, "address": case.address, "size": case.headcount}
+        self.initial = {
+            "name": case.name,
+            "location": case.location,
+            "address": case.address,
+            "size": None if case.is_at_least else case.headcount,
+        }
+        self.fields["size"].required = not case.is_at_least
         if case.origin in new_cases.RECORDS:  # its name and address are corrected in its own register
             del self.fields["name"], self.fields["address"]
 

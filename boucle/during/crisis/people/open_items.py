@@ -11,8 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from boucle.during.cases import engine, queries
-from boucle.during.cases.engine.mentions import MESSAGE
-from boucle.during.cases.enums import MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import MESSAGE, MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Message, Signal, Zone
@@ -24,11 +23,12 @@ from boucle.foundation.core.open_items import ItemSource, OpenItem, Person, if_p
 
 MAX_IDLE = timedelta(minutes=30)  # of an evacuation in which nobody is marked
 REFUSAL_DELAY = timedelta(hours=2)  # before somebody must go back
+LIFT_DELAY = timedelta(minutes=15)  # to read a request for transport where nobody has to leave
 IS_WAITING = Q(merged_into=None) & (
     Q(instruction__in=MUST_BE_FOUND, status__in=(CaseStatus.TO_WARN, CaseStatus.WARNED))
     | (Q(instruction=Instruction.RETURN, status=CaseStatus.TO_WARN) & queries.IS_NAMED & ~Q(source=StatusSource.ROUND))
 )
-IS_URGENT = Q(status__in=engine.EMERGENCIES)
+IS_URGENT = Q(status__in=engine.EMERGENCIES) & ~Q(status=CaseStatus.TRANSPORT, instruction="", may_wait=True)
 NEXT_STEPS: dict[str, Any] = {
     CaseStatus.HELP: gettext_lazy("send help"),
     CaseStatus.MISSING: gettext_lazy("search for this person"),
@@ -56,7 +56,8 @@ def _build_case_source() -> ItemSource:
         kind="party",
         label=_("Households and sites in difficulty"),
         rows=cases.filter(Q(situation__closed_at=None) | Q(status__in=engine.EMERGENCIES))
-        .annotate(entered_by=Subquery(latest.values("user")[:1]))
+        .annotate(entered_by=Subquery(latest.values("user")[:1]), may_wait=Exists(latest.filter(may_wait=True)))
+        .annotate(is_urgent=IS_URGENT)
         .select_related("situation__territory", "taken_by")
         .order_by(Switch(When(IS_URGENT, then=0), default=1), gravest, "status_at", "pk"),
         build=_build_case_item,
@@ -70,8 +71,9 @@ def _build_case_source() -> ItemSource:
 
 def _build_case_item(case: Any) -> OpenItem:
     assert case.status_at is not None
-    is_urgent = case.status in engine.EMERGENCIES
-    due_at = case.taken_until or (case.status_at if is_urgent else case.status_at + REFUSAL_DELAY)
+    is_urgent = case.is_urgent
+    delay = REFUSAL_DELAY if case.status == CaseStatus.REFUSES else LIFT_DELAY
+    due_at = case.taken_until or (case.status_at if is_urgent else case.status_at + delay)
     need = case.get_status_display()
     public_part = case.full_address if case.kind == CaseKind.ADDRESS else case.street
     is_named = case.kind not in (CaseKind.SITE, CaseKind.ADDRESS)

@@ -31,7 +31,7 @@ class Offer(NamedTuple):
     tone: str
     seen_at: str
     heads: str
-    awaited: int  # people who are not in a shelter's register yet, or else all of them; 0 for a site
+    awaited: int | None  # people not in a shelter's register yet, or else all of them; 0 for a site; None: unknown
 
 
 def search(offered: QuerySet[Case], typed: Sequence[str]) -> list[Case]:
@@ -66,7 +66,7 @@ def describe(case: Any, *, is_by_link: bool, aliases: str = "") -> Offer:
         tone=row.tone,
         seen_at=case.status_at.isoformat() if case.current in engine.ENDED_BY_ARRIVAL else "",
         heads=_format_heads(case),
-        awaited=_count_awaited(case),
+        awaited=None if case.is_at_least else count_awaited(case),
     )
     if _is_checked_in(case):
         offer = offer._replace(status=_("Already checked in"), tone="success", seen_at="")
@@ -78,13 +78,15 @@ def _is_checked_in(case: Case) -> bool:
 
 
 def _format_heads(case: Case) -> str:
+    if case.is_at_least:
+        return _("headcount not known")
     if case.merged_into_id or not (case.counts and case.counts["arrived"]):
         count = case.size if case.merged_into_id else case.headcount
         return ngettext("%(count)d person", "%(count)d people", count) % {"count": count}
     return _("arrived: %(arrived)d of %(total)d") % {"arrived": case.counts["arrived"], "total": case.headcount}
 
 
-def _count_awaited(case: Case) -> int:
+def count_awaited(case: Case) -> int:
     if case.merged_into_id:
         return case.size
     if case.kind == CaseKind.SITE:

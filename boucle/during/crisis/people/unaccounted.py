@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from django.db.models import Case as Switch
 from django.db.models import Count, Q, When
-from django.utils.translation import ngettext
+from django.utils.translation import gettext, ngettext
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.enums import CaseKind
@@ -24,6 +24,7 @@ class Unaccounted:
     people: int  # by head, as on the overview
     streets: list[tuple[str, int]]  # with their number of doors
     displaced: int  # households and homes
+    is_at_least: bool = False  # of `people`
 
     def __bool__(self) -> bool:
         return bool(self.row_count or self.streets or self.displaced)
@@ -47,7 +48,8 @@ class Unaccounted:
             (doors, ngettext("%(count)d door to check", "%(count)d doors to check", doors)),
             (homes, ngettext("%(count)d household cannot return", "%(count)d households cannot return", homes)),
         )
-        return " · ".join(label % {"count": count} for count, label in parts if count)
+        line = " · ".join(label % {"count": count} for count, label in parts if count)
+        return f"{gettext('at least')} {line}" if self.is_at_least else line
 
 
 def load_unaccounted(situation: Situation, *, zone: Zone | None = None, limit: int = 0) -> Unaccounted:
@@ -55,14 +57,15 @@ def load_unaccounted(situation: Situation, *, zone: Zone | None = None, limit: i
     in_zone = Q(zone=zone) if zone else Q()
     cases = queries.select_open(situation).filter(in_zone)
     listed = cases.exclude(IS_PLAIN_DOOR)
-    groups = list(listed.order_by().values_list("headcount", "current", "counts", "instruction"))
+    groups = list(listed.order_by().values_list("headcount", "current", "counts", "instruction", "is_at_least"))
     doors = cases.filter(queries.IS_ADDRESS).order_by("street").values_list("street").annotate(Count("id"))
     ranked = queries.rank(listed).select_related("situation")
     ranked = ranked.order_by(FIRST_ROWS, *ranked.query.order_by)
     return Unaccounted(
         rows=list(map(Row, ranked[:limit])),
         row_count=len(groups),
-        people=sum(_count_open(*group) for group in groups),
+        people=sum(_count_open(*group[:-1]) for group in groups),
+        is_at_least=any(group[-1] for group in groups),
         streets=list(doors),
         displaced=queries.select_cases(situation).filter(in_zone, is_displaced=True).count(),
     )

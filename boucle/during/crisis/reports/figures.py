@@ -182,15 +182,31 @@ def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
     return _build_figure("people.evacuated", _("People evacuated"), count, page, _("or more"))
 
 
+def _mark_minimum(is_at_least: bool) -> Any:
+    return _("at least") if is_at_least else ""
+
+
 def _build_tally_figures(room: Room) -> Iterator[Figure]:
     """Yield the casualties, who is not accounted for, and how old the good news is."""
     tally = cases_tally.count_cases(room.situation)
     page = reverse("crisis:people", args=[room.pk])
     for name, label in CASUALTY_LABELS.items():
         address = page if name == "missing" else f"{page}?show=casualties"
-        yield _build_figure(f"people.{name}", label, tally.count(name) if tally.rows.total() else None, address)
+        yield _build_figure(
+            f"people.{name}",
+            label,
+            tally.count(name) if tally.rows.total() else None,
+            address,
+            _mark_minimum(tally.is_at_least(name)),
+        )
     if tally.total:
-        yield _build_figure("people.unaccounted", _("Listed people not accounted for"), tally.open_people, page)
+        yield _build_figure(
+            "people.unaccounted",
+            _("Listed people not accounted for"),
+            tally.open_people,
+            page,
+            _mark_minimum(tally.is_open_at_least),
+        )
     if tally.to_tell:
         yield _build_figure("people.to_tell", _("Evacuees to be told that they may go home"), tally.to_tell, page)
     if tally.addresses:
@@ -227,7 +243,8 @@ def _build_event_figures(room: Room, event: group_queries.Event) -> Iterator[Fig
         "unmet": (_("Unmet needs (open requests)"), people.count_event_requests(event)),
     }
     for name, (label, value) in values.items():
-        yield _build_figure(f"people.{name}", format_lazy(_("{label}, all communes"), label=label), value, page)
+        unit = _mark_minimum(total.tally.is_open_at_least if name == "unaccounted" else total.tally.is_at_least(name))
+        yield _build_figure(f"people.{name}", format_lazy(_("{label}, all communes"), label=label), value, page, unit)
     if event.doubts:
         yield _build_figure("people.doubts", _("Possible duplicates, not settled yet"), event.doubts, page)
 

@@ -79,6 +79,13 @@ class HouseholdForm(AddressForm, CountryPhoneForm, KeyedForm, PickForm):
         max_value=MAX_HOUSEHOLD_SIZE,
         widget=forms.NumberInput(attrs={"inputmode": "numeric"}),
     )
+    left_behind = forms.IntegerField(
+        label=gettext_lazy("Did anybody stay behind? How many?"),
+        min_value=0,
+        max_value=MAX_HOUSEHOLD_SIZE,
+        required=False,
+        widget=forms.NumberInput(attrs={"inputmode": "numeric"}),
+    )
     # Not validated: a doubtful number must not delay a check-in.
     phone = LineField(
         label=gettext_lazy("Phone"), max_length=60, required=False, widget=forms.TelInput(attrs=NO_AUTOCOMPLETE)

@@ -6,7 +6,7 @@ from typing import Any
 from django import template
 
 from boucle.during.cases import queries
-from boucle.during.cases.engine.mentions import MESSAGE, REQUEST
+from boucle.during.cases.enums import MESSAGE, REQUEST
 from boucle.during.cases.forms import OutcomeForm
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Signal

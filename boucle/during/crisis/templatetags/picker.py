@@ -4,14 +4,18 @@ from collections.abc import Sequence
 from typing import Any
 
 from django import template
+from django.db.models import Q
 
-from boucle.during.crisis.models import Household, Message, Shelter
+from boucle.during.cases.models import StatusUpdate
+from boucle.during.crisis.models import Household, Shelter
 from boucle.during.crisis.people import picker
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.shelters.queries import select_expected, select_offered
 from boucle.foundation.accounts.models import User
 
 MAX_QUESTIONS = 2  # more would push the check-in form off a phone's screen
+
+IS_ENTERED = Q(case__key__startswith="staff:") | Q(case__key__startswith="message:")
 
 register = template.Library()
 
@@ -35,11 +39,13 @@ def list_questions(
 
 
 @register.inclusion_tag("crisis/people/call_question.html", takes_context=True)
-def call_question(context: template.Context, calls: Sequence[Message]) -> dict[str, Any]:
+def call_question(context: template.Context) -> dict[str, Any]:
     """Ask about the lookalike of the reader's last call, which a browser without scripts could not offer."""
     user = context["user"]
     situation = context["situation"]
-    row = next((call.case for call in calls if call.entered_by_id == user.pk), None)
+    entered = StatusUpdate.objects.filter(IS_ENTERED, user=user, case__situation=situation).select_related("case")
+    last = entered.order_by("-pk").first()
+    row = last.case if last else None
     if row is None or row.similar_to_id is None:
         return {}
     cases = list(select_offered(situation, is_by_link=False).filter(pk=row.similar_to_id))

@@ -1,4 +1,4 @@
-"""URLs of the list of people, of teams, and of residents' news during an evacuation."""
+"""URLs of the list of people and of teams."""
 
 from django.urls import URLPattern, path
 
@@ -8,7 +8,6 @@ from boucle.during.crisis.people.views import (
     people,
     picker,
     placing,
-    public,
     regrouping,
     teams,
     unaccounted,
@@ -16,7 +15,6 @@ from boucle.during.crisis.people.views import (
 
 patterns: list[URLPattern] = [
     path("room/<int:number>/people/", people.people_list, name="people"),
-    path("room/<int:number>/people/add/", people.add_case, name="add_party"),
     path("room/<int:number>/people/offers/", picker.offer_cases, name="offers"),
     path("t/<slug:slug>/hosted-shelters/<int:pk>/offers/", picker.offer_cases_to_host, name="hosted_shelter_offers"),
     path("shelter/<int:pk>/<str:key>/offers/", picker.offer_cases_by_link, name="shelter_offers"),
@@ -41,4 +39,3 @@ patterns: list[URLPattern] = [
     path("doors/<int:pk>/<str:key>/", doors.team_page, name="doors"),
     path("doors/<int:pk>/<str:key>/<int:door>/", doors.door_detail, name="door"),
 ]
-public_patterns: list[URLPattern] = [path("t/<slug:slug>/evacuation/", public.declare, name="declare")]

@@ -3,7 +3,7 @@
 from django.urls import URLPattern, path
 
 from boucle.during.crisis.classification import views as classification_views
-from boucle.during.crisis.signals.reporting.views import PAGES, create_report
+from boucle.during.crisis.signals.reporting.views import PAGES
 from boucle.during.crisis.signals.views import pages, triage
 
 patterns: list[URLPattern] = [
@@ -12,11 +12,9 @@ patterns: list[URLPattern] = [
     path("room/<int:number>/signals/<int:signal>/sort/", triage.triage_signal, name="sort_signal"),
     path("room/<int:number>/signals/<int:signal>/do/", triage.act_on_signal, name="act_on_signal"),
     path("room/<int:number>/signals/quality/", classification_views.classifier_quality, name="reading_quality"),
-    path("room/<int:number>/signals/call/", pages.record_call, name="call"),
     path("room/<int:number>/signals/photo/<int:message>/", pages.message_photo, name="photo"),
 ]
 public_patterns: list[URLPattern] = [
-    path("t/<slug:slug>/report/", create_report, name="report_signal"),
     path("reported/<str:secret>/", PAGES.follow, name="follow"),
     path("reported/<str:secret>/revise/", PAGES.revise, name="revise_report"),
     path("reported/<str:secret>/withdraw/", PAGES.withdraw, name="withdraw_report"),

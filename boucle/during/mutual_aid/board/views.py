@@ -9,6 +9,7 @@ from django.shortcuts import redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
+from boucle.during.mutual_aid import registry
 from boucle.during.mutual_aid.board import commands, forms, queries
 from boucle.during.mutual_aid.board.access import build_board_context, get_board_territory
 from boucle.during.mutual_aid.board.callbacks import group_by_person, list_callbacks_and_log_access
@@ -80,6 +81,8 @@ def callback_list(request: MemberRequest, slug: str) -> HttpResponseBase:
 def create_need_for_caller(request: MemberRequest, slug: str) -> HttpResponseBase:
     """Record a need on somebody's behalf, from a phone call or a paper slip."""
     territory = get_board_territory(request, slug)
+    if response := registry.find_response(registry.STAFF_FORMS, request, territory):
+        return response
     form = PhoneRequestForm(form_actions.get_post_data(request), territory=territory)
 
     def save(data: dict[str, Any]) -> Contribution:

@@ -17,6 +17,7 @@ from boucle.during.cases.models import Case
 from boucle.during.mutual_aid.enums import (
     ACTIVE_STATUSES,
     ANY_TIME_SLOT,
+    LIFT_THEME,
     OPEN_STAGES,
     REQUIRED_TRUST,
     MatchStatus,
@@ -44,6 +45,9 @@ class Need(models.Model):
 
     contribution = models.OneToOneField(Contribution, models.CASCADE, primary_key=True, related_name="need")
     case = models.ForeignKey(Case, models.SET_NULL, null=True, blank=True, related_name="needs", db_index=False)
+    is_compared = models.BooleanField(default=False)  # with the list of people and the orders in force
+    is_own = models.BooleanField(null=True, blank=True)  # its phone is that of the people in need. None: not asked
+    size = models.PositiveIntegerField(null=True, blank=True)  # how many they are
     stage = models.CharField(max_length=8, choices=Stage.choices, default=Stage.WAITING)
     due_on = models.DateField(null=True, blank=True)  # the date that the requester asked for
     due_time = models.TimeField(null=True, blank=True)
@@ -127,6 +131,11 @@ class Need(models.Model):
         despair.
         """
         return self.urgent_since is not None and self.stage in OPEN_STAGES
+
+    @property
+    def is_lift(self) -> bool:
+        theme = self.contribution.theme
+        return theme is not None and theme.slug == LIFT_THEME
 
     @property
     def is_unresolved(self) -> bool:

@@ -53,35 +53,43 @@ def submit_need(
     follow: Callable[[str], str] | None,
     alarm: str = "",
     needs_review: bool = False,
+    is_graded: bool = False,
+    situation: Situation | None = None,
 ) -> lifecycle_actions.ProposalResult:
     """Create a need. For a duplicate, return the existing need.
 
     - `is_by_agent` is true if staff entered the need for a caller.
-    - `alarm` is any text in which the form detected danger. `needs_review` marks possible spam.
+    - `alarm` is any text in which the form detected danger. With `is_graded`, the detector is not run again.
+    - `needs_review` marks possible spam.
     - `follow` turns the need's secret into the path of its private page, for the emailed receipt. None: no receipt.
     """
-    alarm = alarm or (content["text"] if detector.may_be_in_danger(content["text"]) else "")
+    if not (alarm or is_graded) and detector.may_be_in_danger(content["text"]):
+        alarm = content["text"]
     if territory.has_left and not is_by_agent:  # nobody would read it there, so the group gets it
         contact = replace(contact, street=fit(Contact, "street", join_address(contact.street, territory.name)))
         territory = find_group(territory)
         content = {**content, "territory": territory.code}
 
     def complete(submission: lifecycle_actions.ProposalResult) -> None:
-        need = submission.contribution.need
-        if needs_review:
-            save_need_fields(need, needs_review=True)
-        if alarm:
-            flag_need_as_urgent(need=need, text=alarm)
-        elif is_by_agent and user:
-            claim_need(need=need, user=user)
-        if is_by_agent:
-            events.need_described.send(Need, need=need)
+        _announce(submission.contribution.need, user, alarm, is_by_agent=is_by_agent, needs_review=needs_review)
         if contact.email and follow:
             notifications.send_receipt(contribution=submission.contribution, path=follow(submission.secret))
 
     origin = Origin.STAFF if is_by_agent else Origin.FORM
-    create = partial(_create_need, territory, content, contact, user, origin, complete)
+    create = partial(_create_need, territory, situation, content, contact, user, origin, complete)
     return _create_unless_repeated(create, content, contact, territory.country, form_key, alarm)
+
+
+def _announce(need: Need, user: User | None, alarm: str, *, is_by_agent: bool, needs_review: bool) -> None:
+    if needs_review:
+        save_need_fields(need, needs_review=True)
+    if alarm:
+        flag_need_as_urgent(need=need, text=alarm)
+    elif is_by_agent and user:
+        claim_need(need=need, user=user)
+    if is_by_agent or need.is_lift:  # a lift may be an emergency, which cannot wait for the worker
+        events.need_described.send(Need, need=need)
+        need.refresh_from_db()
 
 
 @transaction.atomic
@@ -202,6 +210,7 @@ def _change_contact(need: Need, changes: dict[str, Any]) -> None:
 
 def _create_need(
     territory: Territory,
+    situation: Situation | None,
     content: dict[str, Any],
     contact: lifecycle_actions.ContactDetails,
     user: User | None,
@@ -214,7 +223,7 @@ def _create_need(
         territory=territory,
         content=content,
         by=rules.Principal(user=user),
-        situation=situations_queries.get_current_situation(territory),
+        situation=situation or situations_queries.get_current_situation(territory),
         contact=contact,
         on_created=on_created,
         origin=origin,
@@ -298,7 +307,7 @@ def save_need_content(contribution: Contribution, content: dict[str, Any]) -> No
     need.contribution = contribution
     requested = need.due_on, need.due_time
     need.sensitivities = content.get("cares", need.sensitivities)
-    for name in NEED_FIELDS:
+    for name in (*NEED_FIELDS, "is_own", "size"):
         if name in content:
             setattr(need, name, content[name])
     if "due_on" in content:

@@ -1,6 +1,7 @@
 """Forms of a need, for the requester and for staff on the phone."""
 
 from dataclasses import replace
+from functools import cached_property
 from typing import Any
 
 from django import forms
@@ -79,7 +80,7 @@ class HelpForm(PlaceForm):
         lat, lon = self.cleaned_data["lat"], self.cleaned_data["lon"]
         if lat is None or lon is None:
             lat, lon = self.place.lat, self.place.lon
-        return {"lat": _blur_coordinate(lat), "lon": _blur_coordinate(lon)}
+        return {"lat": blur_coordinate(lat), "lon": blur_coordinate(lon)}
 
     def contact(self) -> ContactDetails:
         form_data = self.cleaned_data
@@ -95,7 +96,7 @@ class HelpForm(PlaceForm):
         return details if details or not details.street else replace(details, name="—")
 
 
-def _blur_coordinate(degrees: float | None) -> float | None:
+def blur_coordinate(degrees: float | None) -> float | None:
     return None if degrees is None else round(degrees * BLUR_STEPS_PER_DEGREE) / BLUR_STEPS_PER_DEGREE
 
 
@@ -170,10 +171,13 @@ class NeedDetailsForm(SensitivitiesForm, TimeSlotsForm):
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
-        self.themes = dict(list_theme_choices())
         theme = self.fields["theme"]
         assert isinstance(theme, forms.ChoiceField)
-        theme.choices = [("", "—"), *self.themes.items()]
+        theme.choices = lambda: [("", "—"), *self.themes.items()]
+
+    @cached_property
+    def themes(self) -> dict[str, str]:
+        return dict(list_theme_choices())
 
     def clean_due_on(self) -> Any:
         day = self.cleaned_data["due_on"]
@@ -294,5 +298,5 @@ class ReviseNeedForm(EmergencyForm, AddressMixin, VersionedForm, NeedDetailsForm
         content = {**self.get_details(), "title": self.format_title(place)}
         if self._is_corrected("address") or self.data.get("spot"):
             lat, lon = self.read_address("address", place).position or (place.lat, place.lon)
-            content |= {"lat": _blur_coordinate(lat), "lon": _blur_coordinate(lon)}
+            content |= {"lat": blur_coordinate(lat), "lon": blur_coordinate(lon)}
         return content

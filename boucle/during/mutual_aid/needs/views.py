@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_safe
 
+from boucle.during.mutual_aid import registry
 from boucle.during.mutual_aid.interest.actions import list_open_calls
 from boucle.during.mutual_aid.matching import disclosure
 from boucle.during.mutual_aid.matching.identity import find_author_contact
@@ -112,6 +113,8 @@ def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
     """Request help, without an account."""
     territory = layout.get_served_territory_or_404(slug)
     layout.set_page_context(request, territory, None)
+    if response := registry.find_response(registry.RESIDENT_FORMS, request, territory):
+        return response
     visitor = guard_rules.get_visitor(request)
     draft = request.POST.get("draft")  # text copied from a circle's note; it is posted to keep it out of the URL
     data = form_actions.get_post_data(request) if draft is None else None

@@ -24,8 +24,8 @@ BUSY_RECHECK_SECONDS = 1.0  # so that a page that changes all the time is not re
 BUSY_READS_PER_SECOND = 20
 # Past these ages, a reader waits rather than get a page that may lack an alert: with no check under way, and with one.
 MAX_UNCHECKED_SECONDS, MAX_CHECKING_SECONDS = 2.0, 10.0
-# The answer to `danger.forms`'s question, in either encoding of a form.
-DECLARES_DANGER = re.compile(rb'(?:^|&)in_danger=yes|name="in_danger"\r\n\r\nyes')
+# The urgent answers of the crisis form and of `danger.forms`, in either encoding of a form.
+DECLARES_DANGER = re.compile(rb'(?:^|&|name=")(?:in_danger|what)(?:=|"\r\n\r\n)(?:yes|danger|missing|transport)')
 MAX_SEARCHED_BYTES = 64 * 1024
 ADDRESS_CHECK = "/alerts/address/"  # the end of the path of `crisis:check_address`
 ARRIVALS_QUERY = "part=arrivals"  # of `crisis:board`

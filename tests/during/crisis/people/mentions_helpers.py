@@ -5,12 +5,11 @@ import re
 from django.urls import reverse
 
 from boucle.during.crisis.open_items.queries import count_emergencies, list_open_items
-from boucle.during.crisis.signals.actions import calls
+from tests.factories.news import record_call
 
 
 def call_about(crew, case_id, text="Ne peut plus respirer", **typed):
-    data = {"text": text, "origin": "phone", "name": "", "phone": "", "place": "", "is_urgent": True, **typed}
-    return calls.record_call(room=crew.room, user=crew.phone, form_data=data | {"case": case_id})
+    return record_call(crew.room, crew.phone, **{"text": text, "is_urgent": True, "case": case_id} | typed)
 
 
 def page(signal, route="signal"):

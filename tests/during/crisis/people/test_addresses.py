@@ -15,6 +15,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis.maps.areas import build_zone_area
 from boucle.during.crisis.models import AlertSubscriber, PublicAlert, Team, Zone
 from boucle.during.crisis.people import doors
+from boucle.during.crisis.people.actions import mentions
 from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.register import actions as register_actions
@@ -202,8 +203,9 @@ def test_a_placed_address_reaches_the_rescue_team_and_the_search(crew, mayor, is
 def test_a_call_for_transport_is_saved_before_its_address_is_questioned(crew, mayor, client):
     orders.give_order(mayor, crew.room, to="polygon", polygon=DRAWING)
     url = reverse("crisis:declare", args=[crew.room.situation.territory.slug])
-    answers = {"status": "transport", "name": "Eva", "address": "3/52 rue Longue"}
-    receipt = client.post(url, read_form(client.get(url), "note") | answers)
+    answers = {"what": "transport", "name": "Eva", "address": "3/52 rue Longue"}
+    receipt = client.post(url, read_form(client.get(url), "what") | answers)
+    mentions.catch_up()
     assert list_unplaced(crew) == ["Dan", "Eva"]
     assert client.post(url, {"receipt": "forged"}).status_code == 404
     client.post(url, read_form(receipt, "receipt") | {"spot": "52 Rue Longue, 01130 Nantua"})
@@ -213,14 +215,14 @@ def test_a_call_for_transport_is_saved_before_its_address_is_questioned(crew, ma
 
 def test_a_request_for_help_is_saved_and_its_receipt_leads_to_the_question(crew, client):
     url = f"/t/{crew.room.situation.territory.slug}/neighbours/ask/"
-    answers = {"text": "Du pain", "theme": "manger", "phone": "0639980077", "in_danger": "no", "address": HOMES["Dan"]}
+    answers = {"text": "Du pain", "theme": "manger", "phone": "0639980077", "what": "need", "address": HOMES["Dan"]}
     receipt = client.post(url, read_form(client.get(url), "text") | answers)
     [link] = html.fromstring(receipt.text).xpath("//a[.='Vérifier l’adresse']/@href")
     page = client.get(link)
     client.post(
         link, read_form(page, "text") | {"spot": html.fromstring(page.text).xpath("//*[@name='spot']/@value")[1]}
     )
-    assert Need.objects.get().case.location.short_label == "5 Route du Col, Les Rives"
+    assert Need.objects.get().contribution.contacts.get().location.short_label == "5 Route du Col, Les Rives"
 
 
 def test_a_missing_man_is_at_his_house_not_his_box_and_clearing_it_does_not_find_him(db):

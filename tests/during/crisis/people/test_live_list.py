@@ -126,21 +126,18 @@ def test_a_head_count_is_the_true_number_or_none(written, count):
     assert parse_head_count(written) == count
 
 
-def test_a_resident_is_asked_for_a_number_unless_they_need_help(crew, client, evacuation):
+def test_an_unclear_number_of_people_is_kept_as_unknown(crew, client, evacuation):
     url = f"/t/{crew.room.situation.territory.slug}/evacuation/"
 
     def send(name, status, size):
         shown = {field.name: field.value() for field in client.get(url).context["form"] if field.value()}
-        return client.post(
-            url, shown | {"name": name, "status": status, "size": size, "address": "1 chemin de la Court"}
-        )
+        return client.post(url, shown | {"name": name, "what": status, "size": size, "address": "1 chemin de la Court"})
 
-    assert "en chiffres" in send("Ada", "left", "moi et ma mère (92 ans)").text and not describe("Ada")
-    send("Bob", "left", "2 adultes et 1 enfant de 8 ans")
+    send("Bob", "safe", "2 adultes et 1 enfant de 8 ans")
     send("Cy", "transport", "moi et ma mère (92 ans)")
     bob, cy = (Case.objects.get(name=name) for name in ("Bob", "Cy"))
     assert (bob.status, bob.headcount, cy.status, cy.headcount) == ("left", 3, "transport", 1)
-    assert "8 ans" in bob.updates.get().note and "à vérifier" in cy.updates.get().note
+    assert "8 ans" in bob.updates.get().note and "92 ans" in cy.updates.get().note and cy.is_at_least
 
 
 def test_one_tolerant_search_serves_relatives_the_desk_and_duplicates(crew, evacuation):
@@ -178,11 +175,11 @@ def test_a_listed_site_follows_its_record_until_staff_count_it(crew, evacuation)
     assert Case.objects.get(pk=case.pk).headcount == 180
 
 
-@pytest.mark.parametrize(("words", "field"), [("Zidane", "name"), ("99 quai Haut", "address"), ("0639987777", "phone")])
+@pytest.mark.parametrize(("words", "field"), [("Zidane", "name"), ("99 quai Haut", "address"), ("0639987777", "text")])
 def test_a_vain_search_fills_the_report_of_a_missing_person(crew, mayor, words, field):
     url = reverse("crisis:people", args=[crew.room.pk])
     assert f'name="sought" value="{words}"' in mayor.post(url, {"query": words}).text
     page = mayor.post(f"{url}add/?missing=1", {"sought": words})
     assert page.status_code == 200
     assert page.context["form"][field].value() == words
-    assert page.context["form"]["status"].value() == "missing"
+    assert page.context["form"]["what"].value() == "missing"

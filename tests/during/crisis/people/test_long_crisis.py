@@ -16,7 +16,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.closure.queries import load_open_inventory
 from boucle.during.crisis.models import Household, Shelter
-from boucle.during.crisis.people.actions import orders
+from boucle.during.crisis.people.actions import mentions, orders
 from boucle.during.crisis.reports import figures
 from boucle.during.crisis.shelters.actions import opening, register
 from boucle.during.crisis.shelters.queries import list_public_shelters
@@ -164,6 +164,7 @@ def test_a_residents_news_reaches_each_crisis_that_it_may_concern(crew, storm, c
     key = client.get(page).context["form"]["key"].value()
     for _attempt in range(2):
         client.post(page, {"key": key, "status": "transport", "name": name, "address": address})
+    mentions.catch_up()
     case = Case.objects.get(key__startswith="self:")
     assert (case.status, queries.select_crises(case).count()) == ("transport", crises)
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from boucle.during.cases.engine import arrivals, doubts, lookalikes, mentions
+from boucle.during.cases.engine import arrivals, doubts, lookalikes
 from boucle.during.cases.engine.matching import Query
 from boucle.foundation.core.person_names import build_name_key
 
@@ -97,12 +97,3 @@ def test_a_search_finds_six_digits_of_a_phone_or_a_whole_house_number():
 def test_a_search_for_a_street_ignores_the_suffix_of_a_house_number():
     assert all(Query(each).may_be_in("rue du Pont") for each in ("3 bis pont", "3b pont", "3 b pont"))
     assert not Query("3 rue du Pô Li").may_be_in("rue du Pont")
-
-
-def test_unchecked_news_joins_a_case_only_if_either_is_grave():
-    pairs = (("help", "to_warn"), ("well", "missing"), ("well", "to_warn"))
-    assert [mentions.may_join_unchecked(*each) for each in pairs] == [True, True, False]
-
-
-def test_a_message_about_public_works_names_nobody():
-    assert [mentions.may_be_about_a_person(each) for each in ("Un arbre est tombé", "Il est tombé")] == [False, True]

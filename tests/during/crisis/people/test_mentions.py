@@ -6,7 +6,6 @@ from django.urls import reverse
 
 from boucle.during.cases import queries
 from boucle.during.cases.actions import crises, reports, status
-from boucle.during.cases.engine import mentions as rules
 from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
@@ -39,10 +38,13 @@ from tests.roles import read_main
 SHUT_IN = "Un vieux monsieur est enfermé chez lui, il ne répond plus"
 DOOR, STREET = "2 rue des Tilleuls", "rue des Tilleuls"
 ORTIZ = {
-    "text": "M. Ortiz a besoin de transport",
+    "is_news": "1",
+    "what": "danger",
+    "caller": "own",
+    "text": "M. Ortiz ne peut pas sortir",
     "name": "Paul Ortiz",
     "phone": "0639980050",
-    "place": "7 rue Haute",
+    "address": "7 rue Haute",
 }
 
 
@@ -55,10 +57,10 @@ def end(client, signal, status, place="", **data):
     return answer(client, page(signal), page(signal, "act_on_signal"), status, place, do="end", **data)
 
 
-def test_a_caller_who_needs_transport_is_listed_as_one_emergency_that_is_not_unread(crew, mayor):
+def test_a_caller_in_danger_is_listed_as_one_emergency_that_is_not_unread(crew, mayor):
     message = call(mayor, crew, **ORTIZ)
     found = mayor.get(reverse("crisis:people", args=[crew.room.pk]), {"q": "Ortiz"})
-    assert "Paul Ortiz" in found.text and find(crew, "Ortiz").status == "transport"
+    assert "Paul Ortiz" in found.text and find(crew, "Ortiz").status == "help"
     assert not message.is_unread and count_urgent(crew) == 1
     assert [(item.key, item.author_id) for _source, item in list_unattended(urgent_only=True)] == [
         (f"signal:{message.signal_id}", crew.mayor.pk)
@@ -74,21 +76,6 @@ def test_a_fallen_tree_lists_nobody_and_a_neighbour_is_not_the_man_he_reports(cr
     assert not Case.objects.exists()
     call(mayor, crew, text=SHUT_IN, is_urgent="on", **caller)
     assert list(Case.objects.values_list("name", "phones", "address", "status")) == [("", "", DOOR, "help")]
-
-
-@pytest.mark.parametrize(
-    ("text", "is_other"),
-    [
-        ("Ma voisine est tombée", True),
-        ("Mme Durand est coincée", True),
-        ("Il y a quelqu’un sur le toit en face de chez moi", True),
-        ("M. Martin ne peut pas sortir", False),
-        ("Je suis bloqué avec ma mère", False),
-        ("L’eau monte dans la maison", False),
-    ],
-)
-def test_the_caller_is_not_always_the_person_concerned(text, is_other):
-    assert rules.is_about_somebody_else(text, "Luc Martin") is is_other
 
 
 @scenes.scene
@@ -118,7 +105,7 @@ def test_closing_a_signal_asks_for_the_status_and_settles_the_rest(crew, mayor, 
 
 def test_no_news_keeps_somebody_open_and_a_false_alarm_does_not(crew, mayor):
     end(mayor, call(mayor, crew, **ORTIZ).signal, "unknown", outcome="Personne sur place")
-    assert find(crew, "Ortiz").status == "transport" and count_urgent(crew) == 1
+    assert find(crew, "Ortiz").status == "help" and count_urgent(crew) == 1
     end(mayor, call(mayor, crew, text=SHUT_IN, place=DOOR, is_urgent="on").signal, "nobody")
     lowered = call(mayor, crew, text="Une dame appelle au secours", place="au lac", is_urgent="on").signal
     mayor.post(page(lowered, "sort_signal"), {"urgency": "0"})
@@ -132,7 +119,7 @@ def test_a_colleagues_new_call_outlives_a_closing_from_an_older_page(crew, mayor
     assert call(client_for(crew.phone), crew, **ORTIZ).signal == first.signal
     end(mayor, first.signal, "left", **shown)
     assert Signal.objects.get(ended_at=None).unread_since and count_urgent(crew) == 1
-    assert tally(crew).people == {"transport": 1}
+    assert tally(crew).people == {"help": 1}
 
 
 def test_a_status_ends_no_signal_that_is_unread_or_about_somebody_else(crew, mayor):
@@ -167,7 +154,7 @@ def test_an_emergency_shows_on_its_door_and_clearing_that_door_does_not_end_it(c
     if not is_before_order:
         evacuate(crew, STREET)
     send(crew, text=SHUT_IN, address=DOOR, in_danger="yes", phone="0639980051")
-    assert not Case.objects.filter(status="help").exists() and mentions.catch_up() == 1
+    assert mentions.catch_up() == 1
     if is_before_order:
         evacuate(crew, STREET)
     mayor.post(reverse("crisis:door_streets", args=[crew.room.pk]), {"name": "A", "streets": ["Rue des Tilleuls"]})
@@ -192,7 +179,16 @@ def test_marking_an_address_contradicts_a_named_emergency_that_the_page_did_not_
 
 def test_a_request_lists_its_author_gets_a_team_and_takes_the_name_along_when_erased(crew, mayor):
     place = crew.room.situation.territory
-    ask(place, text="Au secours, l’eau monte", name="Ana Roy", phone="0639980052", address="7 rue Haute")
+    ask(
+        place,
+        is_news="1",
+        what="need",
+        caller="own",
+        text="Au secours, l’eau monte",
+        name="Ana Roy",
+        phone="0639980052",
+        address="7 rue Haute",
+    )
     assert mentions.catch_up() == 1 and mentions.catch_up() == 0
     need, case = Need.objects.get(), find(crew, "Ana Roy")
     button = read_main(mayor.get(staff_path(need))).get("link", "Envoyer une équipe")
@@ -209,7 +205,7 @@ def test_a_request_lists_its_author_gets_a_team_and_takes_the_name_along_when_er
 
 
 def test_an_erased_report_leaves_the_list_once_its_emergency_is_over(crew, mayor):
-    link = find_link(send(crew, text="Je suis bloqué chez moi", address=DOOR, in_danger="yes", phone="0639980051"))
+    link = find_link(send(crew, is_news="1", what="danger", caller="own", address=DOOR, phone="0639980051"))
     mentions.catch_up()
     Client().post(f"{link}withdraw/")
     assert finish_withdrawals() == 0 and Case.objects.get().phones == "+33639980051"
@@ -230,7 +226,7 @@ def test_an_evacuation_form_joins_its_case_when_sure_and_good_news_needs_more(cr
     path = reverse("crisis:declare", args=[crew.room.situation.territory.slug])
     typed = {"name": "Feraud", "phone": "0639980001", "address": "1 chemin de la Court", "stamp": initiatives.stamp()}
     Client().post(path, typed | {"status": "left", "address": "ailleurs"})
-    assert mentions.catch_up() == 0 and find(crew, "Aimé").status == "to_warn"
+    assert mentions.catch_up() == 1 and find(crew, "Aimé").status == "to_warn"
     Case.objects.filter(key__startswith="self:").delete()
     Client().post(path, typed | {"status": "transport"})
     assert mentions.catch_up() == 1 and find(crew, "Aimé").status == "transport"
@@ -259,7 +255,7 @@ def test_an_sms_from_a_shared_phone_asks_whom_it_is_about(crew, mayor, gateway):
 
 
 def test_somebody_who_phones_is_fetched_and_checks_in_is_one_case_ended_once(crew, mayor):
-    call(mayor, crew, **ORTIZ, case="new")
+    mayor.post(reverse("crisis:call", args=[crew.room.pk]), ORTIZ | {"what": "transport"})
     call(mayor, crew, text="Demande un transport pour le gymnase", case=find(crew, "Ortiz").pk)
     case, shelter = find(crew, "Ortiz"), crew.room.shelters.get()
     mayor.post(url(case, "party_team"), {"title": "Aller le chercher", "to": "Navette"})
@@ -270,7 +266,15 @@ def test_somebody_who_phones_is_fetched_and_checks_in_is_one_case_ended_once(cre
 
 
 def test_an_urgent_request_ends_when_a_member_confirms_what_a_team_found(crew, mayor):
-    ask(crew.room.situation.territory, text="Au secours, l’eau monte", name="Ana Roy", address="7 rue Haute")
+    ask(
+        crew.room.situation.territory,
+        is_news="1",
+        what="need",
+        caller="own",
+        text="Au secours, l’eau monte",
+        name="Ana Roy",
+        address="7 rue Haute",
+    )
     mentions.catch_up()
     case = find(crew, "Ana Roy")
     reports.record(case=case, report=reports.Report(source=StatusSource.DOOR, status="left", seen_at=case.status_at))
@@ -305,7 +309,7 @@ def test_a_rush_of_requests_is_listed_together_and_a_repeated_phone_still_counts
             in_danger="no",
             name="Ana Roy",
             phone="0639980052",
-            address="7 rue Haute",
+            address=f"20 {STREET}",
         )
     assert (mentions.catch_up(), mentions.catch_up()) == (2, 0)
     assert queries.select_cases(crew.room.situation).filter(name="Ana Roy").count() == 1
@@ -323,7 +327,16 @@ def test_an_urgent_request_is_listed_before_those_that_wait(crew, monkeypatch):
         phone="0639980060",
         address=DOOR,
     )
-    ask(place, text="Au secours, l’eau monte", name="Ana Roy", phone="0639980052", address="7 rue Haute")
+    ask(
+        place,
+        is_news="1",
+        what="need",
+        caller="own",
+        text="Au secours, l’eau monte",
+        name="Ana Roy",
+        phone="0639980052",
+        address="7 rue Haute",
+    )
     mentions.catch_up()
     assert list(Case.objects.values_list("name", "status")) == [("Ana Roy", "help")]
 

@@ -7,19 +7,18 @@ import pytest
 from django.urls import reverse
 from playwright.sync_api import expect
 
-from boucle.during.cases import events, queries
+from boucle.during.cases import queries
 from boucle.during.cases.actions import links, reports
 from boucle.during.cases.engine import arrivals, matching
 from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
-from boucle.during.crisis.models import CaseAccess, Household, Message, Shelter
+from boucle.during.crisis.models import CaseAccess, Household, Shelter
+from boucle.during.crisis.news.forms import CallForm
 from boucle.during.crisis.people.actions import new_cases, stays
 from boucle.during.crisis.people.picker import Offer
-from boucle.during.crisis.signals.forms import CallForm
 from boucle.foundation.core import clock
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories.models import Territory
 from tests import scenes
 from tests.before.plans.entries_journey_helpers import sign_in
 from tests.during.crisis.people import town
@@ -112,8 +111,8 @@ def test_arrivals_add_up_within_a_household_and_repeat_beyond_it():
 
 
 @pytest.mark.parametrize(("posted", "cleaned"), [("12", 12), ("new", "new"), ("", ""), ("-1", ""), ("9" * 30, "")])
-def test_no_pick_makes_the_call_form_invalid(posted, cleaned):
-    form = CallForm({"text": "Arbre tombé", "origin": "phone", "case": posted}, territory=Territory())
+def test_no_pick_makes_the_call_form_invalid(crew, posted, cleaned):
+    form = CallForm({"text": "Arbre tombé", "origin": "phone", "case": posted}, territory=crew.room.situation.territory)
     assert form.is_valid() and form.cleaned_data["case"] == cleaned
 
 
@@ -170,15 +169,8 @@ def test_a_camper_who_changes_shelter_is_picked_by_their_own_name(crew, mayor):
 
 
 def test_a_whole_household_ends_the_emergency_and_undoing_the_pick_restores_it(crew, mayor):
-    heard = []
-
-    def listen(case, former_status, **kwargs):
-        heard.append((former_status, case.status))
-
-    events.reported.connect(listen)
     page = arrive(mayor, ask(mayor, "ndiaye")[0], 3, follow=True)
-    events.reported.disconnect(listen)
-    assert (heard, tally(crew).safe, tally(crew).rows["similar"]) == ([("transport", "arrived")], 3, 0)
+    assert (find(crew, "Awa").status, tally(crew).safe, tally(crew).rows["similar"]) == ("arrived", 3, 0)
     assert 'value="unlink"' in page.text
     mayor.post(desk(), {"do": "unlink", "household": Household.objects.get().pk})
     assert (find(crew, "Awa").status, find(crew, "Awa").rival, occupancies()) == ("transport", "", [3, 0])
@@ -232,8 +224,7 @@ def test_without_scripts_the_next_page_asks_and_one_tap_settles(crew, mayor):
 
 def test_the_next_call_page_asks_about_the_last_call(crew, mayor):
     at = reverse("crisis:call", args=[crew.room.pk])
-    mayor.post(at, {"text": "Demande des nouvelles", "origin": "phone"})
-    Message.objects.update(case=add_household(crew))
+    mayor.post(at, {"is_news": "1", "what": "safe", "name": "Ndiaye"})
     assert "Awa N’Diaye" in mayor.get(at).text
 
 
@@ -254,16 +245,16 @@ def test_the_lists_answer_corrects_the_shelters_and_ends_the_desks_question(crew
 
 
 @pytest.mark.parametrize(
-    ("status", "size", "expected", "added"),
-    [("to_warn", 1, "transport", 0), ("left", 3, "left", 0), ("left", 1, "transport", 1)],
+    ("status", "size", "expected", "safe"),
+    [("to_warn", 1, "transport", 0), ("left", 3, "left", 3), ("left", 1, "transport", 1)],
 )
 def test_adding_a_picked_household_lists_it_once_unless_the_news_is_of_only_some(
-    crew, mayor, status, size, expected, added
+    crew, mayor, status, size, expected, safe
 ):
     [offer], total = ask(mayor, "ndiaye"), tally(crew).total
     data = {"name": offer.name, "kind": "person", "size": size, "status": status}
     mayor.post(reverse("crisis:add_party", args=[crew.room.pk]), {**data, "case": offer.id, "seen_at": offer.seen_at})
-    assert (Case.objects.get(pk=offer.id).status, tally(crew).total) == (expected, total + added)
+    assert (Case.objects.get(pk=offer.id).status, tally(crew).total, tally(crew).safe) == (expected, total, safe)
 
 
 def test_a_shelter_that_outlives_its_crisis_tells_the_next_one_who_is_in_it(crew, mayor):

@@ -163,7 +163,15 @@ def test_a_team_checks_its_unvisited_doors_after_the_return(crew, mayor, evacuat
 
 def test_a_dispatcher_sends_a_team_from_a_case_a_signal_and_a_request(crew, gateway):
     join(crew)
-    ask(crew.room.situation.territory, text="Au secours", name="Ana Roy", phone="0639980052", address="7 rue Haute")
+    ask(
+        crew.room.situation.territory,
+        is_news="1",
+        what="need",
+        text="Au secours",
+        name="Ana Roy",
+        phone="0639980052",
+        address="7 rue Haute",
+    )
     mentions.catch_up()
     signal, dispatcher = rooms.signal(crew.room, "Un arbre barre la route"), client_for(crew.phone)
     signal_path = reverse("crisis:signal", args=[crew.room.pk, signal.pk])

@@ -7,6 +7,7 @@ from django.db import transaction
 
 from boucle.during.crisis import actions
 from boucle.during.crisis.classification import classifier
+from boucle.during.crisis.enums import MessageCategory
 from boucle.during.crisis.models import Message, Room
 from boucle.during.crisis.signals.actions import attention
 from boucle.during.mutual_aid import actions as mutual_aid_actions
@@ -58,5 +59,7 @@ def _flag_message(pk: int) -> None:
     room = actions.lock_room(Room(pk=message.room_id))
     if (message := unread.first()) is not None:  # somebody may have read the message while we waited for the lock
         message.signal.room = room
-        guess = classifier.classify_texts([message.text])[0].as_emergency(is_guessed=True)
+        guess = classifier.read_direct(message.text, MessageCategory(message.signal.reading)).as_emergency(
+            is_guessed=True
+        )
         attention.mark_message_as_new(message, message.signal, guess)

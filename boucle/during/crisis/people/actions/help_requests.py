@@ -1,4 +1,4 @@
-"""List the person of each request for help made during a crisis. `mentions` does the same for messages."""
+"""List the people of a request for help, if it is urgent, or they are under an order to leave or listed already."""
 
 from dataclasses import replace
 from typing import Any
@@ -6,13 +6,15 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Exists, F, OuterRef, Q, QuerySet
 
-from boucle.during.cases import queries
+from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, status
-from boucle.during.cases.engine import mentions
-from boucle.during.cases.enums import CaseStatus, StatusSource
+from boucle.during.cases.enums import REQUEST, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.crisis.people import addresses
 from boucle.during.crisis.people.actions import new_cases, room
+from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid import actions as mutual_aid_actions
+from boucle.during.mutual_aid.enums import LIFT_THEME
 from boucle.during.mutual_aid.matching.identity import find_author_contact
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.needs import select_open_needs
@@ -29,14 +31,19 @@ MAX_TOGETHER = 100
 def list_request(*, need: Need, **kwargs: Any) -> None:
     """List the person of a request, or follow its new address and its new alarm."""
     for found in _select_requests().filter(pk=need.pk):
-        row = _save_row(found)
-        _record_alarm(found, row)
+        if row := _save_row(found):
+            _record_alarm(found, row)
+
+
+def compare_again() -> None:
+    """A new order may hold the address of a request that put nobody on the list."""
+    _select_requests().filter(case=None, is_compared=True).update(is_compared=False)
 
 
 def catch_up() -> int:
     """List the requests that wait, emergencies first, and return how many."""
     requests = _select_requests()
-    unlisted = requests.filter(case=None).order_by(F("urgent_since").asc(nulls_last=True), "pk")
+    unlisted = requests.filter(case=None, is_compared=False).order_by(F("urgent_since").asc(nulls_last=True), "pk")
     waiting = dict(unlisted.values_list("pk", "contribution__situation")[:MAX_TOGETHER])
     others = []
     for situation in Situation.objects.filter(pk__in=set(waiting.values())):
@@ -51,8 +58,8 @@ def catch_up() -> int:
 def _select_requests() -> QuerySet[Need]:
     during = select_open_needs().filter(contribution__situation__isnull=False, contribution__situation__closed_at=None)
     has_author = Exists(Contact.objects.authors().filter(contribution=OuterRef("pk")))
-    is_trusted = Q(needs_review=False) | Q(urgent_since__isnull=False)
-    return during.filter(has_author, is_trusted, declaration=None).select_related("contribution")
+    is_trusted = Q(needs_review=False) | Q(contribution__theme__slug=LIFT_THEME) | Q(urgent_since__isnull=False)
+    return during.filter(has_author, is_trusted, declaration=None).select_related("contribution__theme")
 
 
 @transaction.atomic
@@ -69,15 +76,29 @@ def _list_together(situation: Situation, needs: QuerySet[Need]) -> list[Need]:
     known_numbers = queries.list_known_numbers(situation)
     rows: dict[Need, Case] = {}
     others = []
+    errands = []
+    impacts = _load_orders(situation)
     for need in needs.filter(contribution__situation=situation).prefetch_related("contribution__territory"):
         row = _build_row(need, situation)
-        if mentions.asks_for_transport(need.contribution.text) or known_numbers.intersection(row.phones.splitlines()):
+        if need.is_lift or known_numbers.intersection(row.phones.splitlines()):
             others.append(need)
-        else:
+        elif _must_be_followed(need, row, impacts):
             rows[need] = row
+        else:
+            errands.append(need.pk)
         known_numbers.update(row.phones.splitlines())
     _add_rows(situation, rows)
+    Need.objects.filter(pk__in=errands).update(is_compared=True)
     return others
+
+
+def _load_orders(situation: Situation) -> list[Impact]:
+    return list(map(Impact, addresses.select_orders_in_force(situation)))
+
+
+def _must_be_followed(need: Need, row: Case, orders: list[Impact]) -> bool:
+    may_be_inside = any(each.contains(row.location) is not False for each in orders)
+    return need.is_urgent or (may_be_inside and (bool(row.address) or need.is_lift))
 
 
 def _add_rows(situation: Situation, rows: dict[Need, Case]) -> list[Case]:
@@ -92,22 +113,28 @@ def _build_row(need: Need, situation: Situation) -> Case:
     request = need.contribution
     author = find_author_contact(request) or Contact()
     draft = new_cases.UNNAMED.with_address(author.location)
-    may_be_witness = need.is_urgent and request.origin != Origin.STAFF
-    if not (may_be_witness and mentions.is_about_somebody_else(request.text, author.name)):
-        draft = replace(draft, name=author.name.strip("—"), phone=author.phone)
-    return new_cases.build_row(situation, draft, f"{mentions.REQUEST}:{request.uid}", request.territory)
+    may_be_witness = need.is_own is None and need.is_urgent and request.origin != Origin.STAFF
+    if not may_be_witness:
+        phone = "" if need.is_own is False else author.phone
+        draft = replace(draft, name=author.name.strip("—"), phone=phone, size=need.size)
+    return new_cases.build_row(situation, draft, f"{REQUEST}:{request.uid}", request.territory)
 
 
-def _save_row(need: Need) -> Case:
+def _save_row(need: Need) -> Case | None:
     situation = need.contribution.situation
     assert situation is not None
     described = _build_row(need, situation)
     if need.case is not None:
-        if need.case.origin == mentions.REQUEST and need.case.location != described.location:
+        if need.case.origin == REQUEST and need.case.location != described.location:
             new_cases.change_address(row=need.case, address=described.location)
         return need.case
+    described.situation = situation
+    sure = queries.find_sure_match(described)
+    if not (sure or _must_be_followed(need, described, _load_orders(situation))):
+        Need.objects.filter(pk=need.pk).update(is_compared=True)
+        return None
     [row] = _add_rows(situation, {need: described})
-    if sure := queries.find_sure_match(row):
+    if sure:
         links.link(case=sure, other=row)
         row.refresh_from_db()
     return row
@@ -126,4 +153,8 @@ def _needs_transport(need: Need, row: Case) -> bool:
     """Asking for a lift is an emergency under an order to leave, unless somebody has already judged the request."""
     if need.is_urgent or need.urgency_lowered_at is not None:
         return False
-    return mentions.asks_for_transport(need.contribution.text) and Case.objects.get(pk=row.root_id).is_evacuating
+    if not need.is_lift:
+        return False
+    case = Case.objects.get(pk=row.root_id)
+    may_be_inside = case.is_evacuating or (not case.address and bool(_load_orders(case.situation)))
+    return may_be_inside and case.status not in engine.OUT

@@ -38,7 +38,7 @@ RECORDS = (*lookalikes.LISTS, "stay")  # origins whose name and address are thos
 class CaseDraft:
     kind: CaseKind
     name: str
-    size: int = 1
+    size: int | None = None  # None: nobody said
     phone: str = ""
     address: str = ""
     location: Address | None = field(default=None, repr=False)  # its reading, made before the write lock was taken
@@ -75,7 +75,14 @@ def build_row(situation: Situation, draft: CaseDraft, key: str, place: Territory
     address = draft.location or reader.read_address(draft.address, place or situation.territory)
     identity = listing.describe(situation, draft.name, [draft.phone], address._replace(words=draft.address), "")
     territory = place or find_commune(situation, address)
-    return Case(key=key, kind=draft.kind, size=draft.size, territory=territory, **identity)
+    return Case(
+        key=key,
+        kind=draft.kind,
+        size=1 if draft.size is None else draft.size,
+        is_size_unknown=draft.size is None,
+        territory=territory,
+        **identity,
+    )
 
 
 def add_rows(*, situation: Situation, rows: list[Case]) -> list[Case]:
@@ -85,7 +92,7 @@ def add_rows(*, situation: Situation, rows: list[Case]) -> list[Case]:
         zones.place(row)
     stored = listing.add_cases(situation=situation, drafts=rows)
     new = [row for row, case in zip(rows, stored, strict=True) if case is row]
-    _share_with_evacuating(situation, new)
+    share_with_evacuating(situation, new)
     return stored
 
 
@@ -99,17 +106,19 @@ def change_address(*, row: Case, address: Address) -> None:
     if row.is_unlocated or not row.is_evacuating:
         zones.place(row)
     row.save(update_fields=["address", *links.ORDER_FIELDS])
-    _share_with_evacuating(row.situation, [row])
+    share_with_evacuating(row.situation, [row])
     status.refresh([row.pk])
 
 
 @transaction.atomic
 def correct_case(
-    *, case: Case, user: User, size: int, name: str | None = None, location: Address | None = None
+    *, case: Case, user: User, size: int | None, name: str | None = None, location: Address | None = None
 ) -> None:
     """Correct who a case is. It cannot count fewer people than the registers have."""
     rows = Case.objects.filter(queries.match_group(case))
-    if not rows.exclude(key__startswith="register:").exclude(key__startswith="stay:").update(size=size):
+    if size and not rows.exclude(key__startswith="register:").exclude(key__startswith="stay:").update(
+        size=size, is_size_unknown=False
+    ):
         key = f"staff:{ids.uuid7()}"
         row, _is_new = add_row(
             situation=case.situation, draft=CaseDraft(kind=CaseKind.HOUSEHOLD, name="", size=size), key=key
@@ -121,9 +130,11 @@ def correct_case(
         Case.objects.filter(pk=case.pk).update(name=identity["name"], name_key=identity["name_key"])
     if location is not None and location != case.location:
         change_address(row=case, address=location)
-    note = site_gettext("Corrected. Number of people: %(size)d.") % {"size": size}
+    note = (
+        site_gettext("Corrected. Number of people: %(size)d.") % {"size": size} if size else site_gettext("Corrected.")
+    )
     saved = reports.record(case=case, report=Report(source=StatusSource.STAFF, user=user, details=note))
-    if saved.headcount > size:
+    if size and saved.headcount > size:
         raise NotAllowedError(_("More people than that are in a register. Correct it first."))
     if not saved.similar_to_id:
         links.propose_links(saved.situation, [saved])
@@ -137,7 +148,7 @@ def find_commune(situation: Situation, address: Address) -> Territory:
     return commune if is_served else situation.territory
 
 
-def _share_with_evacuating(situation: Situation, rows: list[Case]) -> None:
+def share_with_evacuating(situation: Situation, rows: list[Case]) -> None:
     for other in queries.select_overlapping(situation).order_by("pk"):
         zones = addresses.EvacuatedZones(other)
         for row in rows:
@@ -162,7 +173,7 @@ def _share_if_evacuated(case: Case, zones: addresses.EvacuatedZones) -> None:
 
 
 def save_declaration(need: Need, *, draft: CaseDraft, report: Report) -> None:
-    Declaration.objects.get_or_create(need=need, defaults={"status": report.status, "size": draft.size})
+    Declaration.objects.get_or_create(need=need, defaults={"status": report.status, "size": draft.size or 0})
 
 
 @transaction.atomic
@@ -173,9 +184,9 @@ def list_declaration(*, declaration: Declaration, situation: Situation, user: Us
     contact = find_author_contact(row) or Contact()
     draft = CaseDraft(
         kind=CaseKind.HOUSEHOLD,
-        name=contact.name,
-        size=declaration.size,
-        phone=contact.phone,
+        name=contact.name.strip("—"),
+        size=declaration.size or None,
+        phone="" if need.is_own is False else contact.phone,
         address=contact.street,
         location=contact.location,
     )

@@ -17,7 +17,7 @@ from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room, Shelter, Zone
 from boucle.during.crisis.people import addresses
-from boucle.during.crisis.people.actions import occupants, residents
+from boucle.during.crisis.people.actions import help_requests, occupants, residents
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters.queries import select_exposed
 from boucle.during.crisis.zones.impact import Impact
@@ -48,6 +48,7 @@ def order_evacuation(*, zone: Zone) -> None:
     with occupants.follow_shelters(room):
         again = _list_addresses(zone, impact)
         order_cases(zone, _build_named_cases(room, impact), again)
+    help_requests.compare_again()
 
 
 @transaction.atomic

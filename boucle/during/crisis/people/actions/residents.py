@@ -64,6 +64,7 @@ def build_subscriber(situation: Situation, subscriber: AlertSubscriber) -> Case:
     return Case(
         key=f"subscriber:{subscriber.pk}",
         kind=CaseKind.HOUSEHOLD,
+        is_size_unknown=True,
         territory_id=subscriber.territory_id,
         **identity,
     )
@@ -105,6 +106,7 @@ def build_site(room: Room, site: Stake, *, is_unlocated: bool) -> Case:
         kind=CaseKind.SITE,
         territory_id=site.town_id,
         size=site.people or 1,
+        is_size_unknown=not site.people,
         is_unlocated=is_unlocated,
         **identity,
     )

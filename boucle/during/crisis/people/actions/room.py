@@ -1,7 +1,6 @@
 """What a crisis room does when a case changes: lock, refresh its pages, write its log."""
 
 from collections.abc import Collection
-from functools import partial
 from typing import Any
 
 from django.db import transaction
@@ -23,8 +22,11 @@ def lock_list(*, situation: Situation, **kwargs: Any) -> None:
 
 
 def refresh_pages(*, situation_ids: Collection[int], **kwargs: Any) -> None:
-    for pk in situation_ids:
-        transaction.on_commit(partial(live_actions.broadcast, Room(pk=pk).channel, what="overview"), robust=True)
+    def broadcast() -> None:  # not a `partial`, whose failure Django cannot log
+        for pk in situation_ids:
+            live_actions.broadcast(Room(pk=pk).channel, what="overview")
+
+    transaction.on_commit(broadcast, robust=True)
 
 
 def log_grave_change(*, case: Case, former_status: str, report: Report, is_alarming: bool, **kwargs: Any) -> None:

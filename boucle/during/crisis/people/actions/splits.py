@@ -21,8 +21,17 @@ def split_household(*, case: Case, member: Case | None, name: str, size: int, re
     remaining = case.headcount - (member.size if member else size)
     rest = splits.split(case=case, member=member, name=name, size=size, report=report, form_key=form_key)
     excess = 0 if rest.kind == CaseKind.SITE else rest.headcount - remaining
-    stay = Household.objects.filter(queries.match_group(rest, "case__"), is_superseded=False, size__gt=excess).first()
+    stays = list(Household.objects.filter(queries.match_group(rest, "case__"), is_superseded=False))
+    stay = next((each for each in stays if each.size + (each.left_behind or 0) > excess), None)
     if stay and excess > 0:
-        draft = register.HouseholdDraft(stay.name, stay.size - excess, stay.phone, stay.address, stay.needs)
+        absent = min(excess, rest.headcount - sum(each.size for each in stays), stay.left_behind or 0)
+        draft = register.HouseholdDraft(
+            stay.name,
+            max(1, stay.size - (excess - absent)),
+            stay.phone,
+            stay.address,
+            stay.needs,
+            left_behind=(stay.left_behind or 0) - absent,
+        )
         register.update_household(household=stay, user=report.user, draft=draft)
     return rest

@@ -16,6 +16,7 @@ from boucle.during.crisis.models import Household, Shelter
 from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.shelters.queries import match_evacuated
+from boucle.during.crisis.signals.actions import outcomes
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_update
@@ -33,7 +34,13 @@ def find_stays(case_ids: Collection[int]) -> dict[int, Stay | None]:
 
 
 def _describe(stay: Household, unsafe: dict[int, str]) -> Stay:
-    return Stay(size=stay.size, is_present=stay.left_at is None, unsafe_shelter=unsafe.get(stay.shelter_id, ""))
+    return Stay(
+        size=stay.size,
+        left_behind=stay.left_behind or 0,
+        arrived_at=stay.arrived_at,
+        is_present=stay.left_at is None,
+        unsafe_shelter=unsafe.get(stay.shelter_id, ""),
+    )
 
 
 @transaction.atomic
@@ -55,7 +62,10 @@ def record_stays(*, situation: Situation, stays: Sequence[Household], user: User
             update.user, update.at = user, max(update.at, before.at) if before else update.at
             updates.append(update)
     StatusUpdate.objects.bulk_create(updates)
-    status.refresh(cases)
+    linked = {case.merged_into_id for case in cases.values()}
+    for case in status.refresh(cases):
+        if case.pk in linked:
+            outcomes.end_lift(case=case)
 
 
 def _list_stays(situation: Situation, stays: Sequence[Household]) -> None:

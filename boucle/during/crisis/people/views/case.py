@@ -13,8 +13,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, reports
-from boucle.during.cases.engine.mentions import MESSAGE, REQUEST
-from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
+from boucle.during.cases.enums import MESSAGE, REQUEST, CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.people import channels, display, maps, timeline, work
 from boucle.during.crisis.people.actions import access, calls, new_cases, orders

@@ -14,14 +14,12 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 
 from boucle.during.cases import queries
 from boucle.during.cases import tally as cases_tally
-from boucle.during.cases.actions import reports
-from boucle.during.cases.enums import CaseStatus, StatusSource
-from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.people import addresses, figures
-from boucle.during.crisis.people.actions import access, additions, calls, new_cases, orders
+from boucle.during.crisis.people.actions import access, calls, orders
 from boucle.during.crisis.people.display import Row
-from boucle.during.crisis.people.forms import CaseForm, RoundForm
+from boucle.during.crisis.people.forms import RoundForm
+from boucle.during.crisis.people.search import search_mentions
 from boucle.during.crisis.shelters.forms import SearchForm
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
@@ -57,6 +55,8 @@ def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
     context["figures"] = figures.list_open_figures(ctx.room, tally)
     if search.is_valid():
         found = list(queries.search(situation, search.cleaned_data["query"]).select_related("situation")[:PAGE_SIZE])
+        context["mentions"] = mentions = search_mentions(situation, search.cleaned_data["query"], ctx.user, found)
+        access.log_access(situation=situation, cases=[each.case for each in mentions if each.case], user=ctx.user)
     else:
         context |= _build_page(request, ctx, tally)
         found = list(context["page"])
@@ -101,41 +101,6 @@ def redirect_to_next_call(request: HttpRequest, ctx: RoomContext) -> HttpRespons
 
 @require_http_methods(FORM_METHODS)
 @room_view
-def add_case(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Add a person, a household or a site to the list, such as somebody whom a relative is looking for."""
-    ctx = get_room_context(request, number)
-    territory = ctx.room.situation.territory
-    initial = {"status": CaseStatus.MISSING} if "missing" in request.GET else {}
-    if "sought" in request.POST:  # a search's words, posted so that no name is in a URL
-        form = CaseForm(territory=territory, initial={**initial, **_sort_sought(request.POST["sought"])})
-    else:
-        form = CaseForm(form_actions.get_post_data(request), territory=territory, initial=initial)
-
-    def save(data: dict[str, Any]) -> Case:
-        draft = new_cases.CaseDraft(
-            **{name: data[name] for name in ("kind", "name", "size", "phone", "address", "location")}
-        )
-        reported = {name: data[name] for name in ("status", "place", "note")}
-        report = reports.Report(source=StatusSource.STAFF, user=ctx.user, **reported)
-        return additions.add_entry(
-            situation=ctx.room.situation, draft=draft, report=report, form_key=data["form_key"], pick=form.build_pick()
-        )
-
-    return form_actions.form_page(
-        request,
-        form,
-        title=_("Add to the list of people"),
-        save=save,
-        next_url=lambda case: reverse("crisis:party", args=[number, case.pk]),
-        template="crisis/people/add.html",
-        offers_url=reverse("crisis:offers", args=[number]),
-        submit_label=_("Add"),
-        cancel_url=reverse("crisis:people", args=[number]),
-    )
-
-
-@require_http_methods(FORM_METHODS)
-@room_view
 def start_round(request: HttpRequest, number: int) -> HttpResponseBase:
     """Start a round of calls and visits, and set how often it repeats."""
     ctx = get_room_context(request, number)
@@ -164,10 +129,3 @@ def access_log(request: HttpRequest, number: int) -> HttpResponseBase:
     accounts_rules.check_right(ctx.user, Right.DECIDE, territory_id=situation.territory_id, theme_id=None)
     page = Paginator(situation.case_accesses.select_related("user"), PAGE_SIZE).get_page(request.GET.get("page"))
     return render_room(request, ctx, "crisis/people/accesses.html", {"page": page})
-
-
-def _sort_sought(words: str) -> dict[str, str]:
-    """Put a search's words in the field that they seem to belong to."""
-    if not any(map(str.isalpha, words)):
-        return {"phone": words}
-    return {"address" if any(map(str.isdigit, words)) else "name": words}

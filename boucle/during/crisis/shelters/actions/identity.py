@@ -114,11 +114,12 @@ def _describe(stay: Household) -> arrivals.Arrival:
 
 
 def _count_expected(kept: Case, merged: Case) -> int:
-    """Return the household's size, as known from elsewhere than a shelter."""
+    """Return the household's size, as known from elsewhere than a shelter's own count."""
     rows = Case.objects.filter(cases_queries.match_group(kept) | cases_queries.match_group(merged))
     entries = [row for row in rows if row.origin != "stay"]
     registered = sum(row.size for row in entries if row.kind == CaseKind.PERSON)
-    return max([registered, *(row.size for row in entries)])
+    announced = [stay.size + stay.left_behind for stay in _list_stays(kept) if stay.left_behind]
+    return max([registered, *announced, *(row.size for row in entries)])
 
 
 def _replace(stay: Household, repeated: list[Household]) -> None:

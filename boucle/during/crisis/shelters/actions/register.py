@@ -49,6 +49,7 @@ class HouseholdDraft:
     needs: str = ""
     is_urgent: bool = False  # True if staff declared an emergency, regardless of the detector
     location: Address | None = field(default=None, repr=False)  # of `address`, if a form has read it
+    left_behind: int | None = field(default=None, repr=False)
 
     @property
     def may_be_in_danger(self) -> bool:
@@ -144,6 +145,7 @@ def _copy_draft_fields(household: Household, draft: HouseholdDraft) -> None:
     household.address = draft.address
     household.location = draft.location or household.location
     household.needs = draft.needs
+    household.left_behind = draft.left_behind
 
 
 def _report_danger(household: Household, draft: HouseholdDraft, user: User | None) -> None:

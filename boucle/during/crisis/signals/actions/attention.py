@@ -117,9 +117,12 @@ def mark_typed(message: Message) -> None:
 
     It stays unread if a team is on its way, since whoever sent the team has not heard it.
     """
+    if not message.signal.tasks.open().exists():
+        mark_understood(message)
+
+
+def mark_understood(message: Message) -> None:
     signal = message.signal
-    if signal.tasks.open().exists():
-        return
     message.is_unread = False
     message.read_at = clock.now()
     message.save(update_fields=["is_unread", "read_at"])

@@ -10,10 +10,11 @@ from django.db import connection, transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
+from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, events
 from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.classification.classifier import GeocodedPlace
-from boucle.during.crisis.enums import Origin, Urgency, VerificationLevel
+from boucle.during.crisis.enums import MessageCategory, Origin, Urgency, VerificationLevel
 from boucle.during.crisis.models import Message, Room, Signal, Source
 from boucle.during.crisis.signals import queue, similarity_index
 from boucle.during.crisis.signals.actions import attention, indexing, source_counts
@@ -35,6 +36,7 @@ BATCH_SIZE = 250  # messages per transaction, which bounds how long log writers 
 RUSH_BACKLOG = 5  # ungrouped reports
 # These messages come directly from a person. They always count as new, and are accepted even after closing.
 DIRECT_ORIGINS = (Origin.RESIDENT, Origin.PHONE, Origin.SMS, Origin.FIELD, Origin.LOG)
+UNCLASSIFIED_ORIGINS = (*DIRECT_ORIGINS, Origin.INJECT)
 UPDATED_FIELDS = ("first_at", "last_at", "place", "lat", "lon", *attention.FIELDS)  # when a message joins a signal
 
 
@@ -57,6 +59,9 @@ class MessageDraft:
     is_urgent: bool = False  # declared by the sender or the agent
     entered_by: User | None = None
     signal_id: int | None = None  # None: group by similarity
+    category: MessageCategory | None = None  # as its author answered
+    case: Case | None = None
+    own_words: str | None = None  # what the danger detector reads, if a form added words to them
 
 
 @dataclass(frozen=True)
@@ -94,14 +99,14 @@ def prepare_message(
     """Return a function that saves a new message, to call inside a transaction. The draft must be already cleaned.
 
     The message becomes a signal of its own, which staff see at once and `backlog` later locates and groups. An
-    emergency is located at once, and also compared unless `_can_defer_comparison`.
+    emergency is located at once, and also compared unless it has its case or `_can_defer_comparison`.
     """
     now = clock.now()
     emergency = None
     is_compared = False
     if draft.is_urgent or classification.urgency == Urgency.HIGH:
         emergency = analyse_draft(room, draft, draft.text, classification)
-        if is_compared := not _can_defer_comparison(room):
+        if is_compared := draft.case is None and not _can_defer_comparison(room):
             candidates = similarity_index.load_candidates(room, [emergency.features])
             if match := candidates.find_match(emergency.features):
                 return partial(_join_signal, room, emergency, candidates, match.signal)
@@ -199,9 +204,22 @@ def _lock(room: Room) -> None:
 def _analyse_drafts(room: Room, drafts: Sequence[MessageDraft]) -> list[AnalysedDraft]:
     """Classify and geocode the drafts. This is the slowest step, so it runs before the room is locked."""
     texts = [fit(Message, "text", core_text.clean(draft.text)) or _("Photo with no text") for draft in drafts]
+    pairs = list(zip(drafts, texts, strict=True))
+    watched = [text for draft, text in pairs if draft.origin not in UNCLASSIFIED_ORIGINS]
+    classified = iter(classifier.classify_with_danger(watched) if watched else ())
     return [
-        analyse_draft(room, *each) for each in zip(drafts, texts, classifier.classify_with_danger(texts), strict=True)
+        analyse_draft(
+            room, draft, text, _read(draft, text) if draft.origin in UNCLASSIFIED_ORIGINS else next(classified)
+        )
+        for draft, text in pairs
     ]
+
+
+def _read(draft: MessageDraft, text: str) -> classifier.Classification:
+    """Until a member says otherwise, an SMS may be a request, which must get an answer."""
+    is_request = draft.is_urgent or draft.origin == Origin.SMS
+    default = MessageCategory.REQUEST if is_request else MessageCategory.DAMAGE
+    return classifier.read_direct(text if draft.own_words is None else draft.own_words, draft.category or default)
 
 
 @transaction.atomic
@@ -320,6 +338,7 @@ def _build_message(
         text=draft.text,
         author=hash_author(room, draft.author),
         contact=draft.contact,
+        case=draft.case,
         entered_by=draft.entered_by,
         address=draft.address,
         place=draft.place,

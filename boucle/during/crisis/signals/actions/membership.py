@@ -247,7 +247,7 @@ def correct_message(
         signal.lon = lon
     _refresh_signals([signal], former_text=former)
     dispatch.notify_address_change(signal=signal, former=former_place)
-    suggested = classifier.classify_with_danger([text])[0]
+    suggested = classifier.read_direct(text, MessageCategory.REQUEST if is_urgent else MessageCategory.DAMAGE)
     attention.mark_message_as_new(message, signal, suggested.as_emergency() if is_urgent else suggested)
 
 

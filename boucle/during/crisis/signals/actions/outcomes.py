@@ -11,6 +11,7 @@ from boucle.during.cases import engine
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.actions import mentions, reports
 from boucle.during.cases.actions.reports import Report
+from boucle.during.cases.engine.sms_answers import read_sms_answer
 from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis import actions
@@ -21,7 +22,7 @@ from boucle.during.crisis.signals.actions import attention, triage
 from boucle.during.crisis.signals.locks import lock_signal
 from boucle.during.crisis.team.actions import tasks
 from boucle.during.mutual_aid import actions as mutual_aid_actions
-from boucle.during.mutual_aid.enums import Stage
+from boucle.during.mutual_aid.enums import LIFT_THEME, Stage
 from boucle.during.mutual_aid.matching.actions import workflow
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.needs import URGENT_SNOOZE, select_open_needs
@@ -113,6 +114,27 @@ def follow_report(*, case: Case, former_status: str, report: Report, **kwargs: A
         _settle(case, report.user, ASKS_FOR_HELP)
     elif report.seen_at is not None:  # a team had ended the emergency, and a member now confirms it
         _settle(case, report.user, queue.URGENT)
+
+
+def end_lift(*, case: Case, **kwargs: Any) -> None:
+    """End whatever asked for transport for a household that is in a shelter. A rescue waits for a member."""
+    if (case.status, case.source) != (CaseStatus.ARRIVED, StatusSource.SHELTER):
+        return
+    is_about = cases_queries.match_group(case, "case__")
+    history = set(cases_queries.select_history(case).values_list("status", flat=True))
+    if CaseStatus.HELP in history:
+        return
+    lifts = select_open_needs().filter(is_about, contribution__theme__slug=LIFT_THEME, is_weekly=False, due_on=None)
+    for need in lifts.filter(contribution__created_at__lte=case.status_at).select_related("contribution"):
+        if need.danger_text.strip() in need.contribution.text:  # later words must be read
+            mutual_aid_actions.save_need_fields(need, urgent_since=None)
+            workflow.close_need(need, Stage.MET)
+    if CaseStatus.TRANSPORT not in history:
+        return
+    for message in Message.objects.filter(is_about, origin=Origin.SMS, is_unread=True).select_related("signal"):
+        if read_sms_answer(message.text) == CaseStatus.TRANSPORT:
+            attention.mark_understood(message)
+    _settle(case, None, ASKS_FOR_HELP & Q(last_at__lte=case.status_at))
 
 
 def _settle(case: Case, user: User | None, concerned: Q) -> None:

@@ -9,9 +9,11 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.models import Recipient
+from boucle.during.cases.engine.sms_answers import read_sms_answer
+from boucle.during.cases.enums import CaseStatus
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, events, rules
-from boucle.during.crisis.enums import Origin
+from boucle.during.crisis.enums import MessageCategory, Origin
 from boucle.during.crisis.models import AlertSubscriber, Message, Reply, Signal
 from boucle.during.crisis.signals import queue, routing, senders
 from boucle.during.crisis.signals.actions import calls
@@ -128,6 +130,7 @@ def _ingest_in_room(sms: IncomingSms, text: str, situation: Situation, conversat
         author=sms.number,
         contact=contact,
         is_urgent=detector.is_plain_danger(text),  # an SMS has no box to tick, so its words declare the danger
+        category=MessageCategory.NOISE if read_sms_answer(text) in (CaseStatus.LEFT, CaseStatus.WARNED) else None,
         signal_id=conversation.signal_id if conversation else None,
     )
     [received] = ingest_messages(room=room, drafts=[draft])

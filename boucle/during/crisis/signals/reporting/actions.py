@@ -1,6 +1,7 @@
 """Submit, correct, withdraw and erase residents' reports, and update the matching messages in the crisis room."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from functools import partial
 from typing import Any
 from uuid import UUID
@@ -8,9 +9,12 @@ from uuid import UUID
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
+from boucle.during.cases.actions import listing
+from boucle.during.cases.actions.reports import Report
+from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, events
 from boucle.during.crisis.classification import classifier
-from boucle.during.crisis.enums import Origin
+from boucle.during.crisis.enums import MessageCategory, Origin
 from boucle.during.crisis.models import Message, Observation, Room, Signal
 from boucle.during.crisis.signals import queue, routing
 from boucle.during.crisis.signals.actions import ingest, membership
@@ -27,6 +31,7 @@ from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.lifecycle.models import Contribution, Transition
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses.values import Address
 
 
 def submit_observation(
@@ -39,27 +44,27 @@ def submit_observation(
     user: User | None = None,
     form_key: UUID | None = None,
     follow: Callable[[str], str],
+    classification: classifier.Classification | None = None,
     is_urgent: bool = False,
+    location: Address | None = None,
+    about: tuple[Case, Report] | None = None,
 ) -> lifecycle_actions.ProposalResult:
-    """Store a report and send it to a crisis room, which `route` must have.
-
-    `author` identifies a repeat author who left no phone or email. `follow` returns the path of the private page, given
-    its secret.
-    """
+    """Store a report in the room that `route` must have. `author` identifies one who left no phone or email."""
     situation = route.situation
     assert situation is not None
-    classification = classifier.classify_with_danger([content["text"]])[0]
+    reading = classification or classifier.read_direct(content["text"], MessageCategory.DAMAGE)
     room = actions.get_or_create_room(situation)
 
     def prepare(report: Contribution) -> Callable[[lifecycle_actions.ProposalResult], None]:
         draft = _build_draft(report, situation, contact.phone or contact.email or author, is_urgent)
-        save_message = ingest.prepare_message(room=room, draft=draft, classification=classification)
-        return partial(_complete_report, route, photo, follow if contact.email else None, save_message)
+        draft = replace(draft, location=location._replace(words=draft.place) if location else None)
+        saves = _prepare_saves(room, draft, reading, about)
+        return partial(_complete_report, route, photo, follow if contact.email else None, saves)
 
     return lifecycle_actions.propose(
         kind="observation",
         territory=route.place,
-        content={**content, "territory": route.place.code, "topic": classification.topic},
+        content={**content, "territory": route.place.code},
         by=rules.Principal(user=user),
         situation=None if situation.is_closed else situation,
         contact=contact,
@@ -68,17 +73,31 @@ def submit_observation(
     )
 
 
+def _prepare_saves(
+    room: Room, draft: ingest.MessageDraft, reading: classifier.Classification, about: tuple[Case, Report] | None
+) -> list[Callable[[], object]]:
+    """`about` is the unsaved row of the people concerned, with their news."""
+    if about is None:
+        return [ingest.prepare_message(room=room, draft=draft, classification=reading)]
+    row, news = about
+    return [
+        listing.prepare_uncompared(situation=room.situation, row=row, report=news),
+        ingest.prepare_message(room=room, draft=replace(draft, case=row), classification=reading),
+    ]
+
+
 def _complete_report(
     route: routing.Route,
     photo: EncodedImage | None,
     follow: Callable[[str], str] | None,
-    save_message: Callable[[], object],
+    saves: list[Callable[[], object]],
     proposed: lifecycle_actions.ProposalResult,
 ) -> None:
     _save_photo(proposed.contribution, photo)
     if follow:
         messages_actions.send_receipt(contribution=proposed.contribution, path=follow(proposed.secret))
-    save_message()
+    for save in saves:
+        save()
     if route.may_concern_others:
         signal = Signal.objects.get(messages__contribution=proposed.contribution)
         events.others_concerned.send(Signal, item=signal, place=route.place)

@@ -1,4 +1,4 @@
-"""Forms for a resident's report: what, where and a photo."""
+"""The form on which a resident corrects their report: what, where and a photo."""
 
 from functools import cached_property
 from typing import Any
@@ -10,24 +10,22 @@ from django.utils.translation import gettext_lazy
 
 from boucle.foundation.core import text as core_text
 from boucle.foundation.core.columns import fit
-from boucle.foundation.core.fields import EmailField, ImageField, PhoneField, TextField
+from boucle.foundation.core.fields import ImageField, TextField
 from boucle.foundation.danger import detector
 from boucle.foundation.danger.forms import DangerForm
-from boucle.foundation.guard.forms import HelpRequestForm, copy_with_value
-from boucle.foundation.lifecycle.actions import ContactDetails
+from boucle.foundation.guard.forms import copy_with_value
 from boucle.foundation.lifecycle.forms import VersionedForm
 from boucle.foundation.lifecycle.models import Contribution
-from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
-from boucle.foundation.territories.forms import AddressChoiceForm, HelpPlaceForm, PlaceForm
+from boucle.foundation.territories.forms import AddressChoiceForm, PlaceForm
 from boucle.foundation.territories.models import Territory
 
 MAX_TITLE_LENGTH = 120
 MAX_TEXT_LENGTH = 4000  # of a message in the room
 
 
-class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
-    """Form for a resident's report.
+class CorrectReportForm(AddressChoiceForm, PlaceForm, DangerForm, VersionedForm):
+    """The existing photo is kept unless a new one is uploaded.
 
     Invalid input is rejected only if the user answered that nobody is in danger. Without that answer, the report is
     accepted despite its errors, because the user may leave without reading them. A bad photo never stops it.
@@ -51,7 +49,6 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
     def __init__(self, *args: Any, territory: Territory, **options: Any) -> None:
         super().__init__(*args, **options)
         self.home = self.place = territory
-        self.phone_country = territory.country
         self.fields["address"].label = _("Where is it?")
         self.fields["address"].help_text = _("A street and number, or a nearby landmark: the school, the bridge.")
         self.fields["commune"].help_text = _("Its name or its postal code.")
@@ -90,7 +87,7 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
             if name == "photo":
                 self.is_photo_dropped = True
                 remarks.append(_("A photo was attached but could not be read."))
-            elif name in ("commune", "email", "phone") and value:
+            elif name == "commune" and value:
                 remarks.append(f"{self.fields[name].label}: {value[:200]}")
             if name not in ("lat", "lon"):
                 cleaned[name] = {"photo": None, "address": fit(Contribution, "address", value)}.get(name, "")
@@ -120,36 +117,3 @@ class ObservationForm(AddressChoiceForm, PlaceForm, DangerForm):
             "territory": self.place.code,
             **{name: cleaned[name] for name in ("text", "address", "lat", "lon")},
         }
-
-
-class ReportForm(ObservationForm, HelpPlaceForm, HelpRequestForm):
-    phone = PhoneField(label=gettext_lazy("Your telephone"), required=False)
-    email = EmailField(
-        label=gettext_lazy("Your email address"),
-        help_text=gettext_lazy("Optional: so we can ask you a question if needed and tell you the outcome."),
-        required=False,
-        widget=forms.EmailInput(attrs={"autocomplete": "email"}),
-    )
-
-    def __init__(self, *args: Any, running: list[Situation], **options: Any) -> None:
-        super().__init__(*args, **options)
-        self.accept_whole_group()
-        # Any value is accepted, because a crisis may close while the form is open.
-        choices = [(str(each.pk), each.located_name) for each in running]
-        self.asks_crisis = len(running) > 1
-        self.fields["crisis"] = forms.CharField(
-            label=_("Which event is it about?"), required=False, widget=forms.RadioSelect(choices=choices)
-        )
-
-    def clean(self) -> dict[str, Any]:
-        cleaned = super().clean()
-        if "text" in cleaned:
-            cleaned["text"] = self.add_unknown_commune(cleaned["text"])
-        return cleaned
-
-    def contact(self) -> ContactDetails:
-        return ContactDetails(email=self.cleaned_data["email"], phone=self.cleaned_data["phone"])
-
-
-class CorrectReportForm(ObservationForm, VersionedForm):
-    """Form for an author to correct their report. The existing photo is kept unless a new one is uploaded."""

@@ -1,4 +1,4 @@
-"""The triage queue of signals (groups of messages about one event), a signal's page, and the form to record a call."""
+"""The triage queue of signals (groups of messages about one event), and a signal's page."""
 
 from functools import cache
 from typing import Any
@@ -9,10 +9,9 @@ from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, QueryDict
 from django.shortcuts import redirect, render
 from django.template.loader import render_to_string
-from django.urls import reverse
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_safe
+from django.views.decorators.http import require_safe
 
 from boucle.during.crisis.enums import (
     SHORT_CATEGORY_LABELS,
@@ -25,14 +24,12 @@ from boucle.during.crisis.enums import (
 )
 from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.signals import queries, queue, suggestions
-from boucle.during.crisis.signals.actions import calls, sms, triage
-from boucle.during.crisis.signals.forms import CallForm
-from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, render_room, room_view
+from boucle.during.crisis.signals.actions import sms, triage
+from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import clock, ids
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.params import get_seen, parse_int
 from boucle.foundation.lifecycle import actions as lifecycle_actions
-from boucle.foundation.lifecycle.views import form_actions
 from boucle.foundation.live.summaries import Reader
 from boucle.foundation.sms import queries as sms_queries
 
@@ -223,38 +220,6 @@ def message_photo(request: HttpRequest, number: int, message: int) -> HttpRespon
     if not photo:
         raise Http404
     return HttpResponse(bytes(photo), content_type="image/webp")
-
-
-@require_http_methods(["GET", "HEAD", "POST"])
-@room_view
-def record_call(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Record a phone call or field report, then show an empty form for the next one."""
-    ctx = get_room_context(request, number)
-    latest = ctx.room.messages.filter(origin__in=(Origin.PHONE, Origin.FIELD)).select_related("signal")
-    return form_actions.form_page(
-        request,
-        CallForm,
-        form_options={"territory": ctx.room.situation.territory},
-        save=lambda data: calls.record_call(
-            room=ctx.room, user=ctx.user, form_data=data, role=ctx.role, is_logged=data["log"]
-        ),
-        success=lambda message: _format_call_feedback(Signal.objects.get(pk=message.signal_id)),
-        next_url=reverse("crisis:board" if request.GET.get("back") == "overview" else "crisis:call", args=[number]),
-        template="crisis/signals/call.html",
-        latest=latest.defer("photo").order_by("-id")[:5],
-        **build_page_context(ctx),
-    )
-
-
-def _format_call_feedback(signal: Signal) -> str:
-    if signal.urgency == Urgency.HIGH:
-        return _("Saved as an emergency, at the top of the queue. If a life is in danger, call 112 now.")
-    if signal.messages_count < 2:
-        return _("The call is recorded as a new signal.")
-    return _("The call is recorded and linked to “%(title)s” (%(rung)s).") % {
-        "title": signal.title,
-        "rung": signal.get_verification_level_display(),
-    }
 
 
 def _build_reply_keys(ctx: RoomContext, rows: list[queue.MessageRow]) -> list[tuple[int, UUID]]:

@@ -12,7 +12,7 @@
     ({ id, name, aliases, address, phones, status, tone, seenAt, heads, awaited });
   const findBox = target => target.closest("form")?.querySelector("[data-picker]");
   const listFields = (box, names) => names.split(" ").filter(Boolean).map(name => box.form.elements.namedItem(name));
-  const listWatched = box => [...box.querySelectorAll("[type=search]"), ...listFields(box, box.dataset.watched)];
+  const listWatched = box => listFields(box, box.dataset.watched);
   const listRadios = box => [...box.querySelectorAll("[data-offers] input")];
 
   async function askServer(box, typed) {
@@ -62,10 +62,7 @@
     if (picked && !again) rows.unshift(picked.closest("label"));
     box.querySelector("[data-offers]").replaceChildren(...rows);
     if (again) again.checked = true;
-    const other = box.querySelector("[data-else]"), searchField = box.querySelector("[type=search]");
-    other.dataset.alone ??= other.textContent;
-    other.textContent = rows.length ? other.dataset.else : other.dataset.alone;
-    box.hidden = !rows.length && !searchField;
+    box.hidden = !rows.length;
   }
 
   // Says what was on screen at the pick: a check-in ends only a status that was shown, and asks about no refused case.
@@ -81,10 +78,10 @@
     filled.clear();
     if (!offer) return;
     const { name, address, phones, awaited } = offer;
-    const known = { name, address, place: address, size: awaited || "", phone: awaited ? phones.split("\n")[0] : "" };
+    const known = { name, address, size: awaited || "", phone: awaited === 0 ? "" : phones.split("\n")[0] };
     for (const field of listFields(box, box.dataset.filled)) {
       const typed = field.value, value = String(known[field.name]);
-      const isSearch = field.type === "text" && caseMatching.finds(caseMatching.parse(typed), name, address, phones);
+      const isSearch = field.type === "text" && field.name !== "size" && caseMatching.finds(caseMatching.parse(typed), name, address, phones);
       const isDefault = field.type === "number" && typed === field.defaultValue;
       if (!value || typed && !isSearch && !isDefault) continue;
       filled.set(field, { typed, value });
@@ -118,12 +115,7 @@
     noteShown(box);
   });
 
-  document.addEventListener("keydown", event => {
-    if (event.key === "Enter" && event.target.matches("[data-picker] [type=search]")) event.preventDefault();
-  });
-
   for (const box of document.querySelectorAll("[data-picker]")) {
-    box.querySelector("[type=search]")?.removeAttribute("hidden");
     search(box);
     // The list changes all night, while a desk's page stays open.
     const renewal = { user: document.querySelector("#outbox")?.dataset.user, refresh: [box.dataset.picker] };

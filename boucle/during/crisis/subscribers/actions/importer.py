@@ -17,6 +17,7 @@ from boucle.during.crisis.subscribers.actions import subscriptions
 from boucle.during.mutual_aid.register import matching, parser
 from boucle.during.mutual_aid.register.importer import PeopleImporter, attach_warnings
 from boucle.foundation.core import person_names, phones
+from boucle.foundation.core.person_names import Name
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.territories.addresses import display, reader
 from boucle.foundation.territories.addresses.values import Address
@@ -155,9 +156,10 @@ def _number_namesakes(
     numbered = []
     for person, row in accepted:
         profile = matching.build_profile(person, own_reader)
+        titles = sorted(Name(person.name).sexes)  # spouses need no number to tell them apart
         rank = 0
         for destination in row.destinations:
-            others = profiles_by_key[(destination, person_names.build_name_key(person.name))]
+            others = profiles_by_key[(destination, person_names.build_name_key(person.name), *titles)]
             index = next((i for i, each in enumerate(others) if not profile.differs_in_file(each)), len(others))
             others += [profile] * (index == len(others))
             rank = max(rank, index)

@@ -1,0 +1,134 @@
+"""Whom an answer is about, how many they are, and what good news ends."""
+
+from datetime import timedelta
+
+import pytest
+
+from boucle.during.cases.models import Case
+from boucle.during.crisis.models import Message, Signal
+from boucle.during.crisis.open_items.queries import list_unattended
+from boucle.during.crisis.people.actions import mentions
+from boucle.during.mutual_aid.models import Need
+from boucle.foundation.core import clock
+from tests.during.crisis.news.helpers import INSIDE, LUC, OUTSIDE, call, check_in, count, find, list_items, route, tell
+from tests.foundation.sms.helpers import reply
+
+pytestmark = pytest.mark.slow
+
+
+def search(mayor, crew, words):
+    return mayor.post(route(crew, "people"), {"query": words}).text
+
+
+@pytest.mark.parametrize("victim", ["madame Daphné", "Melle Bugle", "Le docteur Edelweiss"])
+def test_a_caller_is_not_the_victim_and_a_search_finds_the_call_that_names_her(crew, mayor, victim):
+    former = {"text": f"{victim} ne respire plus", "place": OUTSIDE, "name": "Yves Cytise", "phone": "0470000109"}
+    mayor.post(route(crew, "call"), former | {"origin": "phone"})
+    mentions.catch_up()
+    assert list(Case.objects.filter(status="help").values_list("name", "phones", "address")) == [("", "", OUTSIDE)]
+    page = search(mayor, crew, f"Odile {victim.split()[-1]}")
+    assert route(crew, "signal", Signal.objects.get().pk) in page
+    assert "Absent de la liste" not in page
+
+
+def test_a_search_ignores_titles_and_reads_notes(crew, mayor):
+    for title in ("Melle", "Mademoiselle", "Docteur", "Dr", "Veuve", "Mevrouw"):
+        assert find(crew, f"{title} Collard").name == LUC["name"]
+    call(crew, "safe", name="Anne Dethier", text="Demande où est son frère Jacques Hubin")
+    assert route(crew, "party", find(crew, "Dethier").pk) in search(mayor, crew, "hubin")
+
+
+@pytest.mark.parametrize("send", [tell, call])
+def test_a_neighbours_number_is_kept_but_is_not_that_of_the_people_concerned(crew, send):
+    send(crew, "transport", caller="other", phone=LUC["phone"], name="Mme Dewez", address=INSIDE)
+    mentions.catch_up()
+    case = find(crew, "Dewez")
+    assert (case.phones, find(crew, "Collard").status) == ("", "to_warn")
+    assert LUC["phone"] in case.updates.get().note
+
+
+def test_a_relative_at_the_same_house_is_a_question(crew):
+    tell(crew, "safe", name="Sophie Collard", size=4, address=LUC["address"])
+    mentions.catch_up()
+    assert find(crew, "Sophie").similar_to == find(crew, "Luc")
+
+
+def test_totals_say_at_least_until_somebody_says_how_many(crew, mayor):
+    pages = [route(crew, name) for name in ("people", "board", "handover")]
+    assert all("au moins" in mayor.get(url).text for url in pages)
+    call(crew, "staying", case=find(crew, "Luc").pk, size=3)
+    assert count(crew).people == {"refuses": 3}
+    assert "au moins" not in mayor.get(pages[0]).text
+
+
+def test_news_of_one_person_splits_their_household_and_keeps_the_total(crew):
+    call(crew, "safe", case=find(crew, "Luc").pk, size=4)
+    call(crew, "missing", case=find(crew, "Luc").pk, name="Théo", size=1)
+    assert count(crew).people == {"left": 3, "missing": 1}
+
+
+LIFTS = {
+    "form": lambda crew: tell(crew, "transport", **LUC),
+    "call": lambda crew: call(crew, "transport", caller="own", **LUC),
+    "errand": lambda crew: tell(crew, "need", theme="trajets", **LUC),
+    "sms": lambda crew: reply("Transport", LUC["phone"]),
+}
+
+
+@pytest.mark.parametrize("is_picked", [True, False])
+@pytest.mark.parametrize("way", LIFTS)
+def test_a_check_in_ends_the_lift_whichever_way_it_was_asked(crew, mayor, gateway, way, is_picked):
+    LIFTS[way](crew)
+    mentions.catch_up()
+    case = find(crew, "Luc")
+    assert [each[-1] for each in list_items(crew)] == ["!"]
+    check_in(crew, "Famille Collard", 2, case=case.pk if is_picked else "")
+    if not is_picked:
+        mayor.post(route(crew, "party_link", case.pk), {"other": Case.objects.latest("pk").pk})
+    mentions.catch_up()
+    assert (list_items(crew), count(crew).people) == ([], {"arrived": 2})
+
+
+def test_neither_a_check_in_nor_a_form_ends_a_rescue(crew):
+    call(crew, "danger", caller="own", **LUC)
+    tell(crew, "safe", **LUC)
+    mentions.catch_up()
+    check_in(crew, "Collard", 1, case=find(crew, "Luc").pk)
+    assert (list_items(crew), count(crew).people) == (["signal!"], {"help": 1})
+
+
+def test_whoever_stayed_behind_is_looked_for_until_they_arrive(crew):
+    pk = find(crew, "Luc").pk
+    call(crew, "safe", case=pk)
+    check_in(crew, "Famille Collard", 3, case=pk, left_behind=1)
+    assert count(crew).people == {"arrived": 3, "to_warn": 1}
+    check_in(crew, "Luc Collard", 1, case=pk)
+    assert (count(crew).people, crew.room.shelters.get().occupancy) == ({"arrived": 4}, 4)
+
+
+def test_an_sms_that_only_says_left_rings_nobody(crew, gateway):
+    reply("Partis", LUC["phone"])
+    assert (find(crew, "Luc").status, list_items(crew)) == ("left", [])
+    reply("Partis", "+32470000199")
+    with clock.freeze(clock.now() + timedelta(days=1)):
+        assert not [item for _source, item in list_unattended() if item.key.startswith("signal")]
+
+
+@pytest.mark.parametrize(
+    ("what", "expected", "item"), [("danger", "help", "signal!"), ("transport", "transport", "party!")]
+)
+def test_a_member_turns_an_sms_into_answers(crew, gateway, what, expected, item):
+    reply("Au secours, madame Dewez est coincée", LUC["phone"])
+    assert find(crew, "Luc").status == "to_warn"
+    call(crew, what, f"?message={Message.objects.get().pk}", name="Dewez", size=2, address=INSIDE, caller="other")
+    mentions.catch_up()
+    assert (count(crew).people, list_items(crew)) == ({"to_warn": 1, expected: 2}, [item])
+    assert (find(crew, "Dewez").phones, find(crew, "Dewez").similar_to) == ("", None)
+
+
+def test_a_lift_outside_every_order_can_go_to_a_volunteer_without_typing_it_again(crew):
+    tell(crew, "transport", name="Gaston", phone="0470000108", address=OUTSIDE)
+    case = find(crew, "Gaston")
+    call(crew, "need", f"?lift={case.pk}")
+    need = Need.objects.get()
+    assert (need.case.root_id, need.contribution.theme.slug, need.is_urgent) == (case.pk, "trajets", False)
