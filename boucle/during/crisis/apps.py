@@ -26,7 +26,7 @@ class CrisisConfig(AppConfig):
         from boucle.during.mutual_aid import events
         from boucle.foundation.lifecycle import registry
         from boucle.foundation.situations.events import action_recorded
-        from boucle.foundation.sms.events import unsolicited_received
+        from boucle.foundation.sms.events import screening, unsolicited_received
 
         registry.register_kind(_build_observation_kind())
         USE_FINDERS.append(uses.list_uses)
@@ -36,6 +36,7 @@ class CrisisConfig(AppConfig):
         events.danger_reported.connect(receivers.log_danger)
         events.everybody_called.connect(evidence.add_calls_evidence)
         unsolicited_received.connect(sms.ingest_sms)
+        screening.connect(sms.may_be_emergency)
         action_recorded.connect(receivers.log_action)
         _connect_tasks()
         _connect_subjects()

@@ -17,3 +17,7 @@ opt_out_removed = Signal()
 # Sent repeatedly with `problem`, while it lasts. This is NEAR_LIMIT, or an ErrorType that stops the queue.
 attention_needed = Signal()
 NEAR_LIMIT = "near_limit"
+
+
+# Sent with the `text` of a new message. A receiver returns True if it may be an emergency.
+screening = Signal()

@@ -60,6 +60,7 @@ def receive_webhook(request: HttpRequest, token: str) -> HttpResponse:
     except receive.EarlyReceiptError:
         return HttpResponse(status=503)
     receive.record_webhook_call(is_accepted=True)
+    receive.dispatch_emergencies(received)
     return HttpResponse(content_type="text/plain")  # empty, because Kannel would send the body as a reply
 
 

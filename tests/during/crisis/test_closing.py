@@ -8,6 +8,7 @@ from django.test import Client
 from django.urls import reverse
 
 from boucle.commons.moderation.actions import close, reopen
+from boucle.commons.moderation.queries import situation as moderation_situation
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.alerts.actions import publication, reminders
 from boucle.during.crisis.closure import queries as closure_queries
@@ -237,3 +238,10 @@ def test_the_preview_omits_a_question_that_ending_its_alert_settles(crew: Crew) 
     choices = closure_situation.ClosingChoices(alert_ids=frozenset([alert.pk]))
     assert [group.kind for group in inventory.frozen] == ["log_entry"]
     assert closure_situation.without_settled_questions(inventory, choices).frozen == []
+
+
+def test_a_volunteer_is_not_a_listing_that_waits_at_the_closing(crew):
+    situation = crew.room.situation
+    mutual_aid.offer(situation.territory)
+    assert moderation_situation.select_affected_by_closing(situation).count() == 1
+    assert moderation_situation.group_by_theme(situation) == []

@@ -36,6 +36,24 @@ def split(*, case: Case, member: Case | None, name: str, size: int, report: repo
     return rest
 
 
+@transaction.atomic
+def take_out(*, case: Case, part: Case) -> Case:
+    """Count `part`, a case of its own, as some of this one's people. Return those who remain."""
+    events.list_changing.send(Case, situation=case.situation)
+    rows = Case.objects.filter(queries.match_group(case))
+    remaining = case.headcount - part.headcount
+    rows.filter(size__gt=remaining).exclude(key__startswith="register:").update(size=remaining)
+    if not part.address:
+        part.location = case.location
+        links.copy_order(case, part)
+    part.split_from = case
+    part.save(update_fields=["split_from", "address", *links.ORDER_FIELDS])
+    for situation in queries.select_crises(case).exclude(pk=part.situation_id):
+        sharing.share(situation=situation, case_ids=[part.pk])
+    links.separate(case=case, other=part)
+    return Case.objects.get(pk=case.pk)
+
+
 def _add_part(root: Case, name: str, size: int, form_key: UUID) -> Case:
     identity = listing.describe(root.situation, name, [], root.location, "")
     part = Case(key=f"split:{form_key}", kind=CaseKind.HOUSEHOLD, size=size, headcount=size, **identity)

@@ -5,7 +5,7 @@ from boucle.foundation.core import text
 
 SMS_ANSWERS = {
     **dict.fromkeys(("parti", "partie", "partis", "parties", "left"), "left"),
-    **dict.fromkeys(("aide", "help"), "help"),
+    **dict.fromkeys(("aide", "help", "hulp", "hilfe"), "help"),
     **dict.fromkeys(("ok", "recu"), "warned"),
     "transport": "transport",
 }

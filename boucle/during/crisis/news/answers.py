@@ -13,6 +13,7 @@ from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.crisis.enums import MessageCategory
 from boucle.during.crisis.models import Message
 from boucle.during.crisis.people.actions.new_cases import CaseDraft
+from boucle.foundation.core import text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.images import EncodedImage
 from boucle.foundation.core.languages import site_gettext, site_language
@@ -124,3 +125,17 @@ class Answers:
         if self.phone and not self.is_own:
             sentences.append(site_gettext("Number to call back: %(phone)s") % {"phone": self.phone})
         return " ".join(sentences)
+
+
+def split_message(words: str) -> dict[str, str]:
+    """The reverse of `Answers.write_message`: return the form's `text`, and any `name` and `size`."""
+    labels = {
+        "size": site_gettext("Number of people: %(size)d").partition("%")[0],
+        "name": site_gettext("Concerns: %(name)s").partition("%")[0],
+    }
+    lines = words.splitlines()
+    found = {}
+    for name, label in labels.items():
+        if lines and text.clean_line(lines[-1]).startswith(text.clean_line(label)):
+            found[name] = lines.pop().partition(":")[2].strip()
+    return found | {"text": "\n".join(each for each in lines if each != site_gettext("No details given"))}

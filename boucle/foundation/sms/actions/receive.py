@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from datetime import timedelta
 
 from django.db import transaction
+from django.db.models import Q
 
 from boucle.foundation.core import clock, phones, text, wakeup
 from boucle.foundation.core.columns import fit
@@ -23,6 +24,7 @@ logger = logging.getLogger(__name__)
 STOP = re.compile(r"(stop|arret|arreter|desinscription|desabonner|unsubscribe)( (sms|alertes?|svp|merci|au|\d{4,5}))*")
 START = re.compile(r"start|unstop|reprise")
 MAX_TEXT_LENGTH = 4000
+MAX_CONCURRENT = 4  # other webhook calls that may have saved a message meanwhile
 RETRY_DELAY = timedelta(minutes=1)
 WEBHOOK_RECORD_INTERVAL = timedelta(minutes=1)
 
@@ -147,12 +149,20 @@ def poll_incoming() -> None:
     outcome.record_reply_error(failure if backend.get_capabilities().replies else None)
 
 
-def dispatch_incoming() -> int:
+def dispatch_emergencies(received: Iterable[object]) -> None:
+    """Pass on at once what the senders of a possible emergency wrote, since the worker may be down."""
+    texts = [each.text for each in received if isinstance(each, Incoming)]
+    if any(answer for each in texts for _receiver, answer in events.screening.send(IncomingSms, text=each)):
+        newest = IncomingSms.objects.order_by("-pk").values_list("number", flat=True)[: len(texts) + MAX_CONCURRENT]
+        dispatch_incoming(Q(number__in=list(newest)))
+
+
+def dispatch_incoming(*conditions: Q) -> int:
     """Pass the due incoming messages to the signal receivers, and return how many were due.
 
     A message is retried later if no receiver accepts it, or if a receiver raises an exception.
     """
-    due = list(IncomingSms.objects.filter(next_at__lte=clock.now()).values_list("pk", flat=True)[:50])
+    due = list(IncomingSms.objects.filter(*conditions, next_at__lte=clock.now()).values_list("pk", flat=True)[:50])
     for pk in due:
         try:
             _dispatch(pk)

@@ -10,7 +10,10 @@ from boucle.during.crisis.open_items.queries import list_unattended
 from boucle.during.crisis.people.actions import mentions
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
+from boucle.foundation.sms.actions import receive
+from boucle.foundation.sms.backends.base import Incoming
 from tests.during.crisis.news.helpers import INSIDE, LUC, OUTSIDE, call, check_in, count, find, list_items, route, tell
+from tests.during.crisis.subscribers.helpers import subscribe
 from tests.foundation.sms.helpers import reply
 
 pytestmark = pytest.mark.slow
@@ -132,3 +135,51 @@ def test_a_lift_outside_every_order_can_go_to_a_volunteer_without_typing_it_agai
     call(crew, "need", f"?lift={case.pk}")
     need = Need.objects.get()
     assert (need.case.root_id, need.contribution.theme.slug, need.is_urgent) == (case.pk, "trajets", False)
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "expected"),
+    [
+        ("safe", "missing", {"left": 3, "missing": 2}),
+        ("safe", "staying", {"left": 3, "refuses": 2}),
+        ("transport", "safe", {"transport": 3, "left": 2}),
+        ("transport", "danger", {"transport": 3, "help": 2}),
+    ],
+)
+def test_linking_news_of_some_of_a_family_leaves_the_others_as_they_were(crew, mayor, first, second, expected):
+    for what, size in ((first, 5), (second, 2)):
+        tell(crew, what, **LUC, size=size)
+        mentions.catch_up()
+    part = Case.objects.exclude(similar_to=None).get()
+    mayor.post(route(crew, "party_link", part.pk), {"other": part.similar_to_id})
+    assert (count(crew).people, count(crew).rows["similar"]) == (expected, 0)
+
+
+def test_an_sms_that_is_answered_without_a_name_asks_about_its_sender(crew, gateway):
+    reply("parti ?", LUC["phone"])
+    call(crew, "safe", f"?message={Message.objects.get().pk}")
+    assert Case.objects.get(status="left").similar_to == find(crew, "Luc")
+
+
+def test_two_sms_of_one_conversation_are_one_household(crew, gateway):
+    for words in ("transport", f"{INSIDE}, Mme Smet, on est 3"):
+        reply(words, "+32470000177")
+    call(crew, "transport", f"?message={Message.objects.latest('pk').pk}", name="Mme Smet", size=3)
+    check_in(crew, "Smet", 3, case=find(crew, "Smet").pk)
+    assert (count(crew).people, list_items(crew)) == ({"to_warn": 1, "arrived": 3}, [])
+
+
+def test_a_subscriber_who_texts_for_help_is_listed_by_name_without_the_worker(crew, gateway):
+    subscribe(crew, "+32470000113", name="Dumas", address=OUTSIDE)
+    received = [Incoming("+32470000113", "aide", gateway_id="1")]
+    receive.record_events(received)
+    receive.dispatch_emergencies(received)
+    assert (find(crew, "Dumas").address, list_items(crew)) == (OUTSIDE, ["signal!"])
+
+
+def test_a_form_without_its_first_answer_is_not_typed_again(crew):
+    tell(crew, "", name="Mertens", size=3, address=INSIDE)
+    page = call(crew, "safe", f"?message={Message.objects.get().pk}")
+    case = find(crew, "Mertens")
+    assert (case.headcount, case.address, case.status, list_items(crew)) == (3, INSIDE, "left", [])
+    assert "Évacuez maintenant" not in page.text

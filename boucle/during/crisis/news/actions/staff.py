@@ -1,12 +1,11 @@
 """Save what a member answers for a caller, or for the author of a message."""
 
 from collections.abc import Callable
-from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import datetime
 
 from django.db import transaction
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, mentions, picks, reports
@@ -17,17 +16,15 @@ from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Message, Room, Signal
 from boucle.during.crisis.news.actions.intake import Saved, submit_request
 from boucle.during.crisis.news.answers import Answers, What
-from boucle.during.crisis.people import picker
-from boucle.during.crisis.people.actions import comparisons, new_cases, splits
+from boucle.during.crisis.people.actions import comparisons, new_cases, residents, splits
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.signals.actions import attention, calls, ingest, triage
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, phones
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext, site_language
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -116,17 +113,17 @@ class StaffDesk:
     def _list_people(self, answers: Answers, key: str, message: Message | None) -> Case:
         """Add the call's own row, so that a wrong pick can be undone, and return it."""
         picked = self._find_picked()
-        draft = replace(answers.draft, kind=CaseKind.HOUSEHOLD) if picked else answers.draft  # persons would add up
+        draft = self._describe(answers, picked)
         row, is_new = new_cases.add_row(situation=self.room.situation, draft=draft, key=key)
         if not is_new:
             return row
-        seen = {self.pick.seen_at, self._adopt_unidentified(row, picked)}
+        seen = {self.pick.seen_at, *self._adopt_alarms(row, picked, answers)}
         for each in filter(None, [message, self.answered]):
             each.case = each.case or row
             each.save(update_fields=["case"])
         report = self._build_report(answers, picked or row)
-        if picked and _is_about_some(picked, answers, report):
-            self._follow_apart(row, picked, answers, report)
+        if picked and splits.is_about_some(picked, answers.size, report.status):
+            self._follow_apart(row, picked, report)
             return row
         case = links.link(case=picked, other=row) if picked else Case.objects.get(pk=row.root_id)
         if report.status or report.note or report.details:
@@ -137,22 +134,52 @@ class StaffDesk:
         if not (picked or answers.status) and (sure := comparisons.find_sure(Case.objects.get(pk=case.pk))):
             links.link(case=sure, other=row)
         row.refresh_from_db()
+        self._ask_about_caller(row, answers)
         return row
 
-    def _adopt_unidentified(self, row: Case, picked: Case | None) -> datetime | None:
-        """The answered message's alarm was about these people. Return its date, as the member has now seen it."""
-        former = self.answered.case if self.answered else None
-        if former is None or former.origin != MESSAGE:
-            return None
-        if picked is None or former.root_id != picked.pk:
-            is_unidentified = not Case.objects.get(pk=former.root_id).name
-            if is_unidentified:
-                Case.objects.filter(Q(pk=former.root_id) | Q(merged_into=former.root_id)).update(phones="")
-            else:
+    def _adopt_alarms(self, row: Case, picked: Case | None, answers: Answers) -> set[datetime]:
+        """The alarms of the answered conversation were about these people. Return their dates, as they were seen."""
+        said = Case.objects.filter(mentions.IS_MENTION, messages__in=self._select_conversation())
+        seen = set()
+        for pk in list(said.values_list("pk", flat=True)):
+            former = Case.objects.get(pk=pk)
+            root = Case.objects.get(pk=former.root_id)
+            is_answered = self.answered is not None and pk == self.answered.case_id
+            if root.name and root.pk not in (row.root_id, self.pick.case_id):
+                if not is_answered:
+                    continue
                 mentions.disown(row=former)
-            links.link(case=row, other=former)
-            row.refresh_from_db()
-        return former.updates.filter(queries.IN_EMERGENCY).values_list("at", flat=True).last()
+            elif not root.name and answers.is_own is False:
+                Case.objects.filter(queries.match_group(root)).update(phones="")
+            if root != picked:
+                links.link(case=row, other=former)
+                row.refresh_from_db()
+            seen |= set(former.updates.filter(queries.IN_EMERGENCY).values_list("at", flat=True))
+        return seen
+
+    def _select_conversation(self) -> QuerySet[Message]:
+        """Select the answered message, and the earlier SMS of its sender in its signal."""
+        if self.answered is None:
+            return Message.objects.none()
+        is_earlier = Q(origin=Origin.SMS, author=self.answered.author, pk__lt=self.answered.pk)
+        return self.answered.signal.messages.filter(Q(pk=self.answered.pk) | is_earlier)
+
+    def _describe(self, answers: Answers, picked: Case | None) -> new_cases.CaseDraft:
+        """A caller who speaks for themselves need not repeat what the town has on file."""
+        if picked:
+            return replace(answers.draft, kind=CaseKind.HOUSEHOLD)  # linked persons would add up
+        number = phones.to_e164(answers.phone, answers.place.country)
+        if answers.name or answers.location.words or is_exercise(self.room) or not (answers.is_own and number):
+            return answers.draft
+        name, home = residents.find_on_file(self.room.situation, number)
+        return replace(answers.draft, name=name).with_address(home)
+
+    def _ask_about_caller(self, row: Case, answers: Answers) -> None:
+        """An entry without a name may be whoever has the caller's number."""
+        if answers.is_own is None and not answers.name:
+            users = queries.list_with_phone(row.situation, phones.list_numbers(answers.phone, answers.place.country))
+            caller = next((each for each in users if each.pk not in (row.root_id, *self.pick.refused_ids)), None)
+            Case.objects.filter(pk=row.root_id, name="", similar_to=None).update(similar_to=caller)
 
     def _build_report(self, answers: Answers, case: Case) -> reports.Report:
         is_away = answers.what == What.SAFE and case.is_lifted  # "safe" does not say that they are home again
@@ -163,16 +190,11 @@ class StaffDesk:
         is_no_news = report.status == CaseStatus.TO_WARN and case.status_at is not None
         return replace(report, status="") if is_known or is_no_news else report
 
-    def _follow_apart(self, row: Case, picked: Case, answers: Answers, report: reports.Report) -> None:
-        """Split the household. If it is a site, or cannot be split, staff are asked about the new entry."""
-        if picked.kind != CaseKind.SITE:
-            with suppress(NotAllowedError), transaction.atomic():
-                case = links.link(case=picked, other=row)
-                member = Case.objects.get(pk=row.pk)
-                splits.split_household(case=case, member=member, name="", size=0, report=report, form_key=answers.key)
-                return
-        reports.record(case=row, report=report)
-        Case.objects.filter(pk=row.pk).update(similar_to=picked)
+    def _follow_apart(self, row: Case, picked: Case, report: reports.Report) -> None:
+        """If the household cannot be split, staff are asked about the new entry."""
+        part = reports.record(case=row, report=report)
+        if not splits.follow_apart(case=picked, part=part, user=self.user):
+            Case.objects.filter(pk=part.pk).update(similar_to=picked)
 
     @site_language()
     def _end_answered(self, answers: Answers) -> None:
@@ -181,15 +203,8 @@ class StaffDesk:
             return
         signal = self.answered.signal
         signal.room = actions.lock_room(self.room)
-        attention.mark_understood(self.answered)
-        if signal.is_open and signal.messages_count == 1 and not signal.tasks.open().exists():
+        conversation = list(self._select_conversation())
+        for message in conversation:
+            attention.mark_understood(message)
+        if signal.is_open and signal.messages_count == len(conversation) and not signal.tasks.open().exists():
             triage.save_end(signal, user=self.user, role=self.role, outcome=str(What(answers.what).label))
-
-
-def _is_about_some(picked: Case, answers: Answers, report: reports.Report) -> bool:
-    """One camper in danger is not the whole campsite, nor one missing son his whole family."""
-    if report.status in ("", picked.status):
-        return False
-    if picked.kind == CaseKind.SITE:
-        return (answers.size or 0) < picked.headcount
-    return answers.size is not None and answers.size < picker.count_awaited(picked)

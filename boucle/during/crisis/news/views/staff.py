@@ -18,7 +18,7 @@ from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.news import released
 from boucle.during.crisis.news.actions.intake import Saved, take_answers
 from boucle.during.crisis.news.actions.staff import StaffDesk
-from boucle.during.crisis.news.answers import What
+from boucle.during.crisis.news.answers import What, split_message
 from boucle.during.crisis.news.forms import FIELD, OWN, CallForm
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.people.display import Row
@@ -40,6 +40,7 @@ from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.territories.models import Territory
 
 FORM_METHODS = ["GET", "HEAD", "POST"]
+NOT_AT_HOME = (What.SAFE, What.MISSING)
 
 
 @require_http_methods(FORM_METHODS)
@@ -117,9 +118,9 @@ def _save(request: HttpRequest, ctx: RoomContext, form: CallForm) -> Saved:
     )
     saved = take_answers(answers=answers, desk=desk)
     messages.success(request, _describe(saved, ctx))
-    if order and answers.location.words and order.possible_orders:
+    if order and answers.location.words and order.possible_orders and answers.what not in NOT_AT_HOME:
         verdict = render_to_string("crisis/address_check/verdict.html", {"answer": order}).strip()
-        messages.info(request, _("For the caller: %(order)s.") % {"order": verdict})
+        messages.info(request, _("Order for this address: %(order)s.") % {"order": verdict})
     if form.has_doubtful_phone:
         messages.warning(request, _("The phone number seems incomplete: check it with the caller."))
     return saved
@@ -162,7 +163,7 @@ def _prefill(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]:
 
 def _describe_message(message: Message, ctx: RoomContext) -> dict[str, Any]:
     sender = find_author_contact(message.contribution) if message.contribution else message.contact
-    initial = {"message": message.pk, "text": message.text, "address": message.place or message.signal.place}
+    initial = {"message": message.pk, **split_message(message.text), "address": message.place or message.signal.place}
     if sender:
         lifecycle_actions.log_contact_access(contacts=[sender], reader=ctx.user)
         initial["phone"] = sender.phone

@@ -11,7 +11,7 @@ from boucle.during.cases.enums import MESSAGE, CaseKind, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.people import addresses
-from boucle.during.crisis.people.actions import new_cases, room
+from boucle.during.crisis.people.actions import new_cases, room, splits
 from boucle.during.crisis.signals import queries as signals_queries
 from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.core.languages import site_language
@@ -70,12 +70,10 @@ def find_sure(row: Case) -> Case | None:
         signal = Signal.objects.filter(messages__case=row).first()
         return find_in_signal(row, signal) if signal else None
     listed = queries.find_sure_match(row)
-    if listed is None:
+    if listed is None or splits.is_about_some(listed, None if row.is_size_unknown else row.size, row.status):
         return None
     if row.status in engine.EMERGENCIES:
         return listed
-    if not row.is_size_unknown and row.size < listed.headcount:  # it is not true of them all
-        return None
     # A stranger can type good news with somebody's phone number: it must not take them off the calls and visits.
     return listed if listed.status in engine.GRAVE or has_every_detail(row, listed) else None
 

@@ -14,9 +14,12 @@ from boucle.during.crisis.models import AlertSubscriber, Room
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import RegisteredPerson
-from boucle.foundation.core import text
+from boucle.foundation.core import phones, text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.situations.models import Situation
+from boucle.foundation.territories.addresses.values import NO_ADDRESS, Address
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.queries import match_granting
 
 CARE_SITES = (StakeType.CARE, StakeType.HOSPITAL, StakeType.VULNERABLE)  # their people cannot leave alone
 OCCUPIED_SITES = (*CARE_SITES, StakeType.SCHOOL, StakeType.CAMP, StakeType.CROWD)
@@ -68,6 +71,18 @@ def build_subscriber(situation: Situation, subscriber: AlertSubscriber) -> Case:
         territory_id=subscriber.territory_id,
         **identity,
     )
+
+
+def find_on_file(situation: Situation, number: str) -> tuple[str, Address]:
+    """Return the name and address of the only subscriber, or else the only registered person, who has this number."""
+    within = match_granting([situation.territory_id], GroupAccess.ACT)
+    subscribers = list(AlertSubscriber.objects.filter(within, destination=number).exclude(confirmed_at=None)[:2])
+    if len(subscribers) == 1:
+        return subscribers[0].name, subscribers[0].location
+    people = RegisteredPerson.objects.filter(within, phone_keys__key=phones.get_index_key(number))
+    country = situation.territory.country
+    found = [each for each in people if any(phones.is_same_number(own, number, country) for own in each.phones)]
+    return (found[0].contact.name, found[0].contact.location) if len(found) == 1 else ("", NO_ADDRESS)
 
 
 def iter_known(impact: Impact) -> Iterator[Found]:

@@ -4,13 +4,17 @@ from uuid import UUID
 
 from django.db import transaction
 
-from boucle.during.cases import queries
-from boucle.during.cases.actions import splits
+from boucle.during.cases import engine, queries
+from boucle.during.cases.actions import links, splits
 from boucle.during.cases.actions.reports import Report
-from boucle.during.cases.enums import CaseKind
+from boucle.during.cases.enums import MESSAGE, CaseKind, CaseStatus
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Household
+from boucle.during.crisis.people import picker
 from boucle.during.crisis.shelters.actions import register
+from boucle.foundation.accounts.models import User
+
+ANSWERS = ("self", "staff", MESSAGE)  # the origins of the rows of the crisis form
 
 
 @transaction.atomic
@@ -20,6 +24,47 @@ def split_household(*, case: Case, member: Case | None, name: str, size: int, re
         return case
     remaining = case.headcount - (member.size if member else size)
     rest = splits.split(case=case, member=member, name=name, size=size, report=report, form_key=form_key)
+    _correct_register(rest, remaining, report.user)
+    return rest
+
+
+@transaction.atomic
+def join(*, case: Case, other: Case, user: User) -> None:
+    """Link two cases of one household. If one only gives news of some of them, those are followed apart."""
+    part, whole = sorted([case, other], key=lambda each: each.headcount)
+    if not (_is_separate_news(part, whole) and follow_apart(case=whole, part=part, user=user)):
+        links.link(case=case, other=other)
+
+
+def is_about_some(case: Case, size: int | None, status: str) -> bool:
+    """One camper in danger is not the whole campsite, nor one missing son his whole family."""
+    is_no_change = status in ("", CaseStatus.TO_WARN, case.status) or {status, case.status} <= set(engine.SAFE)
+    if is_no_change:
+        return False
+    if case.kind == CaseKind.SITE:
+        return (size or 0) < case.headcount
+    return size is not None and size < picker.count_awaited(case)
+
+
+def follow_apart(*, case: Case, part: Case, user: User) -> bool:
+    """Return False for a site, or if only a member can say which of the register's people are concerned."""
+    remaining = case.headcount - part.headcount
+    registered = Case.objects.filter(queries.match_group(case), queries.IS_REGISTERED).count()
+    if case.kind == CaseKind.SITE or remaining < max(1, registered):
+        return False
+    _correct_register(splits.take_out(case=case, part=part), remaining, user)
+    return True
+
+
+def _is_separate_news(part: Case, whole: Case) -> bool:
+    """Later news of them all replaces it. Linking the two halves of a split undoes that split."""
+    if part.origin not in ANSWERS or part.split_from_id or whole.split_from_id or part.status_at is None:
+        return False
+    is_latest = whole.status_at is None or part.status_at >= whole.status_at
+    return is_latest and is_about_some(whole, None if part.is_at_least else part.headcount or None, part.status)
+
+
+def _correct_register(rest: Case, remaining: int, user: User | None) -> None:
     excess = 0 if rest.kind == CaseKind.SITE else rest.headcount - remaining
     stays = list(Household.objects.filter(queries.match_group(rest, "case__"), is_superseded=False))
     stay = next((each for each in stays if each.size + (each.left_behind or 0) > excess), None)
@@ -33,5 +78,4 @@ def split_household(*, case: Case, member: Case | None, name: str, size: int, re
             stay.needs,
             left_behind=(stay.left_behind or 0) - absent,
         )
-        register.update_household(household=stay, user=report.user, draft=draft)
-    return rest
+        register.update_household(household=stay, user=user, draft=draft)

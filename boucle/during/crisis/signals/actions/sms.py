@@ -9,6 +9,7 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.models import Recipient
+from boucle.during.cases.engine import EMERGENCIES
 from boucle.during.cases.engine.sms_answers import read_sms_answer
 from boucle.during.cases.enums import CaseStatus
 from boucle.during.cases.models import Case
@@ -67,6 +68,10 @@ def ingest_sms(*, message: IncomingSms, **kwargs: Any) -> bool:
     if conversation is None:
         events.others_concerned.send(type(item), item=item, place=known)
     return True
+
+
+def may_be_emergency(*, text: str, **kwargs: Any) -> bool:
+    return read_sms_answer(text) in EMERGENCIES or detector.may_be_in_danger(text)
 
 
 @transaction.atomic

@@ -78,7 +78,8 @@
     filled.clear();
     if (!offer) return;
     const { name, address, phones, awaited } = offer;
-    const known = { name, address, size: awaited || "", phone: awaited === 0 ? "" : phones.split("\n")[0] };
+    const isNamed = name !== address && !phones.startsWith(name); // an unidentified entry is titled by one of these
+    const known = { name: isNamed ? name : "", address, size: awaited || "", phone: awaited === 0 ? "" : phones.split("\n")[0] };
     for (const field of listFields(box, box.dataset.filled)) {
       const typed = field.value, value = String(known[field.name]);
       const isSearch = field.type === "text" && field.name !== "size" && caseMatching.finds(caseMatching.parse(typed), name, address, phones);
