@@ -74,7 +74,7 @@ def _count_backlog() -> dict[str, int]:
     return {
         "jobs": Delivery.objects.count(),
         "ungrouped reports": Signal.objects.exclude(ungrouped_since=None).count(),
-        "unmatched requests": Need.objects.filter(case=None, needs_review=False).count(),
+        "unmatched requests": Need.objects.filter(case=None, is_compared=False, needs_review=False).count(),
         "emails": OutgoingEmail.objects.exclude(next_at=None).count(),
         "SMS": queries.select_queued().count(),
     }
@@ -121,7 +121,7 @@ def _renew_keys(request: bytes) -> bytes:
 def _count_results(night: Night) -> dict[str, Any]:
     from boucle.foundation.lifecycle.models import Contribution
 
-    stored = {str(key) for key in Contribution.objects.values_list("form_key", flat=True)}
+    stored = set(Contribution.objects.values_list("contacts__phone", flat=True))  # each form has its own number
     return {
         "requests": {who: len(times) for who, times in night.seconds.items()},
         "errors": night.errors,

@@ -116,9 +116,10 @@ class Night:
                 "text": " ".join(self.rng.sample(ground.PHRASES, 2)),
                 "address": self.rng.choice(self.addresses),
                 "phone": f"06399{number:05}",
-                "in_danger": "yes" if who == "emergency" else "no",
-                "theme": "manger",
+                "what": "danger" if who == "emergency" else "information",
             }
+            if number % 3 == 0 and who == "form":
+                form |= {"what": "need", "theme": "manger"}
             if self.runs_scripts:
                 form["lat"], form["lon"] = (each + self.rng.uniform(-1, 1) * SPREAD_DEGREES for each in self.centre)
                 visitor["Outbox-Key"] = str(uuid.uuid4())
@@ -126,7 +127,7 @@ class Night:
                 form["text"] = f"Porte w{number}w bloquée. {form['text']}"
             sent_at = time.monotonic()
             if await self.request(who, stream, url, form, **visitor) is not None:
-                self.acknowledged.add(form["key"])
+                self.acknowledged.add(form["phone"])
                 if is_watched:
                     await self.wait_on_screen(stream, f"w{number}w", sent_at)
         stream[1].close()

@@ -113,7 +113,10 @@ def take_call(evening: Evening) -> None:
     phone, mayor = evening.phone, evening.mayor
     follow(phone, "Signalements", "Saisir un appel")
     evening.look(phone)
-    press(phone, "Enregistrer et inscrire", text="Mon voisin est coincé dans sa cave", place="rue du Lavoir")
+    phone.get_by_label("À secourir").check()
+    phone.get_by_text("établissement, main courante").click()
+    phone.get_by_label("Copier les précisions").check()
+    press(phone, "Enregistrer", text="Mon voisin est coincé dans sa cave", address="rue du Lavoir")
     expect(mayor.locator("#latest")).to_contain_text("coincé dans sa cave", timeout=PATIENCE)
     follow(mayor, "Signalements")
     evening.look(mayor)
@@ -132,6 +135,7 @@ def close_road(evening: Evening) -> None:
     press(checker, "C’est vrai", note="Les pompiers, par radio")
     follow(checker, "Publier l’information")
     evening.look(checker)
+    checker.locator("main [name=topic]").select_option("road")
     press(checker, "Publier", title="La N61 est fermée dans les deux sens")
 
 

@@ -72,7 +72,7 @@ def test_an_api_proposal_runs_few_statements(place, client):
 @pytest.mark.parametrize("page", [REPORT, ASK])
 def test_each_author_of_a_shared_receipt_gets_their_own_reference_and_link(place, page):
     receipts = [submit(place, page, f"063998000{number}", due_on="2099-01-01") for number in range(2)]
-    assert [bool(each.templates) for each in receipts] == [True, False]
+    assert [any("receipt" in part.name for part in each.templates) for each in receipts] == [True, False]
     rows = [queries.find_by_secret(re.search(r"([^/]+)/</code>", each.text)[1]) for each in receipts]
     assert [[row.reference in each.text for row in rows] for each in receipts] == [[True, False], [False, True]]
     assert all("no-store" in each["Cache-Control"] for each in receipts)

@@ -22,7 +22,7 @@ from boucle.before.plans.models import Measure
 from boucle.before.town.models import HELD_MODELS, Holder, Person
 from boucle.before.town.records import types
 from boucle.during.cases.actions import status as cases_status
-from boucle.during.cases.models import Case
+from boucle.during.cases.models import Case, Listing
 from boucle.during.crisis.models import (
     AlertSubscriber,
     Household,
@@ -125,7 +125,10 @@ def read_directory(backup: Path, folder: Path) -> set[tuple[int, str, str, str, 
     archive.extract_files(backup, folder)
     with closing(sqlite3.connect(folder / "boucle.sqlite3")) as old:
         columns = "section_id, function, name, phone, email"
-        return set(old.execute(f"SELECT {columns} FROM plans_person JOIN lifecycle_contact c ON c.id = contact_id"))
+        tables = "plans_person p JOIN lifecycle_contact c ON c.id = contact_id"
+        if old.execute("SELECT 1 FROM sqlite_master WHERE name = 'plans_section_persons'").fetchone():
+            tables += " LEFT JOIN plans_section_persons ON person_id = p.id"
+        return set(old.execute(f"SELECT {columns} FROM {tables}"))
 
 
 def dump_rows() -> dict[str, list[Any]]:
@@ -155,9 +158,9 @@ def check_restored(restored: restore.RestoreResult, *, has_card_measures: bool =
     assert {table: found[table] for table in rows if table not in ADDED} == {
         table: count for table, count in rows.items() if table not in ADDED
     }
-    assert all(found[table] >= rows[table] for table in ADDED)
+    assert all(found[table] >= rows[table] for table in rows if table in ADDED)
     assert (restored.broken, diagnostics.list_missing_migrations()) == ([], [])
-    check_cases()
+    check_cases(had_cases=Listing._meta.db_table in rows)
     check_addresses()
 
 
@@ -168,12 +171,13 @@ def check_addresses() -> None:
     assert not Zone.objects.filter(stretches__isnull=True).exists()
 
 
-def check_cases() -> None:
+def check_cases(*, had_cases: bool = False) -> None:
     """Each stay and each welfare call of a crisis refers to its case, whose history still gives its status."""
     assert not Household.objects.filter(case=None).exclude(name="").exists()
     columns = ("pk", "status", "place", "headcount")
     stored = list(Case.objects.values_list(*columns))
-    outcomes = dict(Callee.objects.values_list("pk", "outcome"))
+    # A release that had cases left a callee's own column as it was, and wrote the outcome on the case.
+    outcomes = dict(select_callees().values_list("pk", "current" if had_cases else "outcome"))
     with transaction.atomic():
         in_crisis.follow_crises()
         assert not Callee.objects.filter(OPEN_CALLEE, case=None).exclude(campaign__situation=None).exists()

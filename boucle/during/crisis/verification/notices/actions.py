@@ -8,7 +8,7 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import queries, rules
-from boucle.during.crisis.enums import Channel, Direction, VerificationLevel
+from boucle.during.crisis.enums import Channel, Direction, Topic, VerificationLevel
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import Notice, Room, Signal, Zone
@@ -51,6 +51,8 @@ def publish_notice(*, signal: Signal, user: User, content: dict[str, Any], role:
         and locked.notices.published().filter(is_denial=True).exists()
     ):
         retract_notices(signal=locked, user=user, role=role)
+    if locked.topic == Topic.OTHER and "topic" in cleaned:  # so that a closed road shows on the room's map
+        Signal.objects.filter(pk=locked.pk).update(topic=cleaned["topic"])
     current = find_correctable_notice(locked)
     if current is not None:
         _correct_notice(current, cleaned, user)
