@@ -8,7 +8,11 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.open_items.queries import list_unattended
 from boucle.during.crisis.people.actions import mentions
+from boucle.during.crisis.people.display import Row
+from boucle.during.crisis.people.timeline import list_needs
 from boucle.during.mutual_aid.models import Need
+from boucle.during.mutual_aid.register import actions as register_actions
+from boucle.during.mutual_aid.register.parser import ListedPerson
 from boucle.foundation.core import clock
 from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Incoming
@@ -183,3 +187,35 @@ def test_a_form_without_its_first_answer_is_not_typed_again(crew):
     case = find(crew, "Mertens")
     assert (case.headcount, case.address, case.status, list_items(crew)) == (3, INSIDE, "left", [])
     assert "Évacuez maintenant" not in page.text
+
+
+def test_a_reunited_family_keeps_its_total_when_one_goes_missing(crew):
+    pk = find(crew, "Luc").pk
+    call(crew, "transport", case=pk, size=5)
+    check_in(crew, "Collard", 3, case=pk, left_behind=2)
+    check_in(crew, "Collard", 2, case=pk)
+    call(crew, "missing", case=pk, name="Léa", size=1)
+    assert count(crew).people == {"arrived": 4, "missing": 1}
+
+
+def test_an_alarming_sms_asks_about_the_registered_person_who_has_that_number(crew, gateway):
+    person = ListedPerson("René Evrard", OUTSIDE, ("0470000114",), "oxygène")
+    register_actions.import_people(territory=crew.room.situation.territory, user=crew.mayor, people=[person])
+    reply("plus de courant mon oxygene est arrete je respire mal", "+32470000114")
+    asked = Case.objects.get(status="help").similar_to
+    assert (asked, asked.address, asked.remarks) == (find(crew, "Evrard"), OUTSIDE, "oxygène")
+
+
+def test_an_open_errand_does_not_swallow_a_one_word_sms(crew, gateway):
+    tell(crew, "need", theme="manger", text="du pain et du lait svp", **LUC)
+    mentions.catch_up()
+    reply("transport", LUC["phone"])
+    assert (find(crew, "Luc").status, list_items(crew)) == ("transport", ["need", "signal!"])
+
+
+def test_whoever_stayed_behind_keeps_her_name_in_her_familys_history(crew, mayor):
+    check_in(crew, "Karim Ziani", 2, left_behind=1, address=INSIDE)
+    tell(crew, "danger", caller="other", name="Fatima Ziani", size=1, address=INSIDE)
+    mentions.catch_up()
+    mayor.post(route(crew, "party_link", find(crew, "Fatima").pk), {"other": find(crew, "Karim").pk})
+    assert "Fatima Ziani" in " ".join(list_needs(Row(find(crew, "Karim"))))

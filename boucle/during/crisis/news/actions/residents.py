@@ -53,7 +53,7 @@ class ResidentDesk:
         try:
             with transaction.atomic():
                 insert()
-                if route.may_concern_others:
+                if route.may_concern_others and row.status in engine.GRAVE:  # the worker offers good news
                     events.others_concerned.send(Case, item=row, place=row.territory)
                 live_actions.broadcast(room.channel, what="overview")
         except IntegrityError:

@@ -130,6 +130,7 @@ class StaffDesk:
             case = reports.record(
                 case=row, report=replace(report, seen_at=case.status_at if case.status_at in seen else None)
             )
+        splits.name_absent(row=row, case=case, user=self.user)
         picks.drop_answered_questions(row, self.pick)
         if not (picked or answers.status) and (sure := comparisons.find_sure(Case.objects.get(pk=case.pk))):
             links.link(case=sure, other=row)
@@ -169,10 +170,10 @@ class StaffDesk:
         if picked:
             return replace(answers.draft, kind=CaseKind.HOUSEHOLD)  # linked persons would add up
         number = phones.to_e164(answers.phone, answers.place.country)
-        if answers.name or answers.location.words or is_exercise(self.room) or not (answers.is_own and number):
+        if answers.name or answers.location.words or not (answers.is_own and number):
             return answers.draft
-        name, home = residents.find_on_file(self.room.situation, number)
-        return replace(answers.draft, name=name).with_address(home)
+        known = residents.find_on_file(self.room.situation, number)
+        return replace(answers.draft, name=known.name).with_address(known.location) if known else answers.draft
 
     def _ask_about_caller(self, row: Case, answers: Answers) -> None:
         """An entry without a name may be whoever has the caller's number."""

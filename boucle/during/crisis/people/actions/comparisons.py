@@ -9,10 +9,12 @@ from boucle.during.cases.actions import links, status
 from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.enums import MESSAGE, CaseKind, StatusSource
 from boucle.during.cases.models import Case
+from boucle.during.crisis import events
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.people import addresses
 from boucle.during.crisis.people.actions import new_cases, room, splits
 from boucle.during.crisis.signals import queries as signals_queries
+from boucle.during.crisis.signals.routing import Route
 from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.situations.models import Situation
@@ -49,6 +51,9 @@ def _compare(situation: Situation, ids: list[int]) -> list[int]:
     bulk_update(unordered, ["zone", *links.ORDER_FIELDS])
     links.propose_links(situation, [row for row in rows if row.similar_to_id is None])
     new_cases.share_with_evacuating(situation, rows)
+    for row in rows:
+        if row.status in engine.SAFE and Route(row.territory, situation).may_concern_others:
+            events.others_concerned.send(Case, item=row, place=row.territory)
     for case in status.refresh(row.pk for row in rows):
         if case.source == StatusSource.SELF:
             report = Report(source=StatusSource.SELF)

@@ -23,7 +23,6 @@ from boucle.during.crisis.enums import Origin, Urgency
 from boucle.during.crisis.models import Message, Room, Signal
 from boucle.during.crisis.people.actions import comparisons, help_requests, new_cases, residents
 from boucle.during.crisis.people.actions.new_cases import UNNAMED, CaseDraft
-from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions import attention, membership
@@ -48,6 +47,8 @@ def list_sms(*, message: Message, number: str, **kwargs: Any) -> None:
     answer = read_sms_answer(message.text)
     is_alarm = message.is_urgent or answer in engine.EMERGENCIES
     users = queries.list_with_phone(message.room.situation, [number]) if answer or is_alarm else []
+    if is_alarm and not users and (sender := residents.find_on_file(message.room.situation, number)):
+        users = new_cases.add_rows(situation=message.room.situation, rows=[sender])
     if is_alarm or users:
         _list_sender(message, number, users, is_alarm=is_alarm)
     if answer and not is_alarm:
@@ -63,9 +64,6 @@ def _list_sender(message: Message, number: str, users: list[Case], *, is_alarm: 
         known = users[0]
     # Its sender is already counted, unless it is as somebody in danger.
     draft = replace(UNNAMED, phone=number, size=None if is_alarm else 0)
-    if _read_answer(message) and not (users or is_exercise(message.room)):
-        name, home = residents.find_on_file(message.room.situation, number)
-        draft = replace(draft, name=name).with_address(home)
     [row] = new_cases.add_rows(situation=message.room.situation, rows=[_build_row(message, draft)])
     _attach(message, row, known)
     if users and not known:

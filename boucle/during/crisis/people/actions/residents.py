@@ -16,8 +16,8 @@ from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import phones, text
 from boucle.foundation.core.columns import fit
+from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
-from boucle.foundation.territories.addresses.values import NO_ADDRESS, Address
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.queries import match_granting
 
@@ -73,16 +73,20 @@ def build_subscriber(situation: Situation, subscriber: AlertSubscriber) -> Case:
     )
 
 
-def find_on_file(situation: Situation, number: str) -> tuple[str, Address]:
-    """Return the name and address of the only subscriber, or else the only registered person, who has this number."""
+def find_on_file(situation: Situation, number: str) -> Case | None:
+    """Return the unsaved row of the only registered person, or else the only subscriber, who has this number."""
+    if situation.nature not in PUBLIC_NATURES:
+        return None
     within = match_granting([situation.territory_id], GroupAccess.ACT)
-    subscribers = list(AlertSubscriber.objects.filter(within, destination=number).exclude(confirmed_at=None)[:2])
-    if len(subscribers) == 1:
-        return subscribers[0].name, subscribers[0].location
-    people = RegisteredPerson.objects.filter(within, phone_keys__key=phones.get_index_key(number))
     country = situation.territory.country
-    found = [each for each in people if any(phones.is_same_number(own, number, country) for own in each.phones)]
-    return (found[0].contact.name, found[0].contact.location) if len(found) == 1 else ("", NO_ADDRESS)
+    found = [
+        listing.build_registered(situation, each.contact, each.phones, each.remarks, each.territory_id)
+        for each in RegisteredPerson.objects.filter(within, phone_keys__key=phones.get_index_key(number))
+        if any(phones.is_same_number(own, number, country) for own in each.phones)
+    ]
+    subscribers = AlertSubscriber.objects.filter(within, destination=number).exclude(confirmed_at=None)
+    found = found or [build_subscriber(situation, each) for each in subscribers.exclude(name="", address="")[:2]]
+    return found[0] if len(found) == 1 else None
 
 
 def iter_known(impact: Impact) -> Iterator[Found]:

@@ -5,14 +5,16 @@ from uuid import UUID
 from django.db import transaction
 
 from boucle.during.cases import engine, queries
-from boucle.during.cases.actions import links, splits
+from boucle.during.cases.actions import links, reports, splits
 from boucle.during.cases.actions.reports import Report
-from boucle.during.cases.enums import MESSAGE, CaseKind, CaseStatus
+from boucle.during.cases.enums import MESSAGE, CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Household
 from boucle.during.crisis.people import picker
 from boucle.during.crisis.shelters.actions import register
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import person_names
+from boucle.foundation.core.languages import site_gettext
 
 ANSWERS = ("self", "staff", MESSAGE)  # the origins of the rows of the crisis form
 
@@ -33,7 +35,14 @@ def join(*, case: Case, other: Case, user: User) -> None:
     """Link two cases of one household. If one only gives news of some of them, those are followed apart."""
     part, whole = sorted([case, other], key=lambda each: each.headcount)
     if not (_is_separate_news(part, whole) and follow_apart(case=whole, part=part, user=user)):
-        links.link(case=case, other=other)
+        name_absent(row=part, case=links.link(case=case, other=other), user=user)
+
+
+def name_absent(*, row: Case, case: Case, user: User) -> None:
+    """A household keeps one name. If only some are in a shelter, staff and teams must read who the others are."""
+    if case.counts and row.origin in ANSWERS and row.name and not person_names.is_same(row.name, case.name):
+        details = site_gettext("Concerns: %(name)s") % {"name": row.name}
+        reports.record(case=row, report=Report(source=StatusSource.STAFF, user=user, details=details))
 
 
 def is_about_some(case: Case, size: int | None, status: str) -> bool:
@@ -65,17 +74,15 @@ def _is_separate_news(part: Case, whole: Case) -> bool:
 
 
 def _correct_register(rest: Case, remaining: int, user: User | None) -> None:
-    excess = 0 if rest.kind == CaseKind.SITE else rest.headcount - remaining
-    stays = list(Household.objects.filter(queries.match_group(rest, "case__"), is_superseded=False))
-    stay = next((each for each in stays if each.size + (each.left_behind or 0) > excess), None)
-    if stay and excess > 0:
-        absent = min(excess, rest.headcount - sum(each.size for each in stays), stay.left_behind or 0)
-        draft = register.HouseholdDraft(
-            stay.name,
-            max(1, stay.size - (excess - absent)),
-            stay.phone,
-            stay.address,
-            stay.needs,
-            left_behind=(stay.left_behind or 0) - absent,
-        )
-        register.update_household(household=stay, user=user, draft=draft)
+    """Those who are followed apart come first from the people who had not arrived, then from the last arrivals."""
+    if rest.kind == CaseKind.SITE:
+        return
+    stays = list(Household.objects.filter(queries.match_group(rest, "case__"), is_superseded=False).order_by("pk"))
+    for number, stay in enumerate(stays, 1):
+        later_lines = len(stays) - number  # each keeps one person
+        size = max(1, min(stay.size, remaining - later_lines))
+        remaining = max(0, remaining - size)
+        absent = stay.left_behind and min(stay.left_behind, remaining)
+        if (size, absent) != (stay.size, stay.left_behind):
+            draft = register.HouseholdDraft(stay.name, size, stay.phone, stay.address, stay.needs, left_behind=absent)
+            register.update_household(household=stay, user=user, draft=draft)

@@ -7,6 +7,8 @@ from typing import Any
 
 from django.db.models import Q
 
+from boucle.during.cases.engine.sms_answers import read_sms_answer
+from boucle.during.cases.enums import CaseStatus
 from boucle.during.mutual_aid.actions import flag_need_as_urgent, lock_need, save_need_fields
 from boucle.during.mutual_aid.enums import Event, MatchStatus
 from boucle.during.mutual_aid.matching.actions import workflow
@@ -17,6 +19,7 @@ from boucle.foundation.danger import detector
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
+from boucle.foundation.situations import queries as situations_queries
 from boucle.foundation.sms.models import IncomingSms
 
 ANSWERS = {"oui": True, "yes": True, "ok": True, "d accord": True, "non": False, "no": False}
@@ -30,6 +33,8 @@ def attach_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
     involved = list(_iter_involvements(message.number))
     if involved and _answer_proposal(message, [contact for _need, contact, _is_helper in involved]):
         return True
+    if any(_is_for_crisis_room(message, need) for need, _contact, is_helper in involved if not is_helper):
+        return False
     for need, contact, is_helper in involved:
         SmsReply.objects.create(
             need=need, sender=contact, is_of_helper=is_helper, text=message.text, at=message.received_at
@@ -43,6 +48,12 @@ def attach_reply(*, message: IncomingSms, **kwargs: Any) -> bool:
         flag_need_as_urgent(need=need, text=message.text)
     messages_actions.answer_sms(message=message, territory=need.contribution.territory, is_emergency=is_emergency)
     return True
+
+
+def _is_for_crisis_room(message: IncomingSms, need: Need) -> bool:
+    """One word that says how a household is answers the crisis, not their errand."""
+    is_news = read_sms_answer(message.text) not in ("", CaseStatus.WARNED)
+    return is_news and situations_queries.get_current_situation(need.contribution.territory) is not None
 
 
 def _answer_proposal(message: IncomingSms, contacts: list[Contact]) -> bool:
