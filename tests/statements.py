@@ -24,6 +24,7 @@ MORE: dict[str, int] = {
     "tests/journeys/test_links.py::test_every_link_of_every_email_opens_and_its_main_button_works": 2200,
     "tests/during/crisis/test_nothing_is_lost.py::test_every_request_stays_visible_and_every_emergency_notifies": 16000,
     "tests/town/test_town.py::test_the_town_holds_its_checks": 20000,
+    "tests/town/test_night.py::test_the_night_holds_its_checks": 4000,  # it runs the worker after each of its steps
     "tests/site/test_access.py::test_no_staff_route_opens_without_a_right": 6000,
     "tests/site/test_access.py::test_an_observer_reads_and_writes_nowhere": 6000,
     "tests/site/test_access.py::test_an_observer_is_offered_nothing_that_is_refused": 6000,
