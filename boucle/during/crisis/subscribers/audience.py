@@ -104,7 +104,7 @@ def _list_other_evacuations(end: PublicAlert) -> list[Area]:
     return [maps_areas.build_zone_area(zone) for zone in zones if zone.pk != end.zone_id]
 
 
-def _list_told(end: PublicAlert) -> set[str]:
+def _list_notified(end: PublicAlert) -> set[str]:
     """Return the destinations that were sent this alert or its order, and have had no return since."""
     earlier = [each.pk for each in alerts_queries.list_predecessors(end)]
     zones = PublicAlert.objects.filter(pk__in=earlier).values("zone")
@@ -128,7 +128,7 @@ class Audience:
         self.area = Reach(alert, _build_area(alert))
         self.earlier_areas = [Reach(each, _build_area(each)) for each in alerts_queries.list_predecessors(alert)]
         self.areas = [self.area, *self.earlier_areas] if is_end else [self.area]
-        self.told = _list_told(alert) if is_end else set()
+        self.told = _list_notified(alert) if is_end else set()
         self.holding = [*self.area.excluded, *_list_other_evacuations(alert)] if is_end and alert.zone_id else []
         self.texts = {each.language: each for each in display.build_alert_texts(alert)}
 

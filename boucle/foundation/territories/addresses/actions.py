@@ -219,10 +219,10 @@ def _merge_spellings(
             other = before if longest == key else key
             content.streets[longest] += content.streets[other]
             keys[street] = longest
-    yield from _tell_postal_codes_apart(keys, content)
+    yield from _distinguish_postal_codes(keys, content)
 
 
-def _tell_postal_codes_apart(
+def _distinguish_postal_codes(
     keys: dict[NormalizedKey, StreetKey], content: ParsedAddresses
 ) -> Iterator[tuple[NormalizedKey, StreetKey]]:
     """In a merged Belgian commune, only the postal code may distinguish two streets. It is then their locality."""
