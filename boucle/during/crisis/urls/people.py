@@ -3,6 +3,7 @@
 from django.urls import URLPattern, path
 
 from boucle.during.crisis.people.views import (
+    calls,
     case,
     doors,
     people,
@@ -18,9 +19,9 @@ patterns: list[URLPattern] = [
     path("room/<int:number>/people/offers/", picker.offer_cases, name="offers"),
     path("t/<slug:slug>/hosted-shelters/<int:pk>/offers/", picker.offer_cases_to_host, name="hosted_shelter_offers"),
     path("shelter/<int:pk>/<str:key>/offers/", picker.offer_cases_by_link, name="shelter_offers"),
-    path("room/<int:number>/people/next-call/", people.next_call, name="next_call"),
+    path("room/<int:number>/people/next-call/", calls.next_call, name="next_call"),
     path("room/<int:number>/people/unaccounted/", unaccounted.unaccounted_list, name="unaccounted"),
-    path("room/<int:number>/people/round/", people.start_round, name="round"),
+    path("room/<int:number>/people/round/", calls.start_round, name="round"),
     path("room/<int:number>/people/accesses/", people.access_log, name="people_accesses"),
     path("room/<int:number>/people/<int:pk>/", case.case_detail, name="party"),
     path("room/<int:number>/people/<int:pk>/same/", regrouping.find_same, name="party_same"),

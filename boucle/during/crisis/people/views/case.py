@@ -18,7 +18,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis.people import channels, display, maps, timeline, work
 from boucle.during.crisis.people.actions import access, calls, new_cases, orders, splits
 from boucle.during.crisis.people.forms import CountsForm, StatusForm
-from boucle.during.crisis.people.views.people import redirect_to_next_call
+from boucle.during.crisis.people.views.calls import redirect_to_next_call
 from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import phones

@@ -1,24 +1,18 @@
 """The list of people to account for, its rounds of calls, and its access log."""
 
-from http import HTTPStatus
 from typing import Any
 
-from django.contrib import messages
 from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import redirect
-from django.urls import reverse
-from django.utils.translation import gettext as _
 from django.utils.translation import pgettext_lazy
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.cases import queries
 from boucle.during.cases import tally as cases_tally
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.people import addresses, figures
-from boucle.during.crisis.people.actions import access, calls, orders
+from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.people.display import Row
-from boucle.during.crisis.people.forms import RoundForm
 from boucle.during.crisis.people.search import search_mentions
 from boucle.during.crisis.shelters.forms import SearchForm
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
@@ -83,41 +77,6 @@ def _build_page(request: HttpRequest, ctx: RoomContext, tally: cases_tally.Tally
     page = paginator.get_page(request.GET.get("page"))
     page.object_list = queries.list_ranked(ctx.room.situation, cases, (page.number - 1) * PAGE_SIZE, page.end_index())
     return {"tab": "" if street else tab, "street": street, "page": page}
-
-
-@require_POST
-@room_view
-def next_call(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Reserve the next person to phone, and show their page."""
-    return redirect_to_next_call(request, get_room_context(request, number))
-
-
-def redirect_to_next_call(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
-    if case := calls.claim_next_call(room=ctx.room, user=ctx.user):
-        return redirect(f"{reverse('crisis:party', args=[ctx.room.pk, case.pk])}?calling=1")
-    messages.info(request, _("No call is due right now. Check the list below for visits and later calls."))
-    return redirect("crisis:people", ctx.room.pk)
-
-
-@require_http_methods(FORM_METHODS)
-@room_view
-def start_round(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Start a round of calls and visits, and set how often it repeats."""
-    ctx = get_room_context(request, number)
-    url = reverse("crisis:people", args=[number])
-    response = form_actions.form_page(
-        request,
-        RoundForm,
-        title=_("New round of calls"),
-        lede=_("Earlier good news stops counting. Emergencies and people in shelters keep their status."),
-        save=lambda data: orders.start_round(room=ctx.room, user=ctx.user, script=RoundForm.get_script(), **data),
-        next_url=url,
-        form_options={"initial": {"hours": ctx.room.round_hours}},
-        submit_label=_("Start the calls"),
-        cancel_url=url,
-    )
-    is_calling = response.status_code == HTTPStatus.FOUND and "at_once" in request.POST
-    return redirect_to_next_call(request, ctx) if is_calling else response
 
 
 @require_safe

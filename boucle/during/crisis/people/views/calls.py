@@ -1,0 +1,50 @@
+"""Phone the next person on the list, and start a round of calls."""
+
+from http import HTTPStatus
+
+from django.contrib import messages
+from django.http import HttpRequest, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_http_methods, require_POST
+
+from boucle.during.crisis.people.actions import calls, orders
+from boucle.during.crisis.people.forms import RoundForm
+from boucle.during.crisis.views import RoomContext, get_room_context, room_view
+from boucle.foundation.lifecycle.views import form_actions
+
+
+@require_POST
+@room_view
+def next_call(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Reserve the next person to phone, and show their page."""
+    return redirect_to_next_call(request, get_room_context(request, number))
+
+
+def redirect_to_next_call(request: HttpRequest, ctx: RoomContext) -> HttpResponseBase:
+    if case := calls.claim_next_call(room=ctx.room, user=ctx.user):
+        return redirect(f"{reverse('crisis:party', args=[ctx.room.pk, case.pk])}?calling=1")
+    messages.info(request, _("No call is due right now. Check the list below for visits and later calls."))
+    return redirect("crisis:people", ctx.room.pk)
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def start_round(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Start a round of calls and visits, and set how often it repeats."""
+    ctx = get_room_context(request, number)
+    url = reverse("crisis:people", args=[number])
+    response = form_actions.form_page(
+        request,
+        RoundForm,
+        title=_("New round of calls"),
+        lede=_("Earlier good news stops counting. Emergencies and people in shelters keep their status."),
+        save=lambda data: orders.start_round(room=ctx.room, user=ctx.user, script=RoundForm.get_script(), **data),
+        next_url=url,
+        form_options={"initial": {"hours": ctx.room.round_hours}},
+        submit_label=_("Start the calls"),
+        cancel_url=url,
+    )
+    is_calling = response.status_code == HTTPStatus.FOUND and "at_once" in request.POST
+    return redirect_to_next_call(request, ctx) if is_calling else response
