@@ -84,7 +84,6 @@ async def _run(night: Night, readers: int, rate: int, pid: int) -> None:
     visitors = (*(night.read() for _ in range(readers)), *map(night.work, night.sessions))
     if night.runs_scripts:
         visitors += tuple(night.poll() for _ in night.sessions)
-        visitors += tuple(map(night.reload_arrivals, night.sessions))
         visitors += tuple(map(night.reload, night.sessions, itertools.cycle(["", "signals/"])))
     tasks, before, started = [asyncio.create_task(each) for each in visitors], _measure_cpu(pid), time.monotonic()
     for number in range(round(night.end - started) * rate):

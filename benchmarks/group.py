@@ -49,14 +49,6 @@ def _time(run: Callable[[], Any]) -> float:
     return (time.perf_counter() - started) * 1000
 
 
-def _time_uncached(run: Callable[[], Any]) -> float:
-    """Readers share the figures for five seconds. The first one after that waits for them."""
-    from boucle.foundation.live import summaries
-
-    summaries.get_slot.cache_clear()
-    return _time(run)
-
-
 def _publish_report(room: Any) -> None:
     from boucle.during.crisis.reports.actions import drafts, signatures
     from boucle.during.crisis.reports.exports import pdf
@@ -88,12 +80,6 @@ def main() -> None:
         read = partial(client.get, url)
         figures.report(
             f"the group's {name}", statistics.median(_time(read) for _run in range(9)), "ms", at_most=MAX_PAGE_MS
-        )
-        figures.report(
-            "when it counts again",
-            statistics.median(_time_uncached(read) for _run in range(9)),
-            "ms",
-            at_most=MAX_PAGE_MS,
         )
     figures.report(
         "its report: draft, signature and PDF", _time(lambda: _publish_report(room)), "ms", at_most=MAX_REPORT_MS

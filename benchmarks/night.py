@@ -20,10 +20,8 @@ READ_PAUSE_SECONDS = (20, 28)  # the server closes a connection that is idle for
 CHECK_SHARE = 0.04  # of a reader's pages: one address check in ten minutes
 EMERGENCY_EVERY = 50  # forms
 WATCHED_EVERY, WATCH_PAUSE_SECONDS = 150, 0.5  # one emergency in that many forms is awaited on a staff screen
-POLL_SECONDS, RELOAD_SECONDS = 0.5, (1, 1.5)  # as in live.js and board.js
-FULL_RELOAD_SECONDS = MENU_SECONDS = 5  # as in signals.js, board.js and live.js
-IN_RUSH = " data-rush>"
-SECTION = re.compile(r"<!--section (\w+)-->")
+POLL_SECONDS, RELOAD_SECONDS, MENU_SECONDS = 0.5, (1, 1.5), 5  # as in live.js
+MAP_SECONDS = 10  # as in the overview
 SPREAD_DEGREES = 0.005  # of positions, around the town's centre
 TIMEOUT_SECONDS = 60
 PROFILED = 6  # requests of each type
@@ -47,8 +45,6 @@ class Night:
     errors: Counter[str] = field(default_factory=Counter)
     samples: dict[str, list[bytes]] = field(default_factory=lambda: defaultdict(list))  # requests, to profile
     acknowledged: set[str] = field(default_factory=set)  # form keys
-    rushed: set[str] = field(default_factory=set)  # the sessions whose overview reloads its emergencies alone
-    saved_at: dict[Stream, str] = field(default_factory=dict)  # the cookie of that name
     memory: float = 0  # at its peak, in MiB
     cpu: dict[str, float] = field(default_factory=dict)  # seconds, by process
     backlog: dict[str, int] = field(default_factory=dict)  # of the worker, at the end
@@ -78,8 +74,6 @@ class Night:
             async with asyncio.timeout(TIMEOUT_SECONDS):
                 answer, page = await read_message(stream[0], decodes=who in ("blank form", "poll") or "?part" in url)
             status = int(answer[9:12])
-            if who == "staff" and (cookie := re.search(r"saved_at=\d+", answer)):
-                self.saved_at[stream] = cookie[0]
         except (OSError, EOFError):
             status, page = 0, ""
         self.seconds[who].append(time.monotonic() - started)
@@ -133,15 +127,12 @@ class Night:
         stream[1].close()
 
     async def wait_on_screen(self, stream: Stream, word: str, sent_at: float) -> None:
-        """Look for `word` at the overview's next reload. If it is not there, search the urgent signals for it."""
-        from boucle.during.crisis.enums import Urgency
-
+        """Look for `word` at the overview's next reload. If it is not there, search for it."""
         await asyncio.sleep(self.rng.uniform(0, sum(RELOAD_SECONDS) / 2))
-        url = f"/room/{self.room}/?part=arrivals"
-        cookie = f"sessionid={self.sessions[0]}"
-        while f"Porte {word}" not in (await self.request("staff search", stream, url, Cookie=cookie) or ""):
-            url = f"/room/{self.room}/signals/?part&urgency={Urgency.HIGH}&q={word}"
-
+        url = f"/room/{self.room}/?part=1"
+        headers = build_reload_headers(self.sessions[0])
+        while f"Porte {word}" not in (await self.request("staff search", stream, url, None, **headers) or ""):
+            url = f"/room/{self.room}/signals/?part&q={word}"
             if time.monotonic() - sent_at > TIMEOUT_SECONDS:
                 self.errors["emergency never on screen"] += 1
                 break
@@ -161,32 +152,17 @@ class Night:
 
     async def reload(self, session: str, page: str) -> None:
         stream = await self.connect()
-        html = ""
-        menu_asked_at = 0.0
+        menu_asked_at = map_asked_at = time.monotonic()
         while time.monotonic() < self.end:
-            if IN_RUSH in html:
-                self.rushed.add(session)
-            is_slowed = IN_RUSH in html or " data-full>" in html
-            await asyncio.sleep(FULL_RELOAD_SECONDS if is_slowed else self.rng.uniform(*RELOAD_SECONDS))
-            headers = {"Cookie": f"sessionid={session}", "Live-Sections": " ".join(SECTION.findall(html)) or "none"}
+            await asyncio.sleep(self.rng.uniform(*RELOAD_SECONDS))
+            headers = build_reload_headers(session)
+            if not page and time.monotonic() - map_asked_at > MAP_SECONDS:
+                map_asked_at = time.monotonic()
+                await self.request("staff", stream, f"/room/{self.room}/?part=map", None, **headers)
             if time.monotonic() - menu_asked_at > MENU_SECONDS:
                 menu_asked_at = time.monotonic()
                 headers["Live-Menu"] = "1"
-            url = f"/room/{self.room}/{page}?part=1"
-            answer = asyncio.create_task(self.request("staff", stream, url, None, **headers))
-            await asyncio.wait([answer], timeout=RELOAD_SECONDS[0])
-            if not page and not answer.done():
-                self.rushed.add(session)
-            html = await answer or html
-        stream[1].close()
-
-    async def reload_arrivals(self, session: str) -> None:
-        while session not in self.rushed and time.monotonic() < self.end:
-            await asyncio.sleep(POLL_SECONDS)
-        stream = await self.connect()
-        while time.monotonic() < self.end:
-            await self.request("staff", stream, f"/room/{self.room}/?part=arrivals", Cookie=f"sessionid={session}")
-            await asyncio.sleep(self.rng.uniform(*RELOAD_SECONDS))
+            await self.request("staff", stream, f"/room/{self.room}/{page}?part=1", None, **headers)
         stream[1].close()
 
     async def work(self, session: str) -> None:
@@ -203,10 +179,14 @@ class Night:
                     f"{room}map/",
                     {**token, "kind": "road", "streets": f"rue {uuid.uuid4().hex[:6]}", "publish": 1},
                 )
-            cookie = f"sessionid={session}; csrftoken={CSRF_TOKEN}; {self.saved_at.get(stream, '')}"
+            cookie = f"sessionid={session}; csrftoken={CSRF_TOKEN}"
             if await self.request("staff", stream, url, form, Cookie=cookie) is None:
                 stream = await self.connect()
         stream[1].close()
+
+
+def build_reload_headers(session: str) -> dict[str, str]:
+    return {"Cookie": f"sessionid={session}", "Live-Reload": "1"}
 
 
 async def read_message(reader: asyncio.StreamReader, *, decodes: bool) -> tuple[str, str]:

@@ -59,7 +59,7 @@ def main() -> None:
         for interval in WRITE_INTERVALS:
             entry, board = measure_delays(Simulation(port, room, headers, interval))
             figures.report(f"an entry every {interval:g} s on {BOARDS} boards, p99", entry, "ms", at_most=MAX_P99_MS)
-            figures.report("their figures and map, p99", board, "ms", at_most=MAX_P99_MS)
+            figures.report("their figures and open items, p99", board, "ms", at_most=MAX_P99_MS)
 
 
 def _measure_new_pages(ports: tuple[int, int], requests: list[bytes]) -> None:
@@ -73,7 +73,7 @@ def _measure_new_pages(ports: tuple[int, int], requests: list[bytes]) -> None:
 
 
 def warm_up(port: int, request: bytes) -> None:
-    """Load the board's templates and map, as opening the page does."""
+    """Load the board's templates, as opening the page does."""
     connection = web.Connection(port)
     connection.send_request(request)
     while not connection.poll_response():
@@ -181,7 +181,7 @@ class Board:
 
 
 class Simulation:
-    """One writer, and boards that poll for events and reload their fragment as `board.js` does."""
+    """One writer, and boards that poll for events and reload their fragment as `live.js` does."""
 
     def __init__(self, port: int, room: Any, headers: dict[str, str], write_interval: float) -> None:
         from boucle.foundation.live import queries as live_queries
@@ -219,7 +219,8 @@ class Simulation:
         elif kind == "board":
             board.is_catching_up = board.shown < board.heard
             if board.is_catching_up:
-                connection.send_request(web.build_request(f"/room/{self.room.pk}/?part=1", **self.headers))
+                headers = self.headers | {"Live-Reload": "1"}
+                connection.send_request(web.build_request(f"/room/{self.room.pk}/?part=1", **headers))
         elif now < self.end:
             connection.send_request(self.build_write())
             self.written.append(now)

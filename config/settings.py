@@ -95,7 +95,6 @@ MIDDLEWARE = [
     "django.middleware.csrf.CsrfViewMiddleware",
     "django.contrib.auth.middleware.AuthenticationMiddleware",
     "django.contrib.messages.middleware.MessageMiddleware",
-    "boucle.foundation.live.summaries.note_saves",
     # This comes before the outbox middleware, so that a hand-back waits for the outbox's transaction to end.
     "boucle.standby.middleware.standby_laptop",
     "boucle.foundation.offline.middleware.outbox",

@@ -320,21 +320,13 @@ def forgotten_counts() -> None:
 @pytest.fixture(autouse=True)
 def forgotten_places() -> None:
     """Clear in-process caches: each test's territories and events reuse the ids of earlier tests."""
+    from boucle.foundation.live import fragments
     from boucle.foundation.live import queries as live_queries
-    from boucle.foundation.live import summaries
     from boucle.foundation.territories.queries import revision_cache
 
     revision_cache.entries.clear()
-    summaries.get_slot.cache_clear()
+    fragments.get_slot.cache_clear()
     live_queries.buffers.clear()
-
-
-@pytest.fixture(autouse=True)
-def no_background_summaries(monkeypatch: pytest.MonkeyPatch) -> None:
-    """The thread that renews summaries in a rush could not see a test's transaction, so its work is skipped."""
-    from boucle.foundation.live import summaries
-
-    monkeypatch.setattr(summaries.refresher, "submit", lambda *call: None)
 
 
 @pytest.fixture

@@ -76,7 +76,7 @@ def test_the_page_states_each_retention_period_of_the_code(
         monkeypatch.setitem(declared, name, timedelta(days=days))
     page = read(client, "/rights/", language)
     assert [name for days, (_declared, name) in enumerate(periods, 7001) if f"{days} " not in page] == []
-    assert all(words in page for words in ("SMS", "12 mo", "saved_at"))
+    assert all(words in page for words in ("SMS", "12 mo", "<code>menu</code>"))
 
 
 def test_the_author_of_what_is_public_can_be_reached(client: Client) -> None:

@@ -9,9 +9,10 @@ no response, server error, signed out), recovers by itself, and may use these at
 
 `<div id="…" data-refresh>` is replaced every 20 seconds by the element with the same id in the same page. With
 `data-refresh="<url>"`, that URL returns the inner HTML alone. Focus, input and open `<details>` are preserved.
-A `{% live_section %}` in it is rendered and sent only when it has changed. It has `data-loading` while it waits.
+`data-every="<seconds>"` sets another period. A view shares such reloads between its readers with `fragments.share`.
 
 `<div data-live="<url of a ticket>" data-after="<event number>">` receives each event as a DOM event named `live`.
+If it has `data-refresh` too, it reloads every second for as long as the `data-event` number inside it is behind.
 
 Its forms may use the outbox (`boucle.foundation.offline`); `views.acknowledge` answers them without rendering a page.
 """

@@ -68,7 +68,8 @@ def test_keeping_the_log_is_on_the_role_card_and_is_neither_a_task_nor_a_miss(vi
     assert not situation.tasks.filter(due_at=None).exists()
     assert LOG not in [each.title for each in shortfalls.list_shortfalls(room)]
     client, url = plan_pages.client_for(user), reverse("crisis:board", args=[room.pk])
-    assert "Signaler les moyens qui manquent" in client.get(url).text  # the coordinator holds every vacant role
+    checklist = read_main(client.get(url)).get("region", "Mes rôles").text  # the coordinator holds every vacant role
+    assert "Signaler les moyens qui manquent" in checklist and LOG in checklist
     crisis_actions.take_seat(room=room, user=user, role="secrétariat")
     assert "Signaler les moyens qui manquent" not in client.get(url).text
     card = read_main(client.get(url)).get("region", "Mon rôle : Secrétariat")
@@ -82,10 +83,10 @@ def test_a_role_with_only_standing_duties_is_called_out_and_reads_them_without_a
     Measure.objects.filter(role="Maire").exclude(minutes=None).delete()
     recipient = start_flood(village).recipients.get(contact__name="Anne Roy")
     assert recipient.roles == ["Maire", "Soutien à la population"]
-    card = read_main(Client().get(call_out.build_answer_path(recipient))).get("region", "Mon rôle : Maire")
-    assert [each.text for each in card.all("listitem")] == [
-        "Signer les arrêtés et les réquisitions nécessaires",
-        "Diriger les opérations jusqu’à la levée du dispositif",
+    card = read_main(Client().get(call_out.build_answer_path(recipient))).get("region", "Mes rôles")
+    assert [each.text for each in card.all("listitem") if each.text.endswith("Maire")] == [
+        "Signer les arrêtés et les réquisitions nécessaires Maire",
+        "Diriger les opérations jusqu’à la levée du dispositif Maire",
     ]
 
 

@@ -20,7 +20,6 @@ from boucle.during.crisis.closure.actions import situation as closure_situation
 from boucle.during.crisis.models import ExternalAlert, PublicAlert, Source
 from boucle.during.crisis.subscribers.audience import Audience
 from boucle.foundation.core import clock
-from boucle.foundation.live import summaries
 from tests import scenes
 from tests.during.crisis.alerts_helpers import LOUD, send
 from tests.factories import plan_entries, plans, rooms
@@ -206,7 +205,6 @@ def test_query_count_does_not_grow_with_alerts(
         for _ in range(number):
             send(crew, communes=[place])
         client.get(room)
-        summaries.get_slot.cache_clear()
         with django_assert_num_queries(PUBLIC_QUERIES):
             Client().get(public)
         with django_assert_num_queries(ROOM_QUERIES):

@@ -15,11 +15,9 @@ from boucle.during.crisis.models import Message, Signal, SimilarityKey
 from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions import backlog, ingest, source_counts, triage
-from boucle.foundation.core import clock
 from boucle.foundation.danger import detector
 from boucle.foundation.danger.detector import Grade
 from boucle.foundation.lifecycle.models import Contribution, Revision, Transition
-from boucle.foundation.live import summaries
 from boucle.foundation.server.actions import scheduler
 from boucle.standby.journals import changes
 from boucle.standby.journals.actions import repair, rows
@@ -50,11 +48,10 @@ def test_reports_are_listed_without_a_worker_with_their_number_and_age(crew: Cre
     assert BRIDGE in page and OTHER in page and "encore regroupé" not in page
     assert OTHER in client.get(reverse("crisis:open_items")).text
     Signal.objects.update(ungrouped_since=Signal.objects.earliest("pk").first_at - timedelta(minutes=1))
-    with clock.freeze(clock.now() + timedelta(seconds=summaries.MAX_AGE_SECONDS)):  # no event announces a delay
-        assert "3 signalements figurent dans la liste sans être encore regroupés" in client.get(url).text
-        scheduler.not_before.clear()
-        scheduler.run_cycle()
-        assert "encore regroupé" not in client.get(url).text
+    assert "3 signalements figurent dans la liste sans être encore regroupés" in client.get(url).text
+    scheduler.not_before.clear()
+    scheduler.run_cycle()
+    assert "encore regroupé" not in client.get(url).text
 
 
 def test_an_emergency_does_not_wait_for_the_worker(crew: Crew) -> None:

@@ -58,8 +58,9 @@ def test_the_wall_shows_unattended_items_and_the_latest_events(client: Client, c
         triage.assign_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
     part = read_board(client, crew, "?part=1")
     assert "action confiée" in part and "non commencée" in part, "a task that nobody took is not a rescue"
-    assert 'class="spot-danger"' in part and "<html" not in part
-    assert part.count('class="spot-task"') == 1
+    drawing = read_board(client, crew, "?part=map")
+    assert 'class="spot-danger"' in drawing and "<html" not in part + drawing
+    assert drawing.count('class="spot-task"') == 1
     with pytest.raises(PermissionDenied):
         triage.assign_task(signal=signal, user=crew.outsider, title="Y aller", to="Police")
 

@@ -16,7 +16,6 @@ from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import LogEntry
 from boucle.foundation.core import clock
-from boucle.foundation.live import summaries
 from boucle.foundation.situations.models import Situation
 from tests import scenes
 from tests.factories import rooms
@@ -143,7 +142,6 @@ def test_old_entries_are_paginated(crew: Crew, phone: Client, address: str) -> N
 
 def test_query_count_does_not_grow_with_entries(crew: Crew, phone: Client, address: str) -> None:
     def count() -> int:
-        summaries.get_slot.cache_clear()
         with CaptureQueriesContext(connection) as asked:
             phone.get(address)
         return len(asked)

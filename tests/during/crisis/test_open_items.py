@@ -20,7 +20,6 @@ from boucle.during.crisis.signals.actions.ingest import MessageDraft
 from boucle.during.mutual_aid import actions as mutual_aid_actions
 from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.core import clock, sms
-from boucle.foundation.live import summaries
 from boucle.foundation.messages import jobs as messages_jobs
 from boucle.foundation.messages.actions import reminders
 from boucle.foundation.messages.models import OutgoingEmail
@@ -162,7 +161,6 @@ def test_a_room_shows_the_emergencies_of_an_overlapping_crisis(crew):
     receive(other, "Un lampadaire est éteint")
     assert "lampadaire" in get(crew.phone, f"/room/{crew.room.pk}/")
     Signal.objects.update(unread_since=None)
-    summaries.get_slot.cache_clear()
     wall = get(crew.phone, f"/room/{crew.room.pk}/")
     assert (DROWNING in wall, "lampadaire" in wall) == (True, False)
 

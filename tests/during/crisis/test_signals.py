@@ -15,7 +15,6 @@ from boucle.during.crisis.signals.actions import ingest, membership, triage
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
 from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.lifecycle.rules import NotAllowedError
-from boucle.foundation.live import summaries
 from tests import scenes
 from tests.factories import rooms
 from tests.factories.rooms import Crew
@@ -124,11 +123,9 @@ def test_query_count_does_not_grow_with_the_queue(crew: Crew, django_assert_num_
     client.force_login(crew.phone)
     address = f"/room/{crew.room.pk}/signals/"
     read(client, address)
-    summaries.get_slot.cache_clear()
     with CaptureQueriesContext(connection) as few:
         read(client, address)
     receive(crew, *(f"Maison {number} sans courant impasse {number * 11}" for number in range(10, 30)))
-    summaries.get_slot.cache_clear()
     with django_assert_num_queries(len(few)):
         read(client, address)
 

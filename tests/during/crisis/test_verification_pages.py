@@ -10,7 +10,6 @@ from boucle.during.crisis.enums import VerificationLevel
 from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.verification import actions
 from boucle.foundation.accounts.models import User
-from boucle.foundation.live import summaries
 from tests import scenes
 from tests.factories import rooms
 from tests.factories.rooms import Crew
@@ -79,13 +78,11 @@ def test_a_signal_of_another_room_returns_404(crew: Crew, bridge: Signal) -> Non
 def test_query_count_does_not_grow_with_the_history(crew: Crew, bridge: Signal, address: str) -> None:
     client = sign_in(crew.checker)
     client.get(address)
-    summaries.get_slot.cache_clear()
     with CaptureQueriesContext(connection) as before:
         client.get(address)
     for _turn in range(3):
         actions.claim_signal(signal=bridge, user=crew.phone)
         actions.release_signal(signal=bridge, user=crew.phone)
-    summaries.get_slot.cache_clear()
     with CaptureQueriesContext(connection) as after:
         client.get(address)
     assert len(after) == len(before)

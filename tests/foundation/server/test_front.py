@@ -214,15 +214,14 @@ def test_a_blank_form_is_served_when_other_pages_are_refused_until_it_is_withdra
     run(night())
 
 
-@pytest.mark.parametrize(("header", "url"), [(b"live-sections", "/room/"), (b"accept", "/room/?part=arrivals")])
-def test_a_click_passes_waiting_reloads_and_the_latest_emergencies_pass_waiting_clicks(site, header, url):
+def test_a_click_passes_waiting_reloads(site):
     cookie = (b"cookie", b"sessionid=1")
 
     async def night():
-        stuck = asyncio.create_task(site.request("/form/", headers=[cookie, (header, b"none")]))
+        stuck = asyncio.create_task(site.request("/form/", headers=[cookie, (b"live-reload", b"1")]))
         while not site.seen:
             await asyncio.sleep(0)
-        assert await site.request(url, headers=[cookie]) == (200, b"first") and not stuck.done()
+        assert await site.request("/room/", headers=[cookie]) == (200, b"first") and not stuck.done()
         site.release.set()
         await stuck
 

@@ -10,7 +10,6 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
-from boucle.during.crisis.enums import EntryKind
 from boucle.during.crisis.log import display, exports, listing
 from boucle.during.crisis.log.actions.submission import submit_entry
 from boucle.during.crisis.log.filters import LogFilter
@@ -23,7 +22,6 @@ from boucle.foundation.core import attachments as core_attachments
 from boucle.foundation.core import clock, csv_writer, downloads, ids
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
-from boucle.foundation.live.summaries import KEEPS_SUMMARIES
 
 MAX_SYNC_ENTRIES = 500  # per request
 PRINT_PAGE_SIZE = 1000
@@ -51,7 +49,6 @@ def entry_list(request: HttpRequest, number: int) -> HttpResponseBase:
         entry = submit_entry(room=ctx.room, draft=draft, user=ctx.user, role=ctx.role)
         if "back" in request.GET and ctx.room.messages.filter(external_id=str(entry.uid)).exists():
             messages.warning(request, _("This entry is followed as an emergency. If a life is in danger, call 112."))
-        request.META[KEEPS_SUMMARIES] = _is_plain_note(entry)
         return entry
 
     return form_actions.form_page(
@@ -70,12 +67,6 @@ def _redirect_after_entry(request: HttpRequest, ctx: RoomContext, entry: LogEntr
         messages.success(request, _("Saved in the log."))
         return redirect("crisis:board", ctx.room.pk)
     return redirect("crisis:log", ctx.room.pk)
-
-
-def _is_plain_note(entry: LogEntry) -> bool:
-    """Return whether the entry neither opens nor settles an item."""
-    is_linked = entry.settles_id or entry.signal_id
-    return entry.kind == EntryKind.NOTE and not (entry.priority or entry.is_danger_asked or is_linked)
 
 
 def _render_log(request: HttpRequest, ctx: RoomContext, form: EntryForm) -> HttpResponse:

@@ -9,14 +9,14 @@ from datetime import timedelta
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import Case, Count, Exists, Max, Min, OuterRef, Prefetch, Q, QuerySet, Sum, When
+from django.db.models import Case, Count, Exists, Min, OuterRef, Prefetch, Q, QuerySet, When
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.crisis.enums import MessageCategory, Origin, Topic, Urgency, VerificationLevel
 from boucle.during.crisis.models import Message, Observation, Reply, Room, Signal
 from boucle.during.crisis.queries import is_exercise
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, fast_select, phones
+from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks.models import Task
@@ -86,13 +86,6 @@ class QueuePage:
     pages: int = 1
 
     @property
-    def is_full(self) -> bool:
-        """Whether unread declared emergencies fill the page, so that a new one would go on a later page."""
-        return self.page < self.pages and all(
-            row.urgency == Urgency.HIGH and not row.is_guessed and row.unread_since and row.is_open for row in self.rows
-        )
-
-    @property
     def first(self) -> int:
         return (self.page - 1) * PAGE_SIZE + 1
 
@@ -114,15 +107,6 @@ def build_order() -> tuple[Any, ...]:
         default=5,
     )
     return rank, "-urgency", "-source_count", "first_at", "id"
-
-
-@fast_select.cache_values_sql
-def get_emergency_version() -> QuerySet[Any, Any]:
-    """Return a value that changes when an emergency of the site opens, ends or gets a message."""
-    # The index starts with the room. Without that filter, every open signal would be read.
-    urgent = Signal.objects.filter(URGENT, room__in=Room.objects.all(), ended_at=None, merged_into=None)
-    urgent = urgent.order_by("room_id")
-    return urgent.values_list("room").annotate(Count("pk"), Max("pk"), Sum("messages_count"))
 
 
 def list_first_signals(room: Room) -> list[Signal]:

@@ -15,7 +15,6 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.live.summaries import Reader
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import queries as tasks_queries
 from boucle.foundation.tasks.models import Task, TaskQuerySet
@@ -42,14 +41,14 @@ def match_role(room: Room, typed: str) -> str:
     return next((known for known in list_roles(room) if text.fold(known) == text.fold(typed)), typed)
 
 
-def list_own_role_cards(reader: Reader, room: Room, user: User, seat: Seat | None) -> list[duties.RoleCard]:
+def list_own_role_cards(room: Room, user: User, seat: Seat | None) -> list[duties.RoleCard]:
     """Return the standing duties of the role that a member took in the room, or else of their roles in the plan."""
-    cards = reader.get("role cards", lambda: duties.list_role_cards(room.pk))
+    cards = duties.list_role_cards(room.pk)
     if not cards:
         return []
     if seat and (taken := duties.select_cards(cards, [seat.role])):
         return taken
-    planned = reader.get("planned roles", lambda: duties.get_roles_by_member(room.pk))
+    planned = duties.get_roles_by_member(room.pk)
     return duties.select_cards(cards, planned.get(user.pk, []))
 
 

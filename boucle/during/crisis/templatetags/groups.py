@@ -6,7 +6,6 @@ from django import template
 
 from boucle.during.crisis.group import escalated, queries, views
 from boucle.foundation.accounts.models import User
-from boucle.foundation.live.summaries import Reader
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
@@ -17,7 +16,7 @@ register = template.Library()
 @register.inclusion_tag("crisis/group/crises.html", takes_context=True)
 def group_crises(context: template.Context, group: Territory) -> dict[str, Any]:
     request = context["request"]
-    event = Reader(request, f"group-{group.pk}", 0).get("crises", lambda: queries.load_running(group))
+    event = queries.load_running(group)
     own = next((each for each in event.crises if each.territory_id == group.pk), None)
     rows = [each for each in event.communes if each.crises]
     return {"rows": rows, "own": own, "open_rooms": views.list_open_rooms(request.user, event)}

@@ -11,7 +11,7 @@ from django.utils.translation import pgettext_lazy
 
 from boucle.during.cases import queries as cases_queries
 from boucle.during.crisis.group.queries import is_group
-from boucle.during.crisis.models import Room, Signal
+from boucle.during.crisis.models import Signal
 from boucle.during.crisis.resources import queries as resources_queries
 from boucle.during.crisis.signals import queue
 from boucle.during.mutual_aid.queries.callees import select_callees_to_reach
@@ -21,8 +21,6 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core.counts import count_together
 from boucle.foundation.core.navigation import NavLink
-from boucle.foundation.live import queries as live_queries
-from boucle.foundation.live.summaries import Reader
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks.models import Task
@@ -179,9 +177,7 @@ def build_workspace(request: HttpRequest) -> Workspace | None:
         return None
     if not accounts_rules.can(request.user, Right.SEE, territory_id=situation.territory_id, theme_id=None):
         return None
-    channel = Room(pk=situation.pk).channel
-    reader = Reader(request, channel, live_queries.get_last_event_number(channel))
-    counts = reader.get("menu", lambda: _count_waiting(situation), can_lag=True)
+    counts = _count_waiting(situation)
     arguments = _build_route_arguments(situation)
     menu = []
     allowed = _list_allowed_pages(situation, request.user)

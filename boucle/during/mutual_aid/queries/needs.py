@@ -1,9 +1,8 @@
 """Select the open needs, and work out which of them require attention from staff."""
 
 from datetime import UTC, datetime, timedelta
-from typing import Any
 
-from django.db.models import Case, Count, Exists, F, Func, Max, OuterRef, Q, QuerySet, Value, When
+from django.db.models import Case, Exists, F, Func, OuterRef, Q, QuerySet, Value, When
 from django.db.models.functions import Coalesce, Greatest, NullIf
 
 from boucle.during.mutual_aid.enums import (
@@ -15,7 +14,7 @@ from boucle.during.mutual_aid.models import (
     Need,
     SmsReply,
 )
-from boucle.foundation.core import clock, fast_select
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 
 EARLY_WARNING = timedelta(days=1)
@@ -30,13 +29,6 @@ def select_open_needs() -> QuerySet[Need]:
     needs = Need.objects.filter(UNRESOLVED_NEED)
     is_not_urgent = Case(When(urgent_since=None, then=1), default=0)
     return needs.select_related("contribution", "owner").order_by(is_not_urgent, "needs_review", "due_at", "pk")
-
-
-@fast_select.cache_values_sql
-def get_emergency_version() -> QuerySet[Any, Any]:
-    """Return a value that changes when a need of the site becomes an emergency, or stops being one."""
-    urgent = Need.objects.filter(urgent_since__isnull=False, ended_at=None).order_by()
-    return urgent.values_list("ended_at").annotate(Count("pk"), Max("urgent_since"))
 
 
 def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:

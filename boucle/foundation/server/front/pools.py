@@ -7,7 +7,6 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from boucle.foundation.core.page_cache import Application
-from boucle.foundation.live.summaries import OVERLOADED
 from boucle.foundation.server.front import bridge
 
 MAX_UNSCHEDULED = 2  # requests, running or waiting
@@ -85,7 +84,6 @@ class Pool:
         cpu_seconds = 0.0
         try:
             await turn
-            environ[OVERLOADED] = loop.time() - arrived_at > SLOW_SECONDS
             cpu_seconds = await loop.run_in_executor(self.executor, self._run, environ, response, loop)
         finally:
             # Times are capped, so that a long download or a cold start does not look like an overload.

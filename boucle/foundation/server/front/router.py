@@ -13,6 +13,7 @@ from boucle.foundation.core.page_cache import Application, PageCache, keys, page
 from boucle.foundation.core.page_cache.keys import CacheKey
 from boucle.foundation.core.page_cache.middleware import RECHECK_SECONDS
 from boucle.foundation.live import middleware as live
+from boucle.foundation.live.fragments import RELOAD_HEADER
 from boucle.foundation.server.front import refusal
 from boucle.foundation.server.front.bridge import Body, Message, Receive, Response, Send, build_environ
 from boucle.foundation.server.front.pools import Pool, Scheduler
@@ -28,8 +29,6 @@ MAX_UNCHECKED_SECONDS, MAX_CHECKING_SECONDS = 2.0, 10.0
 DECLARES_DANGER = re.compile(rb'(?:^|&|name=")(?:in_danger|what)(?:=|"\r\n\r\n)(?:yes|danger|missing|transport)')
 MAX_SEARCHED_BYTES = 64 * 1024
 ADDRESS_CHECK = "/alerts/address/"  # the end of the path of `crisis:check_address`
-ARRIVALS_QUERY = "part=arrivals"  # of `crisis:board`
-RELOAD_HEADER = "HTTP_LIVE_SECTIONS"  # sent by live.js
 SAFE_METHODS = ("GET", "HEAD")
 
 
@@ -40,8 +39,7 @@ class Router:
         self.emergencies = Pool("emergencies", application, scheduler, 1, share=16)
         self.checks = Pool("checks", application, scheduler, 2, share=8)
         self.staff = Pool("staff", application, scheduler, threads, share=6)
-        # Open pages reload themselves. Only the latest emergencies go before what somebody asked for.
-        self.arrivals = Pool("arrivals", application, scheduler, 1, share=8)
+        # Open pages reload themselves, after what somebody asked for.
         self.reloads = Pool("reloads", application, scheduler, 2, share=3)
         self.forms = Pool("forms", application, scheduler, threads, share=16)
         self.pages = Pool("pages", application, scheduler, threads, share=8)
@@ -111,13 +109,8 @@ class Router:
         if environ["PATH_INFO"].endswith(ADDRESS_CHECK):
             return self.addresses
         if f"{settings.SESSION_COOKIE_NAME}=" in environ.get("HTTP_COOKIE", ""):
-            return self._choose_members_pool(environ)
+            return self.reloads if RELOAD_HEADER in environ else self.staff
         return self.pages if environ["REQUEST_METHOD"] in SAFE_METHODS else self.forms
-
-    def _choose_members_pool(self, environ: dict[str, Any]) -> Pool:
-        if environ["QUERY_STRING"] == ARRIVALS_QUERY:
-            return self.arrivals
-        return self.reloads if RELOAD_HEADER in environ else self.staff
 
     async def _serve_in_pool(self, environ: dict[str, Any], receive: Receive, response: Response) -> None:
         pool = self._choose_pool(environ)

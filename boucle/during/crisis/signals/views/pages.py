@@ -30,7 +30,7 @@ from boucle.foundation.core import clock, ids
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.params import get_seen, parse_int
 from boucle.foundation.lifecycle import actions as lifecycle_actions
-from boucle.foundation.live.summaries import Reader
+from boucle.foundation.live import fragments
 from boucle.foundation.sms import queries as sms_queries
 
 MAX_PREVIEW_FORMS = 5
@@ -52,17 +52,11 @@ def signal_list(request: HttpRequest, number: int) -> HttpResponseBase:
 def _build_queue_context(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]:
     filters = queue.parse_filters(request.GET)
     number = parse_page_number(request.GET)
-    reader = Reader(request, ctx.room.channel, ctx.last_event_id)
-    shared = reader.get(
-        ("signals", filters, number, filters.held == "me" and ctx.user.pk),
-        lambda: _load_queue(ctx, filters, number),
-        version=queue.get_emergency_version(),
-        is_full=lambda loaded: loaded["queue"].is_full,
-    )
+    key = ("signals", ctx.room.pk, filters, number, filters.held == "me" and ctx.user.pk)
+    shared = fragments.share(request, key, lambda: _load_queue(ctx, filters, number))
     page = shared["queue"]
     query_string = filters.to_query_string()
     return shared | {
-        "shown_event": reader.shown_event,
         "filters": filters,
         "address": query_string,
         "category_tabs": [
@@ -88,6 +82,7 @@ def _load_queue(ctx: RoomContext, filters: queue.Filters, number: int) -> dict[s
     }
     return {
         "queue": page,
+        "shown_event": ctx.last_event_id,
         "queue_rows": render_to_string("crisis/signals/rows.html", row_context),
         "load_preview": cache(lambda: _load_preview(ctx, page.rows[0])),
         "last_message": last_message,

@@ -1,47 +1,10 @@
-// Shows a new log entry on the wall at once, from the event itself, and reloads the rest.
+// Shows a new log entry on the wall at once, from the event itself. live.js reloads the rest.
 "use strict";
 (() => {
   const board = document.querySelector("#board");
-  const PAUSE = 1000; // milliseconds between reloads while events keep coming
-  const RUSH_PAUSE = 5000; // in a rush, for all but the latest emergencies
   const MOST = 6, LONGEST = 160;
   const isClosed = () => Boolean(board.querySelector("[data-closed]")), wasClosed = isClosed();
-  const findArrivals = () => board.querySelector("#arrivals");
-  const isRush = () => findArrivals()?.hasAttribute("data-rush");
-  const isLoading = () => board.hasAttribute("data-loading");
-  const isBehind = () => findArrivals() && (isRush() || isLoading());
   let heard = []; // lines that the next answer may not have yet
-  let timer = setTimeout(catchUp, PAUSE);
-  let reloadedAt = -Infinity;
-
-  // The server answers this request first, so emergencies show even while the rest of the wall waits.
-  const arrivals = livePage.createPoller(async () => {
-    if (!isBehind()) return;
-    const html = await livePage.fetchPart(findArrivals().dataset.url);
-    if (isBehind() && !findArrivals().matches(":active")) showArrivals(html);
-  });
-
-  function showArrivals(html) {
-    const fresh = Object.assign(document.createElement("div"), { innerHTML: html });
-    const inRows = [...board.querySelectorAll("#oublis a:not(#arrivals a)")].map(link => link.href);
-    for (const link of fresh.querySelectorAll("a")) if (inRows.includes(link.href)) link.closest("li").remove();
-    if (fresh.querySelector("a")) livePage.replaceContent(findArrivals(), fresh.innerHTML);
-  }
-
-  function reload() {
-    const isTooSoon = isRush() && performance.now() - reloadedAt < RUSH_PAUSE;
-    if (isTooSoon || isLoading()) return arrivals.runIn(0);
-    reloadedAt = performance.now();
-    livePage.refresh();
-  }
-
-  // The server caches the wall, so a response may predate the last event.
-  function catchUp() {
-    timer = 0;
-    if (Number(board.querySelector("[data-event]")?.dataset.event) >= Number(board.dataset.after)) return;
-    reload();
-    timer = setTimeout(catchUp, PAUSE * (1 + Math.random() / 2));
-  }
 
   board.addEventListener("live", ({ detail: told }) => {
     if (told.what === "line") {
@@ -49,7 +12,6 @@
       showLine(told.line);
     }
     if (told.what === "strike") heard = heard.filter(line => line.number !== told.number);
-    if (!timer) catchUp();
   });
   board.addEventListener("live:refreshed", () => {
     if (isClosed() !== wasClosed) livePage.reload(); // the header and the forms change too

@@ -4,6 +4,7 @@ window.livePage = (() => {
   // Milliseconds
   const SLOW = 4000; // after this delay the page is marked as stale, but the request continues
   const TIMEOUT = 20000, RETRY = 3000, REFRESH = 20000, MENU_REFRESH = 5000;
+  const PAUSE = 1000; // between two reloads: the server renders a fragment no more often
   const IDLE = 1500, MAX_DEFERRAL = 8000; // a refresh waits until the user is idle, for at most MAX_DEFERRAL
 
   const sleep = delay => new Promise(done => setTimeout(done, delay));
@@ -54,8 +55,8 @@ window.livePage = (() => {
     return text;
   }
 
-  async function fetchPage(url = location.href) {
-    const page = parse(await get(url));
+  async function fetchPage(url = location.href, headers = {}) {
+    const page = parse(await get(url, { headers }));
     if (!page.querySelector("main#contenu")) throw new Problem("network"); // a captive portal
     return page;
   }
@@ -148,56 +149,52 @@ window.livePage = (() => {
 
   // Fragments
 
-  const MAX_SECTIONS = 12;
-  const fragments = new Map();
+  const fragments = [];
   let menuAskedAt = -Infinity;
 
   function followFragment(element) {
-    let previous = "", touchedAt = -Infinity;
-    const sections = new Map(); // HTML by digest, the last used last
+    const period = Number(element.dataset.every) * 1000 || REFRESH;
+    let previous = "", touchedAt = -Infinity, askedAt = -Infinity, followsOwnForm = false;
+    // Readers share a fragment, so it may predate the last event. The jitter keeps screens from all asking at once.
+    const isBehind = () => Number(element.querySelector("[data-event]")?.dataset.event) < Number(element.dataset.after);
+    const chooseDelay = () => (isBehind() ? Math.max(0, askedAt + PAUSE * (1 + Math.random() / 2) - performance.now()) : period);
     for (const name of ["pointerdown", "pointermove", "keydown"]) element.addEventListener(name, () => { touchedAt = performance.now(); });
     element.addEventListener("submit", () => { touchedAt = -Infinity; });
     const poller = createPoller(async onResponse => {
-      element.setAttribute("data-loading", "");
-      const html = await fetchFragment(element, sections);
-      element.removeAttribute("data-loading"); // not after a failure, which is retried
+      const headers = followsOwnForm ? {} : { "Live-Reload": "1" };
+      followsOwnForm = false;
+      askedAt = performance.now();
+      const html = await fetchFragment(element, headers);
       onResponse();
       const content = html.replace(/name="csrfmiddlewaretoken" value="\w*"/g, ""); // the token differs in each response
-      if (content === previous) return REFRESH;
+      if (content === previous) return chooseDelay();
       const deadline = performance.now() + MAX_DEFERRAL;
       while (performance.now() < Math.min(touchedAt + IDLE, deadline)) await sleep(100);
       if (element.contains(document.activeElement) && isEditing()) throw new Problem("editing"); // a phone would close its keyboard
       previous = content;
       replaceContent(element, html);
       element.dispatchEvent(new Event("live:refreshed"));
-      return REFRESH;
+      return chooseDelay();
     });
-    fragments.set(element, poller);
-    poller.runIn(REFRESH);
+    element.addEventListener("live", () => poller.runIn(chooseDelay()));
+    document.addEventListener("outbox:settled", () => {
+      followsOwnForm = true;
+      poller.runIn(0);
+    });
+    fragments.push(poller);
+    poller.runIn(period);
   }
 
-  // The server leaves empty the sections that the page has. Older ones are kept too: each web process has its version.
-  function fillSections(html, sections) {
-    const filled = html.replace(/<!--section (\w+)-->([^]*?)<!--\/section-->/g, (_all, digest, sent) => {
-      const content = sections.get(digest) ?? sent;
-      sections.delete(digest);
-      sections.set(digest, content);
-      return content;
-    });
-    for (const digest of [...sections.keys()].slice(0, -MAX_SECTIONS)) sections.delete(digest);
-    return filled;
-  }
-
-  async function fetchFragment(element, sections) {
+  async function fetchFragment(element, headers) {
     if (!element.dataset.refresh) {
-      const fresh = (await fetchPage()).getElementById(element.id);
+      const fresh = (await fetchPage(location.href, headers)).getElementById(element.id);
       if (!fresh) throw new Problem("denied");
       return fresh.innerHTML;
     }
-    const headers = { "HX-Request": "true", "Live-Sections": [...sections.keys()].join(" ") || "none" };
-    if (performance.now() - menuAskedAt > MENU_REFRESH) [headers["Live-Menu"], menuAskedAt] = ["1", performance.now()];
+    headers["HX-Request"] = "true";
+    if (element.dataset.live && performance.now() - menuAskedAt > MENU_REFRESH) [headers["Live-Menu"], menuAskedAt] = ["1", performance.now()];
     const html = await fetchPart(element.dataset.refresh, headers);
-    return fillSections(html, sections).replace(/<template data-menu>([^]*?)<\/template>/, (_all, links) => {
+    return html.replace(/<template data-menu>([^]*?)<\/template>/, (_all, links) => {
       parse(links).querySelectorAll("a").forEach(copyCount);
       return "";
     });
@@ -240,12 +237,11 @@ window.livePage = (() => {
 
   const refresh = (delay = 0) => fragments.forEach(poller => poller.runIn(delay));
 
-  document.addEventListener("outbox:settled", () => refresh());
   // Start after DOMContentLoaded, so that the page's own scripts have added their listeners.
   document.addEventListener("DOMContentLoaded", () => {
     document.querySelectorAll("[data-live]").forEach(followChannel);
     document.querySelectorAll("[data-refresh]").forEach(followFragment);
   });
 
-  return { createPoller, fetchPage, fetchPart, refresh, reload, replaceContent };
+  return { createPoller, fetchPage, refresh, reload };
 })();
