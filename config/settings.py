@@ -52,6 +52,7 @@ INSTALLED_APPS = [
     "boucle.foundation.personal_data",
     "boucle.foundation.lifecycle",
     "boucle.foundation.live",
+    "boucle.foundation.open_items",
     "boucle.foundation.offline",
     "boucle.foundation.tasks",
     "boucle.foundation.sms",

@@ -25,7 +25,7 @@ from pytest_django.live_server_helper import LiveServer
 
 from boucle.foundation.core import call_stack
 from config import translations
-from tests import engines, scenes, statements, tiers, whitespace
+from tests import commits, engines, scenes, statements, tiers, whitespace
 from tests.front import front  # noqa: F401  # fixture
 from tests.outages import page_with_worker, proxy  # noqa: F401  # fixtures
 from tests.site import axe
@@ -215,7 +215,7 @@ def emptied_tables() -> Iterator[None]:
 
 @pytest.fixture(scope="session", autouse=True)
 def normalized_html() -> Iterator[None]:
-    with whitespace.normalizing_client():
+    with whitespace.normalizing_client(), commits.settling_client():
         yield
 
 

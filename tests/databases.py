@@ -26,6 +26,7 @@ ROOT = Path(__file__).resolve().parents[1]
 CACHE_FOLDER = ROOT / "var" / "tests"
 MAX_TEMPLATES = 10  # each branch may have its own migrations, and each released backup has its migrated copy
 MIGRATIONS = ("boucle/**/migrations/*.py", "boucle/foundation/server/schema.py", "boucle/**/tables.sql")
+MIGRATIONS += ("boucle/**/open_items.py", "boucle/**/open_items/**/*.py")  # they declare triggers
 # Files that determine the demo data.
 DEMO_INPUTS = (
     "boucle/**/*.py",
@@ -220,6 +221,8 @@ def empty_tables() -> None:
             cursor.execute(f'DROP TRIGGER "{name}"')
         for table in filled:
             cursor.execute(f'DELETE FROM "{table}"')
+        for table in ("open_items_change", "open_items_item"):  # the deletions above are changes too
+            cursor.execute(f"DELETE FROM {table}")
         for _, sql in triggers:
             cursor.execute(sql)
         if connection.vendor == "postgresql":

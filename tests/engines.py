@@ -22,6 +22,7 @@ SQL_OF_OUR_OWN = {
     "boucle/foundation/accounts": ("tests/foundation/accounts/test_routing.py",),
     "boucle/foundation/core": ("tests/foundation/core/test_rows.py",),
     "boucle/foundation/live": ("tests/foundation/live/",),
+    "boucle/foundation/open_items": ("tests/during/crisis/test_item_table.py",),
     "boucle/foundation/personal_data": ("tests/foundation/personal_data/test_canary.py",),
     "boucle/foundation/server": ("tests/foundation/server/",),
     "boucle/foundation/sms": ("tests/foundation/sms/test_queue.py", "tests/during/crisis/subscribers/test_sending.py"),

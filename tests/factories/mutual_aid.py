@@ -10,12 +10,11 @@ from boucle.during.mutual_aid.matching.actions import workflow
 from boucle.during.mutual_aid.models import Match, Need, Offer
 from boucle.during.mutual_aid.needs import actions as needs_actions
 from boucle.during.mutual_aid.offers import actions as offers_actions
-from boucle.during.mutual_aid.queries import open_items as mutual_aid_open_items
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.lifecycle.actions import ContactDetails
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
-from tests.factories import contributions
+from tests.factories import contributions, open_items
 
 numbers = itertools.count(1)
 
@@ -103,7 +102,4 @@ def staff_path(request: Need) -> str:
 
 def items(kind: str, *, unattended: bool = False) -> list[OpenItem]:
     """The open items of a kind, or only those that staff are notified of."""
-    [source] = [each for each in mutual_aid_open_items.list_item_sources() if each.kind == kind]
-    if not unattended:
-        return [source.build(row) for row in source.rows]
-    return [item for item in map(source.build, source.rows.filter(source.unattended)) if item.unattended_since]
+    return [item for item in open_items.list_items(kind) if item.unattended_since or not unattended]

@@ -1,7 +1,7 @@
 """What must hold after each step. A failure is a sentence about the town."""
 
 from contextlib import contextmanager
-from functools import cache, partial
+from functools import cache
 from unittest.mock import patch
 
 from django.test import Client
@@ -9,20 +9,20 @@ from lxml import html
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Signal, Transfer
-from boucle.during.crisis.open_items.queries import list_groups, list_sources_with_items
+from boucle.during.crisis.open_items import ranking, worklist
 from boucle.during.crisis.transfers import queries as transfers_queries
 from boucle.during.mutual_aid.models import Need
+from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import revision_cache
 from tests.town.world import Call, Town
 
 PUBLIC_PAGES = ("", "alerts/", "alerts.atom", "embed/alerts/", "checked/")
-ALL_ITEMS = 500
 
 
 def check_calls_reach_their_commune(town: Town, calls: list[Call]) -> None:
     """Everybody who was named to Boucle is found by their own commune, and is given to no other."""
-    list_open_urls = cache(partial(_list_open_urls, list_sources_with_items() if calls else []))
+    list_open_urls = cache(_list_open_urls)
     for call in calls:
         items = find_items(call.word)
         assert items, f"{call.word} is lost."
@@ -84,8 +84,9 @@ def _select_transfers(item, place: Territory):
     return Transfer.objects.filter(transfers_queries.match_item(item), room__situation__territory=place)
 
 
-def _list_open_urls(sources: list, place: Territory) -> set[str]:
-    return {item.url for group in list_groups(sources, None, [place.pk], limit=ALL_ITEMS) for item in group.items}
+def _list_open_urls(place: Territory) -> set[str]:
+    stored = worklist.select_items().filter(territory__in=worklist.select_granting([place.pk], GroupAccess.NAMES))
+    return {item.url for _row, item in ranking.describe(list(stored))}
 
 
 def _list_urls(item) -> list[str]:

@@ -8,7 +8,6 @@ from boucle.during.crisis.group import queries as group_queries
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.people import unaccounted
 from boucle.foundation.core import clock
-from boucle.foundation.live import summaries
 from tests.town import agreement, checks, news, orders
 from tests.town.night import Night, build_night
 from tests.town.night_helpers import settle
@@ -99,6 +98,5 @@ def test_the_groups_total_counts_once_whom_two_rooms_look_for_and_its_check_can_
         settle(night)
     agreement.check_figures_agree(night, group)
     monkeypatch.setattr(group_queries, "list_commune_crises", lambda situation: [])
-    summaries.get_slot.cache_clear()
     with pytest.raises(AssertionError, match="The rooms look for"):
         agreement.check_figures_agree(night, group)

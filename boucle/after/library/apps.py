@@ -48,13 +48,13 @@ class LibraryConfig(AppConfig):
 def _register_upkeep() -> None:
     from boucle.after.library import jobs
     from boucle.after.library.actions import profiles
-    from boucle.after.library.enquiries.queries import list_item_sources
+    from boucle.after.library.enquiries import open_items
     from boucle.after.library.models import Article
-    from boucle.during.crisis.open_items.queries import SOURCE_PROVIDERS
     from boucle.foundation.lifecycle import registry
+    from boucle.foundation.open_items.registry import PROVIDERS
     from boucle.foundation.personal_data.events import masked
 
-    SOURCE_PROVIDERS.append(list_item_sources)
+    PROVIDERS.append(open_items.list_kinds)
     masked.connect(profiles.sync_masked, sender=Article)
     registry.register_periodic(registry.PeriodicTask("library reports", 1, jobs.publish_next_queued_session))
     registry.register_periodic(

@@ -11,20 +11,20 @@ class RecoveryConfig(AppConfig):
     def ready(self) -> None:
         from boucle.after.recovery.actions import files, notices, survey
         from boucle.after.recovery.models import Door
-        from boucle.after.recovery.queries import recoveries
+        from boucle.after.recovery.queries import open_items, recoveries
         from boucle.after.recovery.queries.files import match_followed_cases
         from boucle.during.cases import events, registry
-        from boucle.during.crisis.open_items.queries import SOURCE_PROVIDERS
         from boucle.during.crisis.team.queries import SURVEY_FINDERS
         from boucle.foundation.lifecycle.models import Contact
         from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
+        from boucle.foundation.open_items.registry import PROVIDERS
         from boucle.foundation.territories.events import addresses_read
 
         events.reported.connect(files.follow_case)
         addresses_read.connect(files.follow_addresses, sender=Contact)
         addresses_read.connect(survey.follow_addresses, sender=Door)
         registry.STILL_FOLLOWED.append(match_followed_cases)
-        SOURCE_PROVIDERS.append(recoveries.list_item_sources)
+        PROVIDERS.append(open_items.list_kinds)
         SURVEY_FINDERS.append(recoveries.find_survey)
         register_periodic(PeriodicTask("notices to victims", MINUTE_SECONDS, notices.send_due))
         register_periodic(PeriodicTask("SMS sent to victims", HOUR_SECONDS, notices.settle_sms))

@@ -198,3 +198,6 @@ class TransferOutcome(models.TextChoices):
     ACCEPTED = "accepted"
     DECLINED = "declined"
     WITHDRAWN = "withdrawn"  # by its holder, or because another room accepted first
+
+
+EMERGENCY_SERVICES = "112"  # the recipient of the log entry that passes a signal on

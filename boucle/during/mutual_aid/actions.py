@@ -46,7 +46,7 @@ def flag_danger_by_key(key: str) -> None:
 
 
 @transaction.atomic
-def flag_need_as_urgent(*, need: Need, text: str) -> None:
+def flag_need_as_urgent(*, need: Need, text: str, is_declared: bool = False) -> None:
     """Mark a need as urgent and append `text` to its `danger_text`. A closed need is reopened."""
     locked = lock_need(need)
     row = locked.contribution
@@ -59,6 +59,7 @@ def flag_need_as_urgent(*, need: Need, text: str) -> None:
         attention_at=clock.now(),
         danger_text=previous_text if text in previous_text else f"{previous_text}\n\n{text}".strip(),
         urgent_since=locked.urgent_since if was_urgent else clock.now(),
+        danger_declared_at=clock.now() if is_declared else locked.danger_declared_at,
     )
     if not was_urgent:
         summary = _("Possible danger in request for help %(reference)s.") % {"reference": row.reference}

@@ -1,7 +1,7 @@
 """What Boucle uses of Django's private API. `test_django_internals.py` fails when Django changes one of them."""
 
 import functools
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from typing import Any
 
@@ -20,6 +20,24 @@ def get_loaded_user(request: HttpRequest) -> Any:
 
 def count_atomic_blocks(connection: Any) -> int:
     return len(connection.atomic_blocks)
+
+
+def run_before_commit(connection: Any, callback: Callable[[], None]) -> None:
+    """Call back as each outermost atomic block ends well, still in its transaction. Django has only `on_commit`."""
+
+    def commit() -> None:
+        callback()
+        type(connection).commit(connection)
+
+    vars(connection)["commit"] = commit
+
+
+def compile_values(queryset: Any) -> tuple[str, tuple[Any, ...], Callable[[Any], list[Sequence[Any]]]]:
+    """Return the SQL of a `values_list`, its parameters, and a function that converts the rows that it gives."""
+    compiler = queryset.query.get_compiler(queryset.db)
+    sql, parameters = compiler.as_sql()
+    converters = compiler.get_converters([column for column, _sql, _alias in compiler.select])
+    return sql, parameters, lambda rows: list(compiler.apply_converters(rows, converters))
 
 
 def get_cache_table(cache: Any) -> str:

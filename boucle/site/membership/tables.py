@@ -39,7 +39,7 @@ EXCLUDED = {
     ),
     "indexes and caches": (
         "search.IndexRow search.Document search.Term search.Neighbour search.AlertKey search.Searcher actors.Keyword"
-        " town.PersonPhoneKey exchange.RegisterPhoneKey watch.SimilarityKey dominos.Computed"
+        " town.PersonPhoneKey exchange.RegisterPhoneKey watch.SimilarityKey dominos.Computed open_items"
     ),
     "national data": (
         "territories.Within territories.PostalName territories.Outline territories.Street territories.StreetWord"

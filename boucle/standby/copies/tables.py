@@ -15,7 +15,10 @@ from django.db.migrations.loader import MigrationLoader
 Model = type[models.Model]
 
 # Credentials and queues never leave the site.
-UNCOPIED_APPS = {"account", "auth", "contenttypes", "live", "mfa", "running", "sessions", "socialaccount"}
+UNCOPIED_APPS = {
+    *("account", "auth", "contenttypes", "mfa", "sessions", "socialaccount"),
+    *("live", "open_items", "running"),
+}
 UNCOPIED_MODELS = {
     *("accounts.User_groups", "accounts.User_user_permissions"),
     *("lifecycle.Delivery", "outgoing.MailboxMail", "sms.GatewayState", "personal_data.Ending"),

@@ -39,7 +39,8 @@ ADDED_COLUMNS: dict[str, dict[str, Any]] = {
     "town.Refuge": {"is_offered": False},
     "watch.Signal": {"is_guessed": False},
     "watch.Message": {"case_id": None, "read_at": None},
-    **{label: {"case_id": None} for label in ("exchange.Need", "exchange.Callee")},
+    "exchange.Need": {"case_id": None, "danger_declared_at": None},
+    "exchange.Callee": {"case_id": None},
 }
 
 

@@ -121,7 +121,7 @@ POLICIES = {
     "plans.Recipient": Policy(_site_wins("email_id call_at called_at took_over_at reached_at reached_by_id")),
     "exchange.Need": Policy(
         {"attention_at": _least, "acknowledged_at": _least, "urgent_since": _least, "case_id": _least}
-        | {"is_compared": _least}
+        | {"is_compared": _least, "danger_declared_at": _greatest}
     ),
     "exchange.Offer": Policy({"times_asked": _greatest, "last_asked_at": _greatest}),
     "exchange.Callee": Policy(

@@ -1,4 +1,4 @@
-"""Query the conflicts between the site and the standby laptop, and show them in staff's list of open items.
+"""Query the conflicts between the site and the standby laptop.
 
 Also finds the territory or situation to which a changed row belongs.
 """
@@ -6,15 +6,11 @@ Also finds the territory or situation to which a changed row belongs.
 from typing import Any
 
 from django.db.models import QuerySet
-from django.urls import reverse
-from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core.open_items import ItemSource, OpenItem
-from boucle.foundation.tasks.models import Task
 from boucle.foundation.territories.models import Territory
-from boucle.standby.journals import changes, comparison
+from boucle.standby.journals import changes
 from boucle.standby.models import Conflict, Receipt
 
 
@@ -53,29 +49,3 @@ def find_merged_shelter_id(pk: int) -> int | None:
     key = f"watch.Shelter:{pk}"
     receipt = Receipt.objects.filter(mapping__has_key=key).first()
     return receipt.mapping[key] if receipt else None
-
-
-def list_item_sources() -> list[ItemSource]:
-    return [
-        ItemSource(
-            kind="standby_conflict",
-            label=_("Conflicts with the standby laptop"),
-            rows=Conflict.objects.filter(settled_at=None, territory__isnull=False).select_related("receipt"),
-            build=_build_item,
-            territory_field="territory",
-            situation_field="situation",
-        )
-    ]
-
-
-def _build_item(conflict: Conflict) -> OpenItem:
-    change = changes.parse_change(conflict.changes[0])
-    return OpenItem(
-        key=f"standby_conflict:{conflict.pk}",
-        title=comparison.describe_row(change, with_name=change.model is Task),
-        status=_("changed on both the site and the standby laptop"),
-        url=f"{reverse('standby:overview')}#conflict-{conflict.pk}",
-        territory_id=conflict.territory_id or 0,
-        situation_id=conflict.situation_id,
-        since=conflict.receipt.received_at,
-    )

@@ -7,7 +7,6 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from boucle.before.plans.activation import open_items
 from boucle.before.plans.models import Plan
 from boucle.before.plans.printing import content, documents, packs
 from boucle.before.plans.sections import actions as sections_actions
@@ -18,7 +17,7 @@ from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.messages import jobs
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.tasks import actions as tasks_actions
-from tests.factories import accounts, plan_entries, plans
+from tests.factories import accounts, open_items, plan_entries, plans
 from tests.factories import plan_active as plan_active_factories
 from tests.renamed_models import FormerApps
 
@@ -101,7 +100,7 @@ def test_an_access_is_logged_for_each_contact_printed_in_a_pack(client: Client) 
 
 
 def list_open_titles() -> list[str]:
-    return [source.build(row).title for source in open_items.list_item_sources() for row in source.rows]
+    return [item.title for item in open_items.list_items("recipient")]
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
-from boucle.before.plans.activation import open_items, replies
+from boucle.before.plans.activation import replies
 from boucle.before.plans.activation.actions import call_out
 from boucle.before.town.enums import Content
 from boucle.before.town.importing import engine
@@ -26,7 +26,7 @@ from boucle.foundation.sms.models import IncomingSms
 from boucle.foundation.tasks import actions as tasks_actions
 from tests import scenes
 from tests.before.plans.call_out_helpers import DEPUTY, HOLDER, SECOND_PHONE, THIRD, activate, create_scenario, work
-from tests.factories import accounts, contributions, plan_active, plan_entries, plans
+from tests.factories import accounts, contributions, open_items, plan_active, plan_entries, plans
 from tests.foundation.sms.helpers import reply, send
 
 pytestmark = pytest.mark.django_db
@@ -41,9 +41,9 @@ def get_board(activation):
 
 def list_to_call(activation):
     """The open items and the board must agree."""
-    [source] = open_items.list_item_sources()
-    assert list(source.rows) == get_board(activation).context["to_call"]
-    return [str(each) for each in source.rows]
+    to_call = get_board(activation).context["to_call"]
+    assert {item.key for item in open_items.list_items("recipient")} == {f"recipient:{each.pk}" for each in to_call}
+    return [str(each) for each in to_call]
 
 
 @scenes.scene
@@ -143,8 +143,8 @@ def test_an_answer_in_other_words_stays_on_the_roll_call_unless_it_may_call_for_
     for text in texts:
         reply(text, HOLDER)
     assert list_to_call(activation) == ["Logistique"] and Message.objects.count() == signals
-    [source] = open_items.list_item_sources()
-    assert all(text[:100] in source.build(source.rows[0]).person.title for text in texts)
+    [item] = open_items.list_items("recipient")
+    assert all(text[:100] in item.person.title for text in texts)
 
 
 def test_an_unclear_reply_voids_an_earlier_yes_but_thanks_do_not(gateway, scenario):
@@ -181,8 +181,7 @@ def test_a_member_with_only_a_landline_is_to_be_phoned_rather_than_silent(gatewa
     plan_entries.entry(directory, ContactDetails(phone="04 65 71 00 01"), function="Logistique")
     activation = plan_active.activation(plan_active.scenario(plan))
     with clock.freeze(clock.now() + timedelta(minutes=6)):
-        [source] = open_items.list_item_sources()
-        [item] = map(source.build, source.rows)
+        [item] = open_items.list_items("recipient")
         assert (item.title, item.status) == ("Appeler Logistique", "n’a pas reçu l’alerte")
         assert item.person.phone.startswith("04 65 71 00 01")
         page = get_board(activation).text

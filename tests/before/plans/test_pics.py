@@ -6,13 +6,12 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from django.db.models import Value
 from django.test import Client
 from django.urls import reverse
 
 from boucle.before.plans import actions
 from boucle.before.plans.activation.actions import activations
-from boucle.before.plans.activation.open_items import list_item_sources
+from boucle.before.plans.activation.open_items import list_kinds
 from boucle.before.plans.entries import presets, types
 from boucle.before.plans.entries import queries as entries_queries
 from boucle.before.plans.interview import model_text
@@ -215,8 +214,8 @@ def test_the_call_out_names_a_communes_staff_only_if_it_allows(site, pics, acces
         recipient=activation.recipients.get(user=site.collonges.lead), user=site.group.lead, is_reached=True
     )
     text = client_for(site.group.lead).get(reverse("plans:board", args=[activation.pk])).text
-    recipient = activation.recipients.annotate(was_texted=Value(False)).get(user=site.bron.lead)
-    item = list_item_sources()[0].build(recipient)
+    [kind] = list_kinds()
+    item = kind.describe(kind.records.get(activation=activation, user=site.bron.lead))
     for shown in (text, f"{item.person.title} {item.person.phone}"):
         assert len(find_leaks(shown, ("Mairie de Bron", "98 55 55"))) == 1 + is_named, "the group must be able to phone"
     assert not activation.recipients.filter(user=site.limonest.lead).exists()

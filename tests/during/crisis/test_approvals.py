@@ -10,7 +10,6 @@ from django.urls import reverse
 from pytest_django import Settings
 
 from boucle.during.crisis import actions as crisis_actions
-from boucle.during.crisis.alerts import open_items
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.enums import EntryKind
@@ -24,7 +23,7 @@ from boucle.foundation.lifecycle.models import ContactReading
 from boucle.foundation.messages import jobs
 from tests import scenes
 from tests.during.crisis import alerts_helpers, reports_helpers
-from tests.factories import accounts, contributions, rooms, situations
+from tests.factories import accounts, contributions, open_items, rooms, situations
 from tests.factories.rooms import Crew
 
 REASON = "Seul en mairie, adjointe injoignable"
@@ -42,7 +41,7 @@ def mail_down(settings: Settings, closed_port: int) -> None:
 
 
 def list_items() -> list[OpenItem]:
-    return [source.build(row) for source in open_items.list_item_sources() for row in source.rows]
+    return open_items.list_items("kept_alert", "disputed_denial", "alert", "situation_report", "notice")
 
 
 @pytest.mark.django_db

@@ -1,17 +1,14 @@
 """The reminder pass builds only the reports and requests that are due, and misses none."""
 
 from datetime import timedelta
-from itertools import product
 
 import pytest
 from django.db import transaction
 
 from boucle.during.crisis.models import Escalation, Message, Seat, Signal
-from boucle.during.crisis.open_items import due, ringing
+from boucle.during.crisis.open_items import ringing
 from boucle.during.crisis.open_items.actions import escalation
-from boucle.during.mutual_aid.enums import Stage
 from boucle.during.mutual_aid.models import Need
-from boucle.during.mutual_aid.queries import needs
 from boucle.foundation.core import clock
 from tests import scenes
 from tests.during.crisis.open_items_helpers import DROWNING, receive
@@ -52,7 +49,7 @@ def test_the_same_reminders_leave_as_if_every_item_were_built(crew, monkeypatch,
         Seat.objects.exclude(user=crew.mayor).delete()
     start, minutes = clock.now(), (0, 16, 60, 120, 201)
     with monkeypatch.context() as unfiltered:
-        unfiltered.setattr(due, "TIMINGS", {})
+        unfiltered.setattr(escalation, "_postpone", lambda *arguments: None)
         expected = play(start, minutes)
     monkeypatch.setattr(escalation, "RECORDED_AT_ONCE", 2)
     assert play(start, minutes) == expected
@@ -68,16 +65,3 @@ def test_items_that_were_just_notified_or_await_the_next_digest_are_not_built(cr
         escalation.escalate_items()
         escalation.escalate_emergencies()
     assert (built, Escalation.objects.count()) == ([], 3)
-
-
-def test_sql_and_python_agree_on_when_a_request_began_to_wait(crew):
-    need = Need.objects.select_related("contribution").get()
-    at = {hours: need.contribution.created_at + timedelta(hours=hours) for hours in range(60)} | {None: None}
-    states = [(Stage.WAITING, None, None), (Stage.GOING, None, at[11]), (Stage.WAITING, at[0], None)]
-    with clock.freeze(at[10]):
-        rows = Need.objects.values_list(needs.build_unattended_since(), flat=True)
-        for due_hour, read_hour, state in product((1, 9, 10, 12, 20, 34, 50), (None, 6, 9, 10), states):
-            need.due_at, need.acknowledged_at = at[due_hour], at[read_hour]
-            need.stage, need.urgent_since, need.attention_at = state
-            need.save()
-            assert rows.get() == needs.get_unattended_since(need), (due_hour, read_hour, state)

@@ -177,7 +177,9 @@ def test_an_answer_notifies_the_borrower_and_a_loan_stays_open(towns, network, a
     take_step(lender.room, lender.mayor, answer, quantity=1)
     deliver()
     escalation.escalate_items()
-    [(item, notified)] = list_open_items(user=mayor, kind="resource_request")[0].urgent_rows
+    [row] = list_open_items(user=mayor, kind="resource_request")[0].rows
+    item, notified = row.item, row.escalation
+    assert item.is_urgent
     assert notified and "Réponse prise en compte" in client_for(mayor).get(item.url).text
     take_step(room, mayor, "", is_read="on")
     assert [

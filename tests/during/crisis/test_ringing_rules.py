@@ -1,12 +1,11 @@
 """One test for each rule that decides who is notified, and when."""
 
 from datetime import UTC, datetime, timedelta
-from types import SimpleNamespace
 
 import pytest
 
 from boucle.during.crisis.models import Escalation
-from boucle.during.crisis.open_items import queries, ringing
+from boucle.during.crisis.open_items import ringing
 from boucle.during.crisis.open_items.actions import escalation
 from boucle.during.crisis.open_items.duty import Duty, load_duty
 from boucle.foundation.accounts.models import User
@@ -65,17 +64,15 @@ def test_duty_goes_to_the_commune_then_its_group_and_never_to_an_observer(db):
     assert load_duty(town.pk).others == [[near], [above], [near, above]]
 
 
-def test_a_danger_is_texted_with_its_link_and_late_work_goes_in_a_digest(db, gateway, monkeypatch):
+def test_a_danger_is_texted_with_its_link_and_late_work_goes_in_a_digest(db, gateway):
     town = contributions.commune()
     User.objects.filter(pk=accounts.coordinator(town).pk).update(phone="06 39 98 00 01")
     items = [
-        item("task", town.pk),
         item("alert", town.pk, is_urgent=True, is_danger=False),
+        item("task", town.pk),
         item("need", town.pk, is_urgent=True),
     ]
-    source = SimpleNamespace(label="Demandes")
-    monkeypatch.setattr(queries, "list_unattended", lambda **filters: [(source, each) for each in items])
-    assert (escalation.escalate_emergencies(), escalation.escalate_items()) == (1, 2)
+    assert escalation.notify_due([escalation.DueItem("Demandes", each, 1) for each in items]) == (3, {})
     assert OutgoingSms.objects.get().text.endswith("/need/")
     danger, digest = (email.context for email in OutgoingEmail.objects.order_by("pk"))
     assert (danger["urgent_count"], digest["urgent_count"], digest["is_reminder"]) == (1, 0, False)

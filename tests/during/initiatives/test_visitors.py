@@ -13,7 +13,6 @@ from pytest_django import DjangoAssertNumQueries
 
 from boucle.during.initiatives.actions import proposals, visitors
 from boucle.during.initiatives.models import Claim, Report
-from boucle.during.initiatives.queries import open_items
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import actions as lifecycle_actions
 from boucle.foundation.lifecycle import queries, rules
@@ -23,7 +22,7 @@ from boucle.foundation.messages import jobs
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.territories.models import Territory
 from tests import scenes
-from tests.factories import accounts
+from tests.factories import accounts, open_items
 from tests.factories import initiatives as initiatives_factories
 
 pytestmark = pytest.mark.django_db
@@ -213,8 +212,7 @@ def test_a_decided_claim_has_a_date(lyon: Territory) -> None:
 def test_a_call_for_help_about_a_fiche_reaches_the_referents(lyon: Territory, step: str, data: dict[str, Any]) -> None:
     without_cookies = Client(enforce_csrf_checks=True)
     assert "tel:112" in send(without_cookies, initiatives_factories.published(lyon), step, **data)
-    [source] = open_items.list_report_sources()
-    item, staff = source.build(source.rows.get()), Client()
+    [item], staff = open_items.list_items("fiche_report"), Client()
     staff.force_login(accounts.coordinator(lyon))
     assert item.is_urgent and data["text"] in staff.get(item.url).text
     Report.objects.update(handled_at=clock.now() - timedelta(days=31))

@@ -19,10 +19,9 @@ from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.engine.statuses import RESETS
 from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
-from boucle.during.crisis.enums import Origin
+from boucle.during.crisis.enums import EMERGENCY_SERVICES, Origin
 from boucle.during.crisis.models import LogEntry, Message, Room, Signal
 from boucle.during.crisis.signals import queue
-from boucle.during.crisis.signals.actions.triage import EMERGENCY_SERVICES
 from boucle.during.mutual_aid.enums import Stage
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.tasks.models import Task

@@ -22,6 +22,8 @@ IS_OPEN = Q(closed_at=None)
 IS_VICTIM = ~Q(damage=Damage.NONE)
 IS_TO_CHECK = Q(is_checked=False) | Q(has_news=True) | Q(may_be_duplicate=True)
 IS_DISPLACED = Q(lodging__in=AWAY) | (Q(damage=Damage.UNINHABITABLE) & ~Q(lodging__in=SETTLED))
+HAS_NO_LODGING = Q(lodging=Lodging.NOWHERE) | Q(damage=Damage.UNINHABITABLE, lodging__in=("", Lodging.HOME))
+NEEDS_LODGING = HAS_NO_LODGING | Q(lodging=Lodging.SHELTER)
 HAS_SENT_SMS = Q(sms__status__in=(Status.SENT, Status.DELIVERED))
 IS_NOTIFIED = Q(is_settled=True) | Q(email__sent_at__isnull=False) | HAS_SENT_SMS
 
@@ -32,13 +34,12 @@ def select_files(recovery: Recovery) -> QuerySet[File]:
 
 def match_roofless() -> Q:
     """Nobody knows of a roof for tonight: none was found, the last one has ended, or they are in an unfit home."""
-    is_in_unfit_home = Q(damage=Damage.UNINHABITABLE, lodging__in=("", Lodging.HOME))
-    return Q(lodging=Lodging.NOWHERE) | Q(lodging_until__lt=clock.today()) | is_in_unfit_home
+    return HAS_NO_LODGING | Q(lodging_until__lt=clock.today())
 
 
 def match_to_rehouse() -> Q:
     is_ending = Q(lodging_until__lte=clock.today() + LODGING_NOTICE)
-    return IS_OPEN & (match_roofless() | Q(lodging=Lodging.SHELTER) | is_ending)
+    return IS_OPEN & (NEEDS_LODGING | is_ending)
 
 
 def build_tabs() -> dict[str, Q]:

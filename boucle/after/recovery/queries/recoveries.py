@@ -1,14 +1,12 @@
-"""Recoveries: those under way, those that may be started, their figures, and their open items."""
+"""Recoveries: those under way, those that may be started, and their figures."""
 
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import Count, Exists, F, OuterRef, Prefetch, Q, QuerySet, Sum
-from django.urls import reverse
-from django.utils.translation import gettext as _
+from django.db.models import Count, F, Prefetch, Q, QuerySet, Sum
 
 from boucle.after.recovery.enums import CostKind, Damage
-from boucle.after.recovery.models import Cost, Door, File, Receipt, Recovery
+from boucle.after.recovery.models import Cost, Door, Receipt, Recovery
 from boucle.after.recovery.queries import files
 from boucle.before.plans.entries.presets import ACTIVE_STATES
 from boucle.before.plans.models import Return
@@ -16,7 +14,6 @@ from boucle.during.crisis.models import Team
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import Scope, User
-from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.enums import GroupAccess, Level
@@ -132,31 +129,4 @@ def sum_costs(recovery: Recovery) -> dict[str, Any]:
         damage=Sum("amount", filter=Q(kind=CostKind.DAMAGE), default=0),
         volunteered=Sum("hours", filter=Q(kind=CostKind.VOLUNTEERS), default=0),
         unpriced=Count("pk", filter=Q(amount=None) & ~Q(kind=CostKind.VOLUNTEERS)),
-    )
-
-
-def list_item_sources() -> list[ItemSource]:
-    tabs = files.build_tabs()
-    waiting = File.objects.filter(tabs["rehouse"] | tabs["check"], recovery=OuterRef("pk"))
-    source = ItemSource(
-        kind="recovery",
-        label=_("Follow-up of victims"),
-        rows=select_recoveries().filter(Exists(waiting)),
-        build=_build_item,
-        territory_field="territory",
-        situation_field="situation",
-        is_routine=True,
-    )
-    return [source]
-
-
-def _build_item(recovery: Recovery) -> OpenItem:
-    return OpenItem(
-        key=f"recovery:{recovery.pk}",
-        title=str(recovery),
-        status=_("%(rehouse)d to rehouse, %(check)d to check") % files.count_files(recovery),
-        url=reverse("recovery:files", args=[recovery.pk]),
-        territory_id=recovery.territory_id,
-        since=recovery.ends_at,
-        is_assignable=False,
     )

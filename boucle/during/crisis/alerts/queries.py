@@ -146,20 +146,20 @@ def rank(alert: PublicAlert) -> tuple[bool, bool, bool]:
     return not is_evacuation(alert), alert.has_expired, phrases.find_event_code(alert.event) == ZoneKind.ROAD
 
 
-def select_to_pass_on() -> QuerySet[PublicAlert]:
-    """Select the alerts that staff must still phone through: those being sent, and expired ones still shown.
-
-    A silent update is sent to nobody, so it does not replace the calls about the version before it.
-    """
+def match_replaced() -> Exists:
+    """A silent update is sent to nobody, so it does not replace the calls about the version before it."""
     is_later = reduce(
         or_, (Q(**{"__".join(["follows"] * depth): OuterRef("pk")}) for depth in range(1, MAX_SILENT + 2))
     )
-    replacements = PublicAlert.objects.filter(
-        is_later, Q(is_silent=False) | Q(type=CapMessageType.CANCEL), sent_at__isnull=False
-    )
+    is_sent_to_people = Q(is_silent=False) | Q(type=CapMessageType.CANCEL)
+    return Exists(PublicAlert.objects.filter(is_later, is_sent_to_people, sent_at__isnull=False))
+
+
+def select_to_pass_on() -> QuerySet[PublicAlert]:
+    """Select the alerts that staff must still phone through: those being sent, and expired ones still shown."""
     is_lapsed = Q(expires_at__lte=clock.now(), room__situation__closed_at=None) & ~Q(type=CapMessageType.CANCEL)
     is_being_sent = Q(dispatch__is_stopped=False, expires_at__gt=clock.now())
-    return PublicAlert.objects.filter(is_being_sent | (is_lapsed & ~Exists(replacements)), dispatch__isnull=False)
+    return PublicAlert.objects.filter(is_being_sent | (is_lapsed & ~match_replaced()), dispatch__isnull=False)
 
 
 def is_contradicted(cancel: PublicAlert, shown: Iterable[PublicAlert]) -> bool:

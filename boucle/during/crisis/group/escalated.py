@@ -1,4 +1,8 @@
-"""The emergencies that a commune's staff left unanswered, as the members of its group who were rung may read them."""
+"""The emergencies that a member may read outside their own rooms.
+
+They are those that a commune left unanswered, for whoever was rung in its group, and those that a group holds for a
+commune without a crisis, for that commune's staff.
+"""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -6,12 +10,15 @@ from datetime import timedelta
 from boucle.during.crisis.models import Escalation
 from boucle.during.crisis.models.transfers import Item
 from boucle.during.crisis.open_items import queries as open_items_queries
+from boucle.during.crisis.open_items import ranking, worklist
 from boucle.during.crisis.transfers import queries as transfers_queries
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.open_items import OpenItem
+from boucle.foundation.open_items import registry
+from boucle.foundation.open_items.models import Item as StoredItem
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
 
@@ -42,12 +49,22 @@ def list_escalated(user: User) -> list[Escalated]:
     scopes = accounts_queries.list_scopes(user).filter(accounts_queries.match_right(Right.OPERATE), theme=None)
     rung = rung.filter(territory__in=accounts_queries.list_covered_territories(scopes, GroupAccess.FIGURES))
     rung = rung.exclude(territory__in=accounts_queries.list_covered_territories(scopes))
-    by_key = {each.key: each for each in rung.select_related("territory")}
-    if not by_key:
-        return []
-    unattended = open_items_queries.list_unattended(territory_ids={each.territory_id for each in by_key.values()})
+    return _describe(
+        list(open_items_queries.select_unattended().filter(key__in=rung.values("key"), wakes=True)), "territory_id"
+    )
+
+
+def list_held(user: User) -> list[Escalated]:
+    """Return the emergencies of the member's communes that only their group's room holds."""
+    own = worklist.list_visible_territory_ids(user)
+    items = worklist.select_items().filter(worklist.match_held_for(own))
+    items = items.exclude(territory__in=worklist.select_granting(own, GroupAccess.NAMES))
+    return _describe(list(items.order_by("rank", *worklist.ORDER)), "commune_id")
+
+
+def _describe(stored: list[StoredItem], commune_field: str) -> list[Escalated]:
+    communes = Territory.objects.in_bulk({getattr(each, commune_field) for each in stored})
     return [
-        Escalated(source.label, item, by_key[item.key].territory)
-        for source, item in unattended
-        if item.key in by_key and item.wakes
+        Escalated(str(registry.get_kinds()[row.kind].label), item, communes[getattr(row, commune_field)])
+        for row, item in ranking.describe(stored)
     ]

@@ -14,7 +14,6 @@ from boucle.during.crisis import queries as crisis_queries
 from boucle.during.crisis import rules
 from boucle.during.crisis.group import actions, escalated, queries
 from boucle.during.crisis.maps import places
-from boucle.during.crisis.models import Room
 from boucle.during.crisis.open_items.actions import readings
 from boucle.during.crisis.transfers import actions as transfers_actions
 from boucle.during.crisis.transfers import queries as transfers_queries
@@ -26,8 +25,7 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.form_pages import form_page
-from boucle.foundation.live import queries as live_queries
-from boucle.foundation.live.summaries import Reader
+from boucle.foundation.live import fragments
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.views import layout
 from boucle.foundation.territories.enums import GroupAccess, Level
@@ -56,9 +54,7 @@ def group_board(request: HttpRequest, number: int) -> HttpResponseBase:
         layout.set_page_context(request, commune, None)
     else:
         raise PermissionDenied(accounts_rules.DENIED_MESSAGES[Right.SEE])
-    channel = Room(pk=situation.pk).channel
-    reader = Reader(request, channel, live_queries.get_last_event_number(channel))
-    context |= reader.get("communes", lambda: _summarize(situation), can_lag=True)
+    context |= fragments.share(request, ("communes", situation.pk), lambda: _summarize(situation))
     context["columns"] = list(queries.COMMUNE_COLUMNS.values())
     context["open_rooms"] = list_open_rooms(request.user, context["event"])
     return render(request, "crisis/group/board.html", context)
@@ -85,7 +81,7 @@ def escalated_list(request: HttpRequest) -> HttpResponseBase:
     if not own:
         raise PermissionDenied(accounts_rules.DENIED_MESSAGES[Right.SEE])
     layout.set_page_context(request, own[0], None)
-    waiting = {each.item.key: each for each in escalated.list_escalated(user)}
+    waiting = {each.item.key: each for each in (*escalated.list_held(user), *escalated.list_escalated(user))}
     crises = Situation.objects.running().public().filter(territory__in=own).select_related("territory")
 
     def take_over(data: dict[str, Any]) -> str:

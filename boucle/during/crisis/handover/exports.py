@@ -101,7 +101,7 @@ def _describe_item(row: ranking.RankedItem) -> Line:
     owner = item.owner or _("unassigned")
     parts = [
         row.person and row.person.phone,
-        row.group.label,
+        row.kind_label,
         item.status,
         item.is_assignable and owner,
         due,

@@ -8,6 +8,7 @@ from django.db import models
 from boucle.foundation.core.open_items import OpenItem
 from boucle.foundation.messages.enums import DeliveryState
 from boucle.foundation.messages.models import OutgoingEmail, get_delivery_state
+from boucle.foundation.open_items.models import Item
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.territories.models import Territory
 
@@ -31,7 +32,7 @@ class Escalation(models.Model):
     def __str__(self) -> str:
         return self.key
 
-    def still_applies_to(self, item: OpenItem) -> bool:
+    def still_applies_to(self, item: OpenItem | Item) -> bool:
         """Return False if staff must be notified about the item again from the start.
 
         That is the case if the item has become urgent, or if `item.unattended_since` has moved to a later time.

@@ -1,9 +1,8 @@
-"""Query neighbouring sites and resource requests, and list requests and loans as open items."""
+"""Query neighbouring sites and resource requests."""
 
-from datetime import datetime, timedelta
-from typing import Any
+from datetime import timedelta
 
-from django.db.models import Case, Min, Q, QuerySet, When
+from django.db.models import Case, Q, QuerySet, When
 from django.urls import reverse
 from django.utils.crypto import constant_time_compare
 from django.utils.translation import gettext as _
@@ -15,12 +14,10 @@ from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.resources.queries import match_in_play
 from boucle.during.crisis.sources import queries as sources_queries
 from boucle.foundation.core import clock, http_errors
-from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_granting
 
-MAX_UNDELIVERED = timedelta(minutes=2)  # after this delay, staff are told to phone the other site
 UNANSWERED = Q(is_incoming=True, state=Kind.ASKED)
 IS_OPEN = Q(state__in=(Kind.ASKED, Kind.ACCEPTED))
 REFUSAL_SHOWN = timedelta(hours=2)  # to the group, which may find another lender
@@ -107,59 +104,3 @@ def format_error(code: str) -> str:
     if code == "401":
         return _("The other site does not know our key: both sites must save the same one.")
     return _("The answer is not that of a Boucle site.") if code == "invalid" else http_errors.format_error(code)
-
-
-def list_item_sources() -> list[ItemSource]:
-    undelivered = RequestStep.objects.filter(next_at__isnull=False)
-    requests = ResourceRequest.objects.filter(
-        NEEDS_READING | IS_OPEN | Q(pk__in=undelivered.values("request")), match_in_play()
-    )
-    rows = requests.annotate(stuck_since=Min("steps__at", filter=Q(steps__next_at__isnull=False)))
-    return [
-        ItemSource(
-            kind="resource_request",
-            label=_("Requests and loans"),
-            rows=rows.select_related("neighbour", "partner", "territory")
-            .defer("neighbour__datasets")
-            .order_by(Case(When(NEEDS_READING, then=0), default=1), "pk"),
-            build=_build_item,
-            territory_field="territory",
-            situation_field="room__situation",
-            urgent=NEEDS_READING & Q(is_exercise=False),
-            unattended=Q(pk__isnull=False),
-        )
-    ]
-
-
-def _find_status(request: Any) -> tuple[str, datetime | None]:
-    """Return what the request waits for, and when staff are notified of it."""
-    if request.unread_since:
-        is_refused = request.state == Kind.REFUSED
-        return _("refused: look elsewhere") if is_refused else _("answered: read the conditions"), request.unread_since
-    if request.stuck_since:
-        return _("not delivered: phone the other site"), request.stuck_since + MAX_UNDELIVERED
-    if request.state == Kind.ACCEPTED and request.is_for_places:
-        return _("shelter open"), None
-    if request.state == Kind.ACCEPTED:
-        return _("lent, not yet returned") if request.is_incoming else _("borrowed, to be returned"), None
-    if not request.is_incoming:
-        return _("no answer yet"), None
-    return _("waiting for our answer"), request.created_at
-
-
-def _build_item(request: Any) -> OpenItem:
-    status, due_at = _find_status(request)
-    return OpenItem(
-        key=f"resource_request:{request.pk}",
-        title=describe(request),
-        status=f"[{_('EXERCISE')}] {status}" if request.is_exercise else status,
-        url=build_url(request),
-        territory_id=request.territory_id,
-        situation_id=request.room_id,
-        since=request.stuck_since or request.created_at,
-        is_urgent=bool(request.unread_since or (request.is_incoming and request.state == Kind.ASKED))
-        and not request.is_exercise,
-        is_danger=False,
-        is_assignable=False,
-        unattended_since=if_past(due_at),
-    )

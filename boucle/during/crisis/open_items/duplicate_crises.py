@@ -1,10 +1,12 @@
 """Find the crises that could be merged, and ask about those that have the same name."""
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
-from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.core.open_items import Words
+from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
 from boucle.foundation.situations.models import Situation
 
 
@@ -13,29 +15,23 @@ def select_mergeable(situation: Situation) -> QuerySet[Situation]:
     return others.filter(territory=situation.territory_id, nature=situation.nature)
 
 
-def list_item_sources() -> list[ItemSource]:
+def list_kinds() -> list[Kind]:
     running = Situation.objects.filter(closed_at=None)
     same = running.filter(territory=OuterRef("territory"), nature=OuterRef("nature"), name__iexact=OuterRef("name"))
-    return [
-        ItemSource(
-            kind="duplicate_crisis",
-            label=_("Crises started twice"),
-            rows=running.filter(Exists(same.exclude(pk=OuterRef("pk")))).select_related("territory"),
-            build=_build_item,
-            territory_field="territory",
-            situation_field="room__situation",
-        )
-    ]
-
-
-def _build_item(situation: Situation) -> OpenItem:
-    return OpenItem(
-        key=f"duplicate_crisis:{situation.pk}",
-        title=situation.name,
-        status=_("Another crisis has this name: merge them?"),
-        url=reverse("moderation:situation_merge", args=[situation.territory.slug, situation.slug]),
-        territory_id=situation.territory_id,
-        situation_id=situation.pk,
-        since=situation.activated_at,
-        due_at=situation.activated_at,
+    kind = Kind(
+        name="duplicate_crisis",
+        label=gettext_lazy("Crises started twice"),
+        records=Situation.objects.select_related("territory"),
+        is_open=Q(Exists(same.exclude(pk=OuterRef("pk"))), closed_at=None),
+        columns=name_columns("territory activated_at"),
+        build=lambda row: Facts(
+            territory_id=row.territory, situation_id=row.pk, since=row.activated_at, due_at=row.activated_at
+        ),
+        describe=lambda situation: Words(
+            title=situation.name,
+            status=_("Another crisis has this name: merge them?"),
+            url=reverse("moderation:situation_merge", args=[situation.territory.slug, situation.slug]),
+        ),
+        watches=[Watch(Situation), Watch(Situation, "territory", field="territory")],
     )
+    return [kind]

@@ -1,33 +1,52 @@
-"""Rank open items of every kind in one list, by severity and then by lateness."""
+"""Give stored items their words, and say how grave each one is."""
 
-from collections.abc import Iterable
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from enum import IntEnum
+from typing import Any
+
+from django.db.models import Prefetch, prefetch_related_objects
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from boucle.during.crisis.models import Escalation
-from boucle.during.crisis.open_items.queries import ItemGroup
-from boucle.foundation.core.open_items import OpenItem, Person, if_past
+from boucle.foundation.core.open_items import OpenItem, Person, Words, if_past
+from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.open_items import registry
+from boucle.foundation.open_items.enums import Rank
+from boucle.foundation.open_items.models import Item
 
+CHUNK_SIZE = 500  # records in memory; thousands are late after a rush
 ICONS = {"signal": "inbox", "task": "list-checks", "log_entry": "scroll-text", "alert": "megaphone", "shelter": "house"}
 ICONS |= {"need": "hand-helping", "welfare_call": "phone", "alert_calls": "phone", "commitment": "truck"}
 ICONS |= {"party": "user-round", "evacuation": "door-open", "transfer": "forward"}
-REPORTED_KINDS = {"signal", "need", "welfare_call", "shelter_need", "party", "transfer"}
-
-
-class Severity(IntEnum):
-    DANGER = 0  # an emergency in which a person may be in danger
-    URGENT = 1
-    LATE = 2
-    NORMAL = 3
 
 
 @dataclass(frozen=True)
 class RankedItem:
     item: OpenItem
-    group: ItemGroup
+    stored: Item
+    rank: int  # its own, or its household's
     escalation: Escalation | None
+    is_elsewhere: bool  # it belongs to another crisis than the one that lists it
     person: Person | None = None  # set by `readings.name_people`
+
+    @property
+    def kind(self) -> str:
+        return self.stored.kind
+
+    @property
+    def kind_label(self) -> str:
+        return str(registry.get_kinds()[self.kind].label)
+
+    @property
+    def record_id(self) -> int:
+        return self.stored.record_id
+
+    @property
+    def others(self) -> int:
+        return self.stored.others
 
     @property
     def title(self) -> str:
@@ -42,20 +61,31 @@ class RankedItem:
         return if_past(self.item.due_at) is not None
 
     @property
-    def severity(self) -> Severity:
-        if self.item.is_urgent and self.item.wakes:
-            return Severity.DANGER
-        if self.item.is_urgent or self.item.wakes:
-            return Severity.URGENT
-        return Severity.LATE if self.late_since else Severity.NORMAL
+    def label(self) -> str:
+        if self.rank == Rank.DANGER:
+            return pgettext("rank", "To rescue") if self.stored.case_id else _("Danger reported")
+        if self.rank == Rank.URGENT:
+            return _("Urgent") if self.item.is_urgent else _("Check for danger")
+        labels: dict[int, str] = {
+            Rank.POSSIBLE_DANGER: _("Possible danger"),
+            Rank.TRANSPORT: pgettext("rank", "To transport"),
+            Rank.PRESUMED_TRANSPORT: _("Transport to confirm"),
+        }
+        return labels.get(self.rank, "")
 
     @property
     def tone(self) -> str:
-        return ("danger", "warning", "warning", "")[self.severity]
+        if self.rank <= Rank.POSSIBLE_DANGER:
+            return "danger"
+        return "warning" if self.rank < Rank.OTHER or self.late_since else ""
 
     @property
     def icon(self) -> str:
-        return ("triangle-alert", "circle-alert", "clock", ICONS.get(self.group.kind, "circle-dot"))[self.severity]
+        if self.rank <= Rank.POSSIBLE_DANGER:
+            return "triangle-alert"
+        if self.rank < Rank.OTHER:
+            return "circle-alert"
+        return "clock" if self.late_since else ICONS.get(self.kind, "circle-dot")
 
     @property
     def has_failed_notice(self) -> bool:
@@ -65,29 +95,59 @@ class RankedItem:
             return False
         return not notice.sent_count or notice.has_failures or bool(notice.sms_states.get("failed"))
 
-    @property
-    def is_elsewhere(self) -> bool:
-        return self.group.situation_id is not None and self.item.situation_id not in (None, self.group.situation_id)
+
+def describe(stored: Sequence[Item]) -> list[tuple[Item, OpenItem]]:
+    """Load the words of these items, with one query for each kind. One whose record has just gone is left out."""
+    ids = defaultdict(list)
+    for each in stored:
+        ids[each.kind].append(each.record_id)
+    words = {}
+    for name, pks in ids.items():
+        kind = registry.get_kinds()[name]
+        for start in range(0, len(pks), CHUNK_SIZE):
+            records = kind.records.filter(pk__in=pks[start : start + CHUNK_SIZE]).order_by()
+            words |= {(name, record.pk): kind.describe(record) for record in records}
+    return [(each, _join(each, found)) for each in stored if (found := words.get((each.kind, each.record_id)))]
 
 
-def rank_items(groups: Iterable[ItemGroup]) -> list[RankedItem]:
-    """Return the groups' items, gravest first."""
-    rows = [
-        RankedItem(item, group, escalation)
-        for group in groups
-        for item, escalation in (*group.urgent_rows, *group.other_rows)
+def load_rows(stored: Sequence[Item], situation_id: int | None, *, by_household: bool = False) -> list[RankedItem]:
+    described = describe(stored)
+    keys = [item.key for _row, item in described if item.is_urgent or item.unattended_since]
+    escalations = Escalation.objects.in_bulk(keys, field_name="key")
+    emails = Prefetch("emails", OutgoingEmail.objects.select_related("user").defer("context", "once"))
+    prefetch_related_objects(list(escalations.values()), emails, "sms")
+    return [
+        RankedItem(
+            item=item,
+            stored=row,
+            rank=row.list_rank if by_household else row.rank,
+            escalation=_keep_if_current(escalations.get(item.key), item),
+            is_elsewhere=situation_id is not None and item.situation_id not in (None, situation_id),
+        )
+        for row, item in described
     ]
-    return sort_rows(rows)
 
 
-def sort_rows(rows: Iterable[RankedItem]) -> list[RankedItem]:
-    return sorted(rows, key=_build_sort_key)
+def rank_items(groups: Iterable[Any]) -> list[RankedItem]:
+    """Return the rows of these `ItemGroup`s, gravest first."""
+    rows: list[RankedItem] = [row for group in groups for row in group.rows]
+    return sorted(rows, key=lambda row: (row.rank, row.stored.late_from, row.stored.since))
 
 
-def _build_sort_key(row: RankedItem) -> tuple[Severity, bool, bool, bool, bool, float]:
-    # At the same severity, what somebody reported or asked for comes before the crisis team's own work.
-    deadline = row.late_since or row.item.due_at
-    when = deadline.timestamp() if deadline else float("inf")
-    is_own_work = row.group.kind not in REPORTED_KINDS
-    is_attended = row.late_since is None
-    return row.severity, row.is_elsewhere, is_attended, is_own_work, row.item.is_guessed, when
+def _join(row: Item, words: Words) -> OpenItem:
+    return OpenItem(
+        **vars(words) | {"due_at": words.due_at or row.due_at},
+        key=row.key,
+        territory_id=row.territory_id,
+        situation_id=row.situation_id,
+        since=row.since,
+        is_urgent=row.is_urgent,
+        is_danger=row.wakes,
+        is_guessed=row.is_guessed,
+        author_id=row.author_id,
+        unattended_since=row.unattended_since,
+    )
+
+
+def _keep_if_current(escalation: Escalation | None, item: OpenItem) -> Escalation | None:
+    return escalation if escalation and escalation.still_applies_to(item) else None

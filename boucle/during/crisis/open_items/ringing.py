@@ -11,6 +11,7 @@ from boucle.during.crisis.models import Escalation
 from boucle.during.crisis.open_items.duty import Duty
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.open_items import OpenItem
+from boucle.foundation.open_items.models import Item
 
 # The delay before each successive reminder. The last delay repeats.
 DANGER_DELAYS = tuple(timedelta(minutes=minutes) for minutes in (10, 20, 30, 60, 120, 240))
@@ -29,16 +30,19 @@ class Audience:
     is_with_author: bool  # the only member on duty raised the item, so nobody needs to be notified yet
 
 
-def find_due_round(item: OpenItem, previous: Escalation | None, now: datetime) -> int | None:
+def find_due_round(item: OpenItem | Item, previous: Escalation | None, now: datetime) -> int | None:
     """Return the number of the notification that is due, from 1, or None if the last one is too recent."""
     if previous is None or not previous.still_applies_to(item):
         return 1
-    delays = DANGER_DELAYS if item.wakes else DELAYS
-    delay = delays[min(previous.rounds, len(delays)) - 1]
     # A notification time in the future came from a wrong clock, and must not stop the reminders.
-    if now - delay < previous.notified_at <= now:
+    if previous.notified_at <= now < find_next_time(previous, wakes=item.wakes):
         return None
     return previous.rounds + 1
+
+
+def find_next_time(previous: Escalation, *, wakes: bool) -> datetime:
+    delays = DANGER_DELAYS if wakes else DELAYS
+    return previous.notified_at + delays[min(previous.rounds, len(delays)) - 1]
 
 
 def waits_in_rush(item: OpenItem, recent: Sequence[tuple[datetime, bool]], now: datetime) -> bool:

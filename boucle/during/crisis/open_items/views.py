@@ -11,7 +11,7 @@ from django.views.decorators.http import require_safe
 from boucle.commons.moderation.enums import Tab
 from boucle.commons.moderation.queries import queue as moderation_queue
 from boucle.during.crisis import queries as crisis_queries
-from boucle.during.crisis.open_items import queries, ranking
+from boucle.during.crisis.open_items import queries, ranking, worklist
 from boucle.during.crisis.open_items.actions import readings
 from boucle.during.crisis.signals.views.pages import parse_page_number
 from boucle.during.crisis.views import get_room_context, room_view
@@ -73,7 +73,7 @@ def load_summary(user: accounts_queries.AnyUser) -> dict[str, Any]:
     scopes = list(accounts_queries.list_scopes(user))
     own = {each.territory_id: each.territory.level for each in scopes}
     hosted = [each.territory_id for each in scopes if not each.territory.has_left]
-    visible = queries.list_visible_territory_ids(user)
+    visible = worklist.list_visible_territory_ids(user)
     running = Situation.objects.running().select_related("territory")
     inside = running.filter(territories_queries.match_granting(own, GroupAccess.FIGURES))
     related = inside | running.filter(territory__inward__inside__in=hosted)

@@ -3,9 +3,7 @@
 from datetime import timedelta
 from typing import Any
 
-from django.db.models import Case as Switch
-from django.db.models import Count, Exists, Max, OuterRef, Q, Subquery, When
-from django.db.models.functions import Coalesce
+from django.db.models import Count, Exists, OuterRef, Q, Subquery
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
@@ -14,12 +12,12 @@ from boucle.during.cases import engine, queries
 from boucle.during.cases.enums import MESSAGE, MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.models import Message, Signal, Zone
-from boucle.during.crisis.signals import queue
-from boucle.during.mutual_aid.models import Need
-from boucle.during.mutual_aid.queries.needs import UNRESOLVED_NEED
-from boucle.foundation.core import clock, phones
-from boucle.foundation.core.open_items import ItemSource, OpenItem, Person, if_past
+from boucle.during.crisis.models import Message, Zone
+from boucle.foundation.core import phones
+from boucle.foundation.core.open_items import Person, Words
+from boucle.foundation.open_items.enums import Part, Rank, Tab
+from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.situations.models import Situation
 
 MAX_IDLE = timedelta(minutes=30)  # of an evacuation in which nobody is marked
 REFUSAL_DELAY = timedelta(hours=2)  # before somebody must go back
@@ -28,7 +26,7 @@ IS_WAITING = Q(merged_into=None) & (
     Q(instruction__in=MUST_BE_FOUND, status__in=(CaseStatus.TO_WARN, CaseStatus.WARNED))
     | (Q(instruction=Instruction.RETURN, status=CaseStatus.TO_WARN) & queries.IS_NAMED & ~Q(source=StatusSource.ROUND))
 )
-IS_URGENT = Q(status__in=engine.EMERGENCIES) & ~Q(status=CaseStatus.TRANSPORT, instruction="", may_wait=True)
+ECHOES = (StatusSource.SIGNAL, StatusSource.REQUEST)
 NEXT_STEPS: dict[str, Any] = {
     CaseStatus.HELP: gettext_lazy("send help"),
     CaseStatus.MISSING: gettext_lazy("search for this person"),
@@ -37,130 +35,154 @@ NEXT_STEPS: dict[str, Any] = {
 }
 
 
-def list_item_sources() -> list[ItemSource]:
-    return [_build_case_source(), _build_question_source(), _build_evacuation_source()]
+def list_kinds() -> list[Kind]:
+    return [_declare_cases(), _declare_questions(), _declare_evacuations()]
 
 
-def _build_case_source() -> ItemSource:
-    cases = Case.objects.filter(~queries.IS_RELEASED, status__in=engine.GRAVE, merged_into=None, continued_as=None)
-    # An urgent signal or request is the one item of the emergency, until it ends.
-    alarms = Message.objects.filter(signal__in=Signal.objects.filter(queue.OPEN, queue.URGENT))
-    requests = Need.objects.filter(UNRESOLVED_NEED, urgent_since__isnull=False)
-    for items in (alarms, requests):
-        roots = items.filter(case__isnull=False).order_by().values_list(Coalesce("case__merged_into", "case"))
-        cases = cases.exclude(pk__in=roots)
+def _declare_cases() -> Kind:
+    is_followed = Q(situation__closed_at=None) | Q(status__in=engine.EMERGENCIES)
     group = Case.objects.filter(Q(pk=OuterRef(OuterRef("pk"))) | Q(merged_into=OuterRef(OuterRef("pk"))))
     latest = StatusUpdate.objects.filter(case__in=group, status=OuterRef("status"), at=OuterRef("status_at"))
-    gravest = Switch(*(When(status=status, then=at) for at, status in enumerate(engine.GRAVE)))
-    return ItemSource(
-        kind="party",
-        label=_("Households and sites in difficulty"),
-        rows=cases.filter(Q(situation__closed_at=None) | Q(status__in=engine.EMERGENCIES))
-        .annotate(entered_by=Subquery(latest.values("user")[:1]), may_wait=Exists(latest.filter(may_wait=True)))
-        .annotate(is_urgent=IS_URGENT)
-        .select_related("situation__territory", "taken_by")
-        .order_by(Switch(When(IS_URGENT, then=0), default=1), gravest, "status_at", "pk"),
-        build=_build_case_item,
-        territory_field="situation__territory",
-        situation_field="situation",
-        urgent=IS_URGENT,
-        shared=Q(Exists(Listing.objects.filter(case=OuterRef("pk")))),
-        unattended=Q(status__in=engine.GRAVE),
+    return Kind(
+        name="party",
+        label=gettext_lazy("Households and sites in difficulty"),
+        records=Case.objects.select_related("situation__territory", "taken_by"),
+        is_open=Q(~queries.IS_RELEASED, is_followed, status__in=engine.GRAVE, merged_into=None, continued_as=None),
+        columns=name_columns(
+            "situation status source instruction status_at taken_until",
+            territory="situation__territory",
+            commune="territory",
+            entered_by=Subquery(latest.values("user")[:1]),
+            may_wait=Exists(latest.filter(may_wait=True)),
+            is_shared=Exists(Listing.objects.filter(case=OuterRef("pk"))),
+        ),
+        build=_build_case,
+        describe=_describe_case,
+        watches=[
+            Watch(Case),
+            Watch(Case, field="merged_into"),
+            Watch(StatusUpdate, field="case"),
+            Watch(StatusUpdate, "merged", field="case"),
+            Watch(Listing, field="case"),
+            Watch(Situation, "situation", changing="closed_at territory"),
+        ],
     )
 
 
-def _build_case_item(case: Any) -> OpenItem:
-    assert case.status_at is not None
-    is_urgent = case.is_urgent
+def _build_case(case: Any) -> Facts:
+    may_wait = case.status == CaseStatus.TRANSPORT and case.may_wait and not case.instruction
+    is_urgent = case.status in engine.EMERGENCIES and not may_wait
+    is_due_at_once = is_urgent and not case.taken_until
     delay = REFUSAL_DELAY if case.status == CaseStatus.REFUSES else LIFT_DELAY
-    due_at = case.taken_until or (case.status_at if is_urgent else case.status_at + delay)
+    due_at = case.status_at if is_due_at_once else case.taken_until or case.status_at + delay
+    return Facts(
+        territory_id=case.territory,
+        situation_id=case.situation,
+        commune_id=None if case.commune == case.territory else case.commune,
+        case_id=case.pk,
+        part=Part.ECHO if case.source in ECHOES else Part.STATUS,
+        tab=Tab.ONGOING if case.taken_until else Tab.WAITING,
+        since=case.status_at,
+        due_at=None if is_due_at_once else due_at,
+        attend_at=[due_at],
+        is_urgent=is_urgent,
+        urgent_rank=rank_status(case.status, case.source),
+        is_shared=case.is_shared,
+        author_id=case.entered_by if is_due_at_once else None,
+    )
+
+
+def rank_status(status: str, source: str) -> Rank:
+    """An order says that somebody needs transport only by presuming it."""
+    if status != CaseStatus.TRANSPORT:
+        return Rank.DANGER
+    return Rank.PRESUMED_TRANSPORT if source == StatusSource.ORDER else Rank.TRANSPORT
+
+
+def _describe_case(case: Case) -> Words:
     need = case.get_status_display()
     public_part = case.full_address if case.kind == CaseKind.ADDRESS else case.street
     is_named = case.kind not in (CaseKind.SITE, CaseKind.ADDRESS)
-    title = _join_title(need, case.name, case.full_address or case.street)
+    return Words(
+        title=_join_title(need, "" if is_named else case.name, public_part),
+        person=build_person(case, _join_title(need, case.name, case.full_address or case.street)) if is_named else None,
+        status=str(NEXT_STEPS.get(case.status, "")),
+        url=reverse("crisis:party", args=[case.situation_id, case.pk]),
+        owner=str(case.taken_by or ""),
+    )
+
+
+def build_person(case: Case, title: str) -> Person:
     country = case.situation.territory.country
     numbers = ", ".join(phones.format_for_display(each, country) for each in case.phones.splitlines())
-    person = Person(title=title, phone=numbers, record=case)
-    return OpenItem(
-        key=f"party:{case.pk}",
-        title=_join_title(need, "" if is_named else case.name, public_part),
-        person=person if is_named else None,
-        status=str(NEXT_STEPS[case.status]),
-        url=reverse("crisis:party", args=[case.situation_id, case.pk]),
-        territory_id=case.situation.territory_id,
-        situation_id=case.situation_id,
-        since=case.status_at,
-        due_at=due_at if case.taken_until or not is_urgent else None,
-        is_urgent=is_urgent,
-        author_id=case.entered_by if is_urgent and not case.taken_until else None,
-        owner=str(case.taken_by or ""),
-        unattended_since=if_past(due_at),
-    )
-
-
-def _build_question_source() -> ItemSource:
-    """An alarming SMS is left out, because its urgent signal asks the same question."""
-    rows = Case.objects.filter(similar_to__isnull=False, key__startswith=f"{MESSAGE}:sms:", size=0, merged_into=None)
-    asked = Message.objects.filter(case=OuterRef("pk"))
-    return ItemSource(
-        kind="shared_phone",
-        label=_("SMS from a shared phone"),
-        rows=rows.filter(Exists(asked), situation__closed_at=None, status_at=None)
-        .select_related("situation")
-        .annotate(asked_at=Subquery(asked.values("received_at")[:1]), signal_id=Subquery(asked.values("signal")[:1])),
-        build=lambda row: OpenItem(
-            key=f"shared_phone:{row.pk}",
-            title=_("Whom is this SMS about?"),
-            status=_("several people have this number"),
-            url=f"{reverse('crisis:signal', args=[row.situation_id, row.signal_id])}#people",
-            territory_id=row.situation.territory_id,
-            situation_id=row.situation_id,
-            since=row.asked_at,
-        ),
-        territory_field="situation__territory",
-        situation_field="situation",
-    )
+    return Person(title=title, phone=numbers, record=case)
 
 
 def _join_title(need: str, *details: str) -> str:
     return " · ".join(filter(None, [need, *details]))
 
 
-def _build_evacuation_source() -> ItemSource:
+def _declare_questions() -> Kind:
+    """An alarming SMS is left out, because its urgent signal asks the same question."""
+    is_doubtful = Q(similar_to__isnull=False, key__startswith=f"{MESSAGE}:sms:", size=0, merged_into=None)
+    asked = Message.objects.filter(case=OuterRef("pk"))
+    return Kind(
+        name="shared_phone",
+        label=gettext_lazy("SMS from a shared phone"),
+        records=Case.objects.annotate(signal_id=Subquery(asked.values("signal")[:1])),
+        is_open=Q(is_doubtful, Exists(asked), situation__closed_at=None, status_at=None),
+        columns=name_columns(
+            "situation", territory="situation__territory", asked_at=Subquery(asked.values("received_at")[:1])
+        ),
+        build=lambda row: Facts(territory_id=row.territory, situation_id=row.situation, since=row.asked_at),
+        describe=lambda case: Words(
+            title=_("Whom is this SMS about?"),
+            status=_("several people have this number"),
+            url=f"{reverse('crisis:signal', args=[case.situation_id, case.signal_id])}#people",
+        ),
+        watches=[
+            Watch(Case, "messages__case"),
+            Watch(Message, field="case"),
+            Watch(Situation, "messages__case__situation", changing="closed_at territory"),
+        ],
+    )
+
+
+def _declare_evacuations() -> Kind:
     cases = Case.objects.filter(zone=OuterRef("pk"), continued_as=None)
-    zones = Zone.objects.filter(
-        Exists(cases.filter(IS_WAITING)), kind=ZoneKind.EVACUATED, room__situation__closed_at=None
-    )
-    return ItemSource(
-        kind="evacuation",
-        label=_("Evacuations and returns under way"),
-        rows=zones.select_related("room__situation"),
-        build=_build_evacuation_item,
-        territory_field="room__situation__territory",
-        situation_field="room__situation",
-        unattended=Q(created_at__lte=clock.now() - MAX_IDLE),
+    latest = {
+        name: Subquery(cases.exclude(**{name: None}).order_by(f"-{name}").values(name)[:1])
+        for name in ("status_at", "tried_at")
+    }
+    return Kind(
+        name="evacuation",
+        label=gettext_lazy("Evacuations and returns under way"),
+        records=Zone.objects.all(),
+        is_open=Q(Exists(cases.filter(IS_WAITING)), kind=ZoneKind.EVACUATED, room__situation__closed_at=None),
+        columns=name_columns("room created_at ended_at", territory="room__situation__territory", **latest),
+        build=_build_evacuation,
+        describe=_describe_evacuation,
+        watches=[Watch(Zone), Watch(Case, field="zone"), Watch(Situation, "room", changing="closed_at territory")],
     )
 
 
-def _build_evacuation_item(zone: Zone) -> OpenItem:
-    cases = zone.cases.filter(continued_as=None)
-    found = cases.aggregate(count=Count("pk", filter=IS_WAITING), marked=Max("status_at"), tried=Max("tried_at"))
-    due_at = max(filter(None, [zone.created_at, found["marked"], found["tried"]])) + MAX_IDLE
-    count = found["count"]
-    status = _("people and doors still to check: %(count)d")
-    if zone.ended_at:
-        due_at = max(due_at, zone.ended_at + MAX_IDLE)
-        unfound = cases.filter(IS_WAITING, instruction=Instruction.CHECK).count()
-        status = status if unfound else _("to tell of the return: %(count)d")
-        count = unfound or count
-    return OpenItem(
-        key=f"evacuation:{zone.pk}",
+def _build_evacuation(zone: Any) -> Facts:
+    due_at = max(filter(None, [zone.created_at, zone.status_at, zone.tried_at, zone.ended_at])) + MAX_IDLE
+    return Facts(
+        territory_id=zone.territory, situation_id=zone.room, since=zone.created_at, due_at=due_at, attend_at=[due_at]
+    )
+
+
+def _describe_evacuation(zone: Zone) -> Words:
+    waiting = zone.cases.filter(IS_WAITING, continued_as=None)
+    found = waiting.aggregate(all=Count("pk"), unfound=Count("pk", filter=Q(instruction=Instruction.CHECK)))
+    to_check = found["unfound"] if zone.ended_at else found["all"]
+    if to_check:
+        status = _("people and doors still to check: %(count)d") % {"count": to_check}
+    else:
+        status = _("to tell of the return: %(count)d") % {"count": found["all"]}
+    return Words(
         title=_("Return home: %(where)s") % {"where": zone.where} if zone.ended_at else zone.title,
-        status=status % {"count": count},
+        status=status,
         url=reverse("crisis:people", args=[zone.room_id]),
-        territory_id=zone.room.situation.territory_id,
-        situation_id=zone.room_id,
-        since=zone.created_at,
-        due_at=due_at,
-        unattended_since=if_past(due_at),
     )

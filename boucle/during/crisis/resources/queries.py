@@ -4,12 +4,9 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Any
 from uuid import NAMESPACE_URL, UUID, uuid5
 
-from django.db.models import BigIntegerField, Exists, F, Func, OuterRef, Prefetch, Q, QuerySet, Subquery
-from django.db.models.functions import Coalesce
-from django.urls import reverse
+from django.db.models import Exists, OuterRef, Prefetch, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import presets
@@ -18,7 +15,6 @@ from boucle.before.town.records import offers
 from boucle.during.crisis.enums import RequestStepKind
 from boucle.during.crisis.models import Commitment, Resource, ResourceRequest, Room
 from boucle.during.crisis.queries import find_lending_group, is_exercise
-from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.files.cells import statuses
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks.enums import OPEN_STATUSES
@@ -186,40 +182,3 @@ def describe(commitment: Commitment, room: Room) -> str:
 
 def describe_loan(loan: ResourceRequest) -> str:
     return _("Lent to %(place)s: %(count)d") % {"place": loan.party.name, "count": loan.quantity}
-
-
-def list_item_sources() -> list[ItemSource]:
-    is_planned_twin = Q(resource__means=OuterRef("resource__means")) | Q(
-        resource__reserve=OuterRef("resource__reserve")
-    )
-    is_same = Q(resource=OuterRef("resource")) | (is_planned_twin & Q(owner=OuterRef("owner")))
-    current = select_current().alias(owner=Coalesce("resource__room", 0, output_field=BigIntegerField()))
-    total = current.filter(is_same).order_by().values(total=Func("quantity", function="SUM"))
-    rows = current.filter(is_out_of_service=False).annotate(excess=Subquery(total) - F("resource__quantity"))
-    return [
-        ItemSource(
-            kind="commitment",
-            label=_("Committed resources"),
-            rows=rows.order_by(F("excess").desc(nulls_last=True), "id"),
-            unattended=Q(excess__gt=0),
-            build=_build_item,
-            territory_field="room__situation__territory",
-            situation_field="room__situation",
-        )
-    ]
-
-
-def _build_item(commitment: Any) -> OpenItem:
-    due_at = commitment.since if (commitment.excess or 0) > 0 else None
-    question = _("More are committed than exist: where are they really?")
-    return OpenItem(
-        key=f"commitment:{commitment.pk}",
-        title=commitment.resource.name,
-        status=question if due_at else _("Committed: %(count)d") % {"count": commitment.quantity},
-        due_at=due_at,
-        unattended_since=due_at,
-        url=reverse("crisis:resources", args=[commitment.room_id]),
-        territory_id=commitment.room.situation.territory_id,
-        situation_id=commitment.room_id,
-        since=commitment.since,
-    )

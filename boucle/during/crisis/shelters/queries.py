@@ -1,8 +1,6 @@
 """Query shelters and their registers."""
 
 from dataclasses import dataclass
-from datetime import timedelta
-from typing import Any
 
 from django.db.models import (
     BooleanField,
@@ -18,8 +16,6 @@ from django.db.models import (
 )
 from django.db.models.functions import Cast, Concat
 from django.urls import reverse
-from django.utils.text import Truncator
-from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.before.plans.entries import presets
@@ -31,8 +27,7 @@ from boucle.during.cases.enums import Instruction
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Household, Room, Shelter
 from boucle.during.crisis.queries import is_exercise
-from boucle.foundation.core import clock, text
-from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
+from boucle.foundation.core import text
 from boucle.foundation.core.person_names import build_name_key
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
@@ -44,7 +39,6 @@ from boucle.foundation.territories.queries import cache_by_group, match_overlapp
 # This includes households that have left, because they may still need help, for example to find a relative.
 HAS_UNMET_NEEDS = Q(needs_met_at=None, is_superseded=False) & ~Q(needs="")
 IS_IN_USE = Q(closed_at=None) | Q(occupancy__gt=0)
-NEED_DEADLINE = timedelta(minutes=30)
 
 
 @dataclass(frozen=True)
@@ -238,74 +232,3 @@ def format_occupancy(shelter: Shelter) -> str:
     return ngettext("%(count)d person present", "%(count)d people present", shelter.occupancy) % {
         "count": shelter.occupancy
     }
-
-
-def list_item_sources() -> list[ItemSource]:
-    shelters = Shelter.objects.filter(IS_IN_USE)
-    needy = Household.objects.filter(HAS_UNMET_NEEDS, shelter=OuterRef("pk"))
-    doubtful = Household.objects.filter(shelter=OuterRef("pk"), is_superseded=False, case__similar_to__isnull=False)
-    return [
-        ItemSource(
-            kind="shelter",
-            label=_("Shelters in use"),
-            rows=shelters.annotate(has_needs=Exists(needy), has_doubts=Exists(doubtful))
-            .select_related("room__situation")
-            .order_by(F("closed_at").asc(nulls_last=True), "id"),
-            build=_build_item,
-            urgent=Q(closed_at__isnull=False),
-            unattended=Q(closed_at__isnull=False),
-            territory_field="room__situation__territory",
-            situation_field="room__situation",
-        ),
-        ItemSource(
-            kind="shelter_need",
-            label=_("Needs noted in shelters"),
-            rows=Household.objects.filter(HAS_UNMET_NEEDS).select_related("shelter__room__situation").order_by("id"),
-            build=_build_need_item,
-            territory_field="shelter__room__situation__territory",
-            situation_field="shelter__room__situation",
-            shared=HAS_UNMET_NEEDS,
-            unattended=Q(arrived_at__lte=clock.now() - NEED_DEADLINE),
-        ),
-    ]
-
-
-def _build_need_item(household: Household) -> OpenItem:
-    shelter = household.shelter
-    due_at = household.arrived_at + NEED_DEADLINE
-    return OpenItem(
-        key=f"shelter_need:{household.pk}",
-        title=Truncator(household.needs).chars(200),
-        status=_("unmet, and the household has left") if household.left_at else _("unmet needs"),
-        url=reverse("crisis:shelter", args=[shelter.room_id, shelter.pk]),
-        territory_id=shelter.room.situation.territory_id,
-        situation_id=shelter.room_id,
-        since=household.arrived_at,
-        due_at=due_at,
-        owner=shelter.name,
-        unattended_since=if_past(due_at),
-    )
-
-
-def _build_item(shelter: Any) -> OpenItem:
-    if shelter.closed_at:
-        state = _("Shelter closed")
-    elif shelter.is_full:
-        state = _("Shelter full")
-    else:
-        state = ""
-    question = _("reopen it, or record that they left?") if shelter.closed_at else ""
-    needs = _("unmet needs") if shelter.has_needs else ""
-    doubts = _("a household may be counted twice") if shelter.has_doubts else ""
-    return OpenItem(
-        key=f"shelter:{shelter.pk}",
-        title=shelter.name,
-        status=", ".join(filter(None, [state, format_occupancy(shelter), needs, doubts, question])),
-        is_urgent=shelter.closed_at is not None,
-        is_danger=False,
-        unattended_since=shelter.closed_at,
-        url=reverse("crisis:shelter", args=[shelter.room_id, shelter.pk]),
-        territory_id=shelter.room.situation.territory_id,
-        situation_id=shelter.room_id,
-        since=shelter.opened_at,
-    )

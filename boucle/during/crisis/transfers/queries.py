@@ -2,11 +2,10 @@
 
 from dataclasses import dataclass
 from datetime import timedelta
-from typing import Any
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.urls import reverse
-from django.utils.text import Truncator, capfirst
+from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from boucle.during.cases import engine as cases_engine
@@ -20,7 +19,6 @@ from boucle.during.mutual_aid.matching.identity import find_author_contact
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.core import clock
-from boucle.foundation.core.open_items import ItemSource, OpenItem, if_past
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
@@ -28,15 +26,8 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 
 MODELS: dict[str, type[Item]] = {"signal": Signal, "need": Need, "party": Case}  # by field of `Transfer`
-ANSWER_WITHIN = timedelta(minutes=15)
 UNTOUCHED_FOR = timedelta(hours=12)  # past this age, an item without a commune is not offered to a new room
-MAX_TITLE_LENGTH = 200
 MAX_TEXTS = 5
-IS_URGENT = (
-    Q(signal__urgency=Urgency.HIGH)
-    | Q(need__urgent_since__isnull=False)
-    | Q(party__status__in=cases_engine.EMERGENCIES)
-)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -122,47 +113,6 @@ def list_held_by_group(place: Territory) -> list[Item]:
 
 def match_item(item: Item) -> Q:
     return Q(**{get_kind(item): item.pk})
-
-
-def list_item_sources() -> list[ItemSource]:
-    rows = select_waiting().select_related(
-        "room__situation",
-        "holder",
-        "signal__room__situation__territory",
-        "need__contribution__territory",
-        "party__situation__territory",
-    )
-    source = ItemSource(
-        kind="transfer",
-        label=_("Transfers to accept"),
-        rows=rows.alias(is_urgent=IS_URGENT & Q(pk__isnull=False)).order_by("-is_urgent", "pk"),
-        build=_build_open_item,
-        territory_field="room__situation__territory",
-        situation_field="room__situation",
-        urgent=IS_URGENT,
-        unattended=IS_URGENT | Q(offered_by__isnull=False),
-        holder_field="holder",
-    )
-    return [source]
-
-
-def _build_open_item(transfer: Any) -> OpenItem:
-    held = describe(transfer.item)
-    title = Truncator(held.title).chars(MAX_TITLE_LENGTH)
-    due_at = transfer.offered_at + ANSWER_WITHIN if transfer.offered_by_id else None
-    status = _("passed on by %(place)s") % {"place": transfer.holder.name}
-    return OpenItem(
-        key=f"transfer:{transfer.pk}",
-        title=f"{title} ({held.address})" if held.address else title,
-        status=status if transfer.offered_by_id else _("may concern your commune"),
-        url=reverse("crisis:transfer", args=[transfer.room_id, transfer.pk]),
-        territory_id=transfer.room.situation.territory_id,
-        situation_id=transfer.room_id,
-        since=transfer.offered_at,
-        due_at=None if held.is_urgent else due_at,
-        is_urgent=held.is_urgent,
-        unattended_since=transfer.offered_at if held.is_urgent else if_past(due_at),
-    )
 
 
 def _may_live_in(case: Case, place: Territory) -> bool:

@@ -3,38 +3,35 @@
 from django.db.models import Q
 from django.urls import reverse
 from django.utils.text import Truncator
-from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
+from django.utils.translation import gettext_lazy, pgettext
 
 from boucle.during.initiatives.models import Report
-from boucle.foundation.core.open_items import ItemSource, OpenItem
+from boucle.foundation.core.open_items import Words
+from boucle.foundation.lifecycle.models import Contribution
+from boucle.foundation.open_items.enums import Rank
+from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
 
 
-def list_report_sources() -> list[ItemSource]:
-    urgent = Q(is_urgent=True)
-    return [
-        ItemSource(
-            kind="fiche_report",
-            label=_("Urgent messages about a listing"),
-            rows=Report.objects.filter(urgent, handled_at=None).select_related("contribution").order_by("at", "id"),
-            build=_build_report_item,
-            territory_field="contribution__territory",
-            situation_field="contribution__situation",
-            urgent=urgent,
-            unattended=urgent,
-        )
-    ]
-
-
-def _build_report_item(report: Report) -> OpenItem:
-    return OpenItem(
-        key=f"fiche_report:{report.pk}",
-        title=Truncator(report.text).chars(120),
-        status=pgettext("fiche", "possible danger"),
-        url=reverse("initiatives:requests", args=[report.contribution.reference]),
-        territory_id=report.contribution.territory_id,
-        situation_id=report.contribution.situation_id,
-        since=report.at,
-        is_urgent=True,
-        unattended_since=report.at,
+def list_kinds() -> list[Kind]:
+    kind = Kind(
+        name="fiche_report",
+        label=gettext_lazy("Urgent messages about a listing"),
+        records=Report.objects.select_related("contribution"),
+        is_open=Q(is_urgent=True, handled_at=None),
+        columns=name_columns("at", territory="contribution__territory", situation="contribution__situation"),
+        build=lambda report: Facts(
+            territory_id=report.territory,
+            situation_id=report.situation,
+            since=report.at,
+            attend_at=[report.at],
+            is_urgent=True,
+            urgent_rank=Rank.POSSIBLE_DANGER,
+        ),
+        describe=lambda report: Words(
+            title=Truncator(report.text).chars(120),
+            status=pgettext("fiche", "possible danger"),
+            url=reverse("initiatives:requests", args=[report.contribution.reference]),
+        ),
+        watches=[Watch(Report), Watch(Contribution, "contribution", changing="territory situation")],
     )
+    return [kind]

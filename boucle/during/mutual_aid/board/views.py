@@ -94,6 +94,7 @@ def create_need_for_caller(request: MemberRequest, slug: str) -> HttpResponseBas
             is_by_agent=True,
             follow=PAGES.build_private_path,
             alarm=form.alarm,
+            is_declared=form.declares_danger,
         )
         if result.is_new:
             messages.success(request, _("The request is recorded."))

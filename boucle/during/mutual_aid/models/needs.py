@@ -5,7 +5,7 @@ request, such as children or money (`Sensitivity`).
 """
 
 from datetime import datetime, time, timedelta
-from typing import Self
+from typing import Any, Self
 
 from django.conf import settings
 from django.db import models
@@ -40,6 +40,11 @@ FOLLOW_UP_TIME = time(9)
 WEEK = timedelta(days=7)
 
 
+def is_danger_declared(need: Any) -> bool:
+    """A declaration from before the alarm was last lowered no longer counts."""
+    return bool(need.urgent_since and need.danger_declared_at and need.danger_declared_at >= need.urgent_since)
+
+
 class Need(models.Model):
     """A request for help. Text, territory and theme are on the contribution; name and address on its contact."""
 
@@ -59,6 +64,7 @@ class Need(models.Model):
     needs_review = models.BooleanField(default=False)  # possibly spam
     text_changed_at = models.DateTimeField(null=True, blank=True)
     urgent_since = models.DateTimeField(null=True, blank=True)
+    danger_declared_at = models.DateTimeField(null=True, blank=True)  # by a person, rather than by the detector
     # The text that raised the alarm, stored so that a later correction cannot hide it.
     danger_text = models.TextField(blank=True)
     urgency_lowered_at = models.DateTimeField(null=True, blank=True)
@@ -131,6 +137,10 @@ class Need(models.Model):
         despair.
         """
         return self.urgent_since is not None and self.stage in OPEN_STAGES
+
+    @property
+    def is_danger_declared(self) -> bool:
+        return is_danger_declared(self)
 
     @property
     def is_lift(self) -> bool:

@@ -40,6 +40,7 @@ from boucle.foundation.territories.queries import find_group
 
 MAX_TITLE_LENGTH = 120
 COMPARED_DIGITS = 6  # the length of the shortest national numbers
+Flag = Callable[..., None]  # marks `need` as urgent
 
 
 def submit_need(
@@ -52,6 +53,7 @@ def submit_need(
     form_key: UUID | None = None,
     follow: Callable[[str], str] | None,
     alarm: str = "",
+    is_declared: bool = False,
     needs_review: bool = False,
     is_graded: bool = False,
     situation: Situation | None = None,
@@ -60,6 +62,7 @@ def submit_need(
 
     - `is_by_agent` is true if staff entered the need for a caller.
     - `alarm` is any text in which the form detected danger. With `is_graded`, the detector is not run again.
+    - `is_declared` is true if a person said so.
     - `needs_review` marks possible spam.
     - `follow` turns the need's secret into the path of its private page, for the emailed receipt. None: no receipt.
     """
@@ -70,21 +73,23 @@ def submit_need(
         territory = find_group(territory)
         content = {**content, "territory": territory.code}
 
+    flag = partial(flag_need_as_urgent, text=alarm, is_declared=is_declared) if alarm else None
+
     def complete(submission: lifecycle_actions.ProposalResult) -> None:
-        _announce(submission.contribution.need, user, alarm, is_by_agent=is_by_agent, needs_review=needs_review)
+        _announce(submission.contribution.need, user, flag, is_by_agent=is_by_agent, needs_review=needs_review)
         if contact.email and follow:
             notifications.send_receipt(contribution=submission.contribution, path=follow(submission.secret))
 
     origin = Origin.STAFF if is_by_agent else Origin.FORM
     create = partial(_create_need, territory, situation, content, contact, user, origin, complete)
-    return _create_unless_repeated(create, content, contact, territory.country, form_key, alarm)
+    return _create_unless_repeated(create, content, contact, territory.country, form_key, flag)
 
 
-def _announce(need: Need, user: User | None, alarm: str, *, is_by_agent: bool, needs_review: bool) -> None:
+def _announce(need: Need, user: User | None, flag: Flag | None, *, is_by_agent: bool, needs_review: bool) -> None:
     if needs_review:
         save_need_fields(need, needs_review=True)
-    if alarm:
-        flag_need_as_urgent(need=need, text=alarm)
+    if flag:
+        flag(need=need)
     elif is_by_agent and user:
         claim_need(need=need, user=user)
     if is_by_agent or need.is_lift:  # a lift may be an emergency, which cannot wait for the worker
@@ -100,6 +105,7 @@ def revise_need(
     by: rules.Principal,
     seen: int | None = None,
     alarm: str = "",
+    is_declared: bool = False,
     contact: dict[str, str] | None = None,
 ) -> None:
     """Save the requester's revision of a need, reopen the need if it was closed, and flag it for staff.
@@ -121,7 +127,7 @@ def revise_need(
         save_need_fields(need, text_changed_at=clock.now())
         alarm = alarm or (need.contribution.text if detector.may_be_in_danger(need.contribution.text) else "")
     if alarm:
-        flag_need_as_urgent(need=need, text=alarm)
+        flag_need_as_urgent(need=need, text=alarm, is_declared=is_declared)
     if contact:
         _change_contact(lock_need(need), contact)
     former_street = former_contact.street if former_contact else ""
@@ -237,7 +243,7 @@ def _create_unless_repeated(
     contact: lifecycle_actions.ContactDetails,
     country: str,
     form_key: UUID | None,
-    alarm: str,
+    flag: Flag | None,
 ) -> lifecycle_actions.ProposalResult:
     """Call `create` with a form key, or return the need that this request repeats, after adding any alarm to it."""
     is_known = bool(_list_earlier_submissions(contact, country))
@@ -250,8 +256,8 @@ def _create_unless_repeated(
             submission = create(form_key)
             if not submission.is_new and _is_edited(submission.contribution, content, contact, country):
                 submission = create(None)
-        if alarm and not submission.is_new:
-            flag_need_as_urgent(need=submission.contribution.need, text=alarm)
+        if flag and not submission.is_new:
+            flag(need=submission.contribution.need)
             submission.contribution.need.refresh_from_db()
     return submission
 

@@ -75,7 +75,13 @@ class NeedPages(HelpPages):
     def save_form(self, own: Need, form: ReviseNeedForm, by: rules.Principal) -> None:
         content = form.content(own.contribution.territory)
         actions.revise_need(
-            need=own, content=content, by=by, seen=form.cleaned_data["seen"], alarm=form.alarm, contact=form.contact()
+            need=own,
+            content=content,
+            by=by,
+            seen=form.cleaned_data["seen"],
+            alarm=form.alarm,
+            is_declared=form.declares_danger,
+            contact=form.contact(),
         )
 
     def render_receipt(self, request: HttpRequest, made: ProposalResult, context: dict[str, Any]) -> HttpResponseBase:
@@ -132,6 +138,7 @@ def request_help(request: HttpRequest, slug: str) -> HttpResponseBase:
             if visitor.is_blocked
             else PAGES.build_private_path,  # no receipt for a blocked visitor, so that spam triggers no emails
             alarm=form.alarm,
+            is_declared=form.declares_danger,
             needs_review=form.needs_review,
         )
 

@@ -1,9 +1,10 @@
 """Select the open needs, and work out which of them require attention from staff."""
 
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
+from typing import Any
 
-from django.db.models import Case, Exists, F, Func, OuterRef, Q, QuerySet, Value, When
-from django.db.models.functions import Coalesce, Greatest, NullIf
+from django.db.models import Case, Exists, OuterRef, Q, QuerySet, When
+from django.db.models.functions import Coalesce
 
 from boucle.during.mutual_aid.enums import (
     OPEN_STAGES,
@@ -51,44 +52,24 @@ def annotate_warnings(needs: QuerySet[Need]) -> QuerySet[Need]:
     )
 
 
-def get_unattended_since(need: Need) -> datetime | None:
-    """Return since when the need has been waiting for staff's attention, or None if it is not waiting.
+def list_attend_times(need: Any, created_at: datetime) -> list[datetime]:
+    """Return the times at which a need starts waiting for staff again.
 
-    A need starts waiting again at each of these times:
-    - When something new happens to it.
-    - When its deadline approaches.
-    - A few hours after staff last read it.
+    They are: when something new happens to it, when its deadline approaches, and a few hours after staff last read it.
     """
     acknowledged = need.acknowledged_at
     warnings = [] if need.stage == Stage.GOING else [need.due_at - EARLY_WARNING, need.due_at - DEADLINE_WARNING]
-    triggers = [timestamp for timestamp in warnings if timestamp > need.contribution.created_at] + [need.due_at]
+    triggers = [timestamp for timestamp in warnings if timestamp > created_at] + [need.due_at]
     if acknowledged:
         triggers = [timestamp for timestamp in triggers if timestamp > acknowledged] or [acknowledged + SNOOZE]
         if need.urgent_since:
             triggers.append(acknowledged + URGENT_SNOOZE)
     if need.attention_at:
         triggers.append(need.attention_at)
-    return max((timestamp for timestamp in triggers if timestamp <= clock.now()), default=None)
+    return triggers
 
 
-def build_unattended_since() -> Func:
-    """Return `get_unattended_since` as an SQL expression."""
-    now = clock.now()
-    read_at = F("acknowledged_at")
-    seen_at = Coalesce(read_at, "contribution__created_at")
-    warnings = [
-        When(Q(due_at__lte=now + lead) & Q(due_at__gt=seen_at + lead), then=F("due_at") - lead)
-        for lead in (DEADLINE_WARNING, EARLY_WARNING)
-    ]
-    deadline = Case(
-        When(due_at__lte=read_at, acknowledged_at__lte=now - SNOOZE, then=read_at + SNOOZE),
-        When(due_at__lte=read_at, then=None),
-        When(due_at__lte=now, then="due_at"),
-        When(stage=Stage.GOING, then=None),
-        *warnings,
-    )
-    is_snooze_over = Q(urgent_since__isnull=False, acknowledged_at__lte=now - URGENT_SNOOZE)
-    emergency = Case(When(is_snooze_over, then=read_at + URGENT_SNOOZE))
-    news = Case(When(attention_at__lte=now, then="attention_at"))
-    never = Value(datetime.fromtimestamp(0, UTC))  # on SQLite, one NULL would make the greatest NULL
-    return NullIf(Greatest(*(Coalesce(each, never) for each in (deadline, emergency, news))), never)
+def get_unattended_since(need: Need) -> datetime | None:
+    """Return since when the need has been waiting for staff's attention, or None if it is not waiting."""
+    times = list_attend_times(need, need.contribution.created_at)
+    return max((timestamp for timestamp in times if timestamp <= clock.now()), default=None)

@@ -1,101 +1,92 @@
-"""Feed the staff's to-do list (open items) with needs, reported problems, messages, callbacks and welfare calls."""
+"""The open items of mutual aid: requests for help, reported problems, messages and callbacks."""
 
-from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
-from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Subquery, When
-from django.db.models.functions import Coalesce, Greatest
+from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, Subquery
+from django.db.models.functions import Coalesce
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
+from django.utils.translation import gettext_lazy, pgettext
 
-from boucle.during.cases.enums import StatusSource
-from boucle.during.cases.models import StatusUpdate
-from boucle.during.mutual_aid.enums import (
-    Event,
-    Stage,
-)
-from boucle.during.mutual_aid.models import (
-    CallAttempt,
-    Callee,
-    Campaign,
-    Match,
-    Need,
-    Note,
-    Notification,
-)
+from boucle.during.cases.enums import CaseStatus
+from boucle.during.cases.models import Case
+from boucle.during.mutual_aid.enums import Event, Stage
+from boucle.during.mutual_aid.models import Match, Need, Note, Notification
+from boucle.during.mutual_aid.models.needs import URGENT_DEADLINE, is_danger_declared
 from boucle.during.mutual_aid.models.notifications import MAX_UNANSWERED_CALLBACKS
-from boucle.during.mutual_aid.queries.callbacks import select_callbacks
-from boucle.during.mutual_aid.queries.callees import (
-    DUE_AT,
-    OPEN_CALLEE,
-    TO_CALL,
-    URGENT_CALLEE,
-    read_case,
-    select_callees_to_reach,
-)
-from boucle.during.mutual_aid.queries.needs import (
-    DEADLINE_WARNING,
-    EARLY_WARNING,
-    SNOOZE,
-    annotate_warnings,
-    get_unattended_since,
-    select_open_needs,
-)
+from boucle.during.mutual_aid.queries import callbacks, needs
+from boucle.during.mutual_aid.queries.needs import DEADLINE_WARNING, SNOOZE
 from boucle.foundation.core import clock
-from boucle.foundation.core.open_items import ItemSource, OpenItem, Person, if_past
+from boucle.foundation.core.open_items import Words
 from boucle.foundation.lifecycle.enums import Origin
-from boucle.foundation.lifecycle.models import Transition
+from boucle.foundation.lifecycle.models import Contribution, Transition
+from boucle.foundation.messages.models import MAX_PENDING, OutgoingEmail
+from boucle.foundation.open_items.enums import Part, Rank, Tab
+from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_columns
+from boucle.foundation.sms.models import OutgoingSms
 
 SAME_ENTRY = timedelta(seconds=2)  # an alarm this close to a request's creation came with it
-MAX_CAMPAIGN_IDLE = timedelta(hours=2)
-ALL_ROWS = Q(pk__isnull=False)
+MAX_TITLE = 120
 
 
-def list_item_sources() -> list[ItemSource]:
-    return [
-        build_need_source(),
-        _build_report_source(),
-        _build_note_source(),
-        _build_callback_source(),
-        _build_welfare_call_source(),
-        _build_idle_campaign_source(),
-    ]
+def list_kinds() -> list[Kind]:
+    return [_declare_needs(), _declare_reports(), _declare_notes(), _declare_callbacks()]
 
 
-def _select_reports() -> QuerySet[Match]:
-    return Match.objects.filter(is_reported=True).select_related("need__contribution", "need__owner").order_by("pk")
+def _locate(path: str) -> dict[str, str]:
+    return {"territory": f"{path}contribution__territory", "situation": f"{path}contribution__situation"}
 
 
-def build_need_source() -> ItemSource:
-    is_urgent = Q(urgent_since__isnull=False)
-    # Or the emergencies that staff have taken on could fill the list, and hide a new one.
-    rank = Case(When(is_urgent, attention_at__isnull=False, then=0), When(is_urgent, then=1), default=2)
+def _declare_needs() -> Kind:
     typed = Transition.objects.filter(contribution=OuterRef("pk"), number=1, contribution__origin=Origin.STAFF)
     typist = typed.filter(at__gte=OuterRef("attention_at") - SAME_ENTRY).values("actor")
-    needs = annotate_warnings(select_open_needs()).annotate(typed_by=Subquery(typist))
-    return ItemSource(
-        kind="need",
-        label=_("Requests for help"),
-        rows=needs.order_by(rank, "needs_review", "due_at", "pk"),
-        build=lambda need: _build_need_item(
-            need,
-            key=f"need:{need.pk}",
-            status=_format_warning_status(need) or _format_need_status(need),
-            since=need.contribution.created_at,
-            due_at=need.deadline,
-            is_urgent=need.is_urgent,
-            author_id=need.typed_by,
-            unattended_since=get_unattended_since(need),
+    return Kind(
+        name="need",
+        label=gettext_lazy("Requests for help"),
+        records=needs.annotate_warnings(Need.objects.select_related("contribution", "owner")),
+        is_open=needs.UNRESOLVED_NEED,
+        columns=name_columns(
+            "stage owner due_at urgent_since danger_declared_at attention_at acknowledged_at",
+            created_at="contribution__created_at",
+            typed_by=Subquery(typist),
+            household=Coalesce("case__merged_into", "case"),
+            case_status="case__status",
+            **_locate(""),
         ),
-        territory_field="contribution__territory",
-        situation_field="contribution__situation",
-        urgent=is_urgent,
-        shared=ALL_ROWS,
-        unattended=is_urgent | Q(attention_at__isnull=False) | Q(due_at__lte=clock.now() + EARLY_WARNING),
+        build=_build_need,
+        describe=lambda need: _describe(need, _format_warning_status(need) or _format_need_status(need), need.deadline),
+        watches=[
+            Watch(Need),
+            Watch(Contribution, "contribution", changing="state territory situation created_at origin"),
+            Watch(Case, "case", changing="merged_into status"),
+        ],
     )
+
+
+def _build_need(need: Any) -> Facts:
+    is_in_hand = need.owner is not None or need.stage == Stage.GOING
+    return Facts(
+        territory_id=need.territory,
+        situation_id=need.situation,
+        case_id=need.household,
+        part=Part.REQUEST,
+        tab=Tab.ONGOING if is_in_hand and not need.attention_at else Tab.WAITING,
+        since=need.created_at,
+        due_at=min(need.due_at, need.urgent_since + URGENT_DEADLINE) if need.urgent_since else need.due_at,
+        attend_at=needs.list_attend_times(need, need.created_at),
+        is_urgent=need.urgent_since is not None,
+        urgent_rank=_rank_emergency(need),
+        is_shared=True,
+        author_id=need.typed_by,
+    )
+
+
+def _rank_emergency(need: Any) -> Rank:
+    if is_danger_declared(need):
+        return Rank.DANGER
+    return Rank.TRANSPORT if need.case_status == CaseStatus.TRANSPORT else Rank.POSSIBLE_DANGER
 
 
 def _format_warning_status(need: Any) -> str:
@@ -120,9 +111,9 @@ def _format_warning_status(need: Any) -> str:
 
 def _format_need_status(need: Need) -> str:
     if need.is_urgent and not need.is_open:
-        return pgettext("need", "possible danger, withdrawn by its author")
+        return _("withdrawn by its author, to check")
     if need.is_urgent:
-        return pgettext("need", "possible danger")
+        return _("unread") if need.attention_at else str(Stage(need.stage).label)
     if need.is_late:
         return pgettext("need", "overdue")
     if need.needs_review:
@@ -132,99 +123,116 @@ def _format_need_status(need: Need) -> str:
     return str(Stage(need.stage).label)  # `get_stage_display` translates every choice
 
 
-def _build_need_item(need: Need, **fields: Any) -> OpenItem:
+def _describe(need: Need, status: str, due_at: datetime | None = None, *, text: str = "") -> Words:
     row = need.contribution
-    return OpenItem(
-        title=Truncator(row.text).chars(120) or row.title,
+    return Words(
+        title=Truncator(text or row.text).chars(MAX_TITLE) or row.title,
+        status=status,
         url=reverse("mutual_aid:dispatch", args=[row.reference]),
-        territory_id=row.territory_id,
-        situation_id=row.situation_id,
         owner=str(need.owner or ""),
-        **fields,
+        due_at=due_at,
     )
 
 
-def _build_report_source() -> ItemSource:
-    return ItemSource(
-        kind="match_report",
-        label=_("Problems reported between neighbours"),
-        rows=_select_reports(),
-        build=_build_report_item,
-        territory_field="need__contribution__territory",
-        situation_field="need__contribution__situation",
-        urgent=ALL_ROWS,
-        unattended=ALL_ROWS,
+def _declare_reports() -> Kind:
+    return Kind(
+        name="match_report",
+        label=gettext_lazy("Problems reported between neighbours"),
+        records=Match.objects.select_related("need__contribution", "need__owner"),
+        is_open=Q(is_reported=True),
+        columns=name_columns("reported_at proposed_at", read_at="need__acknowledged_at", **_locate("need__")),
+        build=_build_report,
+        describe=lambda match: _describe(match.need, _("somebody reports a problem")),
+        watches=[
+            Watch(Match),
+            Watch(Need, "need", changing="acknowledged_at"),
+            Watch(Contribution, "need", changing="territory situation"),
+        ],
     )
 
 
-def _build_report_item(match: Match) -> OpenItem:
+def _build_report(match: Any) -> Facts:
     since = match.reported_at or match.proposed_at
-    acknowledged = match.need.acknowledged_at
-    return _build_need_item(
-        match.need,
-        key=f"match_report:{match.pk}",
-        status=_("somebody reports a problem"),
+    is_read = match.read_at is not None and match.read_at > since
+    return Facts(
+        territory_id=match.territory,
+        situation_id=match.situation,
         since=since,
+        attend_at=[match.read_at + SNOOZE if is_read else since],
         is_urgent=True,
-        unattended_since=if_past(acknowledged + SNOOZE) if acknowledged and acknowledged > since else since,
+        urgent_rank=Rank.POSSIBLE_DANGER,
     )
 
 
-def _build_note_source() -> ItemSource:
-    """Build the `ItemSource` of unread messages.
-
-    Each match gives one item, for the message that must be read soonest.
-    """
-    unread = Note.objects.filter(review_by__isnull=False).order_by("review_by", "pk")
-    first = unread.filter(match=OuterRef("match")).values("pk")[:1]
-    return ItemSource(
-        kind="note",
-        label=_("Unread messages between neighbours"),
-        rows=unread.filter(pk=Subquery(first)).select_related("match__need__contribution", "match__need__owner"),
-        build=lambda note: replace(
-            _build_need_item(
-                note.match.need,
-                key=f"note:{note.match_id}",
-                status=_("unread"),
-                since=note.at,
-                due_at=note.review_by,
-                unattended_since=if_past(note.review_by),
-            ),
-            title=Truncator(note.text).chars(120),
+def _declare_notes() -> Kind:
+    """Each match gives one item, for the message that must be read soonest."""
+    unread = Note.objects.filter(match=OuterRef("match"), review_by__isnull=False).order_by("review_by", "pk")
+    return Kind(
+        name="note",
+        label=gettext_lazy("Unread messages between neighbours"),
+        records=Note.objects.select_related("match__need__contribution", "match__need__owner"),
+        is_open=Q(pk=Subquery(unread.values("pk")[:1])),
+        columns=name_columns("match at review_by", **_locate("match__need__")),
+        build=lambda note: Facts(
+            key=f"note:{note.match}",
+            territory_id=note.territory,
+            situation_id=note.situation,
+            since=note.at,
+            due_at=note.review_by,
+            attend_at=[note.review_by],
+            is_shared=True,
         ),
-        territory_field="match__need__contribution__territory",
-        situation_field="match__need__contribution__situation",
-        shared=ALL_ROWS,
-        unattended=Q(review_by__lte=clock.now()),
+        describe=lambda note: _describe(note.match.need, _("unread"), text=note.text),
+        watches=[
+            Watch(Note),
+            Watch(Note, "match", field="match"),
+            Watch(Contribution, "match__need", changing="territory situation"),
+        ],
     )
 
 
-def _build_callback_source() -> ItemSource:
-    """Build the `ItemSource` of callbacks.
-
-    All the messages for one person about one need form a single item, because one call delivers them. Each safety
-    warning is a separate item.
-    """
-    news = select_callbacks().exclude(event=Event.PAUSED)
+def _declare_callbacks() -> Kind:
+    """One call delivers all the messages for one person about one need. Each safety warning is a separate item."""
+    news = Notification.objects.filter(callbacks.IS_UNDELIVERED).exclude(event=Event.PAUSED)
     earlier = news.filter(need=OuterRef("need"), contact=OuterRef("contact"), pk__lt=OuterRef("pk"))
-    return ItemSource(
-        kind="callback",
-        label=_("Callbacks to make"),
-        rows=select_callbacks().filter(Q(event=Event.PAUSED) | ~Exists(earlier)),
-        build=lambda callback: _build_need_item(
-            callback.need,
-            key=f"callback:{callback.pk}",
-            status=_format_callback_status(callback),
-            is_urgent=callback.needs_visit or callback.is_warning,
-            since=callback.created_at,
-            due_at=callback.due_at,
-            unattended_since=if_past(callback.due_at),
+    return Kind(
+        name="callback",
+        label=gettext_lazy("Callbacks to make"),
+        records=Notification.objects.select_related("need__contribution", "need__owner", "contact"),
+        is_open=callbacks.IS_UNDELIVERED & (Q(event=Event.PAUSED) | ~Exists(earlier.filter(callbacks.HAS_ERROR))),
+        columns=name_columns(
+            "event is_for_helper unanswered created_at due_at",
+            has_error=ExpressionWrapper(callbacks.HAS_ERROR, BooleanField()),
+            earlier_at=Subquery(earlier.order_by("created_at").values("created_at")[:1]),
+            **_locate("need__"),
         ),
-        territory_field="need__contribution__territory",
-        situation_field="need__contribution__situation",
-        urgent=Q(is_for_helper=False) & (Q(unanswered__gte=MAX_UNANSWERED_CALLBACKS) | Q(event=Event.PAUSED)),
-        shared=ALL_ROWS,
-        unattended=Q(due_at__lte=clock.now()),
+        build=_build_callback,
+        describe=lambda callback: _describe(callback.need, _format_callback_status(callback)),
+        watches=[
+            Watch(Notification),
+            Watch(Notification, "need", field="need"),
+            Watch(OutgoingEmail, "email", changing="sent_at next_at error_type", siblings="need"),
+            Watch(OutgoingSms, "sms", changing="status next_at error", siblings="need"),
+            Watch(Contribution, "need", changing="territory situation"),
+        ],
+    )
+
+
+def _build_callback(callback: Any) -> Facts:
+    """A message that is still queued becomes a callback after MAX_PENDING, and then stands for the later ones."""
+    is_warning = callback.event == Event.PAUSED
+    needs_visit = callback.unanswered >= MAX_UNANSWERED_CALLBACKS
+    return Facts(
+        territory_id=callback.territory,
+        situation_id=callback.situation,
+        since=callback.created_at,
+        due_at=callback.due_at,
+        attend_at=[callback.due_at],
+        opens_at=None if callback.has_error else callback.created_at + MAX_PENDING,
+        closes_at=callback.earlier_at + MAX_PENDING if callback.earlier_at and not is_warning else None,
+        is_urgent=(is_warning or needs_visit) and not callback.is_for_helper,
+        urgent_rank=Rank.POSSIBLE_DANGER,
+        is_shared=True,
     )
 
 
@@ -234,74 +242,3 @@ def _format_callback_status(callback: Notification) -> str:
     if callback.is_warning:
         return _("safety warning to pass on")
     return _("no phone: visit needed") if callback.is_address_only else _("to be informed by phone")
-
-
-def _build_welfare_call_source() -> ItemSource:
-    return ItemSource(
-        kind="welfare_call",
-        label=_("Vulnerable people to reach"),
-        rows=select_callees_to_reach().select_related("contact"),
-        build=lambda callee: _build_welfare_call_item(read_case(callee)),
-        territory_field="campaign__territory",
-        situation_field="campaign__situation",
-        urgent=URGENT_CALLEE,
-        # A person who is in several campaigns has only one item. Show that item in the situation of each campaign.
-        shared=Q(Exists(Callee.objects.filter(OPEN_CALLEE, contact=OuterRef("contact")).exclude(pk=OuterRef("pk")))),
-        unattended=Q(case=None, attention_at__lte=clock.now()) | Q(case__visit_at__isnull=False),
-    )
-
-
-def _build_welfare_call_item(callee: Callee) -> OpenItem:
-    return OpenItem(
-        key=f"welfare_call:{callee.pk}",
-        title=f"{_format_callee_step(callee)} ({callee.campaign.name})",
-        person=_build_person(callee),
-        status=callee.status,
-        url=reverse("mutual_aid:one_call", args=[callee.pk]),
-        territory_id=callee.campaign.territory_id,
-        situation_id=callee.campaign.situation_id,
-        since=callee.campaign.created_at,
-        due_at=callee.attention_at or callee.due_at + MAX_CAMPAIGN_IDLE,
-        is_urgent=callee.is_urgent,
-        owner=str(callee.owner or ""),
-        unattended_since=if_past(callee.attention_at),
-    )
-
-
-def _build_person(callee: Callee) -> Person:
-    title = " · ".join(filter(None, [_format_callee_step(callee), callee.contact.name, callee.contact.full_address]))
-    return Person(title=title, phone=", ".join(callee.phones), record=callee)
-
-
-def _format_callee_step(callee: Callee) -> str:
-    return _("Vulnerable person to visit") if callee.needs_help else _("Vulnerable person to call")
-
-
-def _build_idle_campaign_source() -> ItemSource:
-    """Build the `ItemSource` of stalled call campaigns, with one item per campaign."""
-    cutoff = clock.now() - MAX_CAMPAIGN_IDLE
-    due = Callee.objects.filter(TO_CALL, campaign=OuterRef("pk")).annotate(at=DUE_AT).order_by("at")
-    attempts = CallAttempt.objects.filter(callee__campaign=OuterRef("pk"))
-    updates = StatusUpdate.objects.filter(case__callees__campaign=OuterRef("pk"), source=StatusSource.CALL)
-    latest = [Coalesce(Subquery(each.order_by("-at").values("at")[:1]), "created_at") for each in (attempts, updates)]
-    campaigns = Campaign.objects.filter(ended_at=None).annotate(
-        first_due=Subquery(due.values("at")[:1]), last_call=Greatest(*latest)
-    )
-    return ItemSource(
-        kind="idle_campaign",
-        label=_("Interrupted call campaigns"),
-        rows=campaigns.filter(last_call__lte=cutoff, first_due__lte=cutoff),
-        build=lambda campaign: OpenItem(
-            key=f"idle_campaign:{campaign.pk}",
-            title=campaign.name,
-            status=_("nobody is making the calls"),
-            url=reverse("mutual_aid:campaign", args=[campaign.pk]),
-            territory_id=campaign.territory_id,
-            situation_id=campaign.situation_id,
-            since=campaign.created_at,
-            unattended_since=max(campaign.first_due, campaign.last_call) + MAX_CAMPAIGN_IDLE,
-        ),
-        territory_field="territory",
-        situation_field="situation",
-        unattended=ALL_ROWS,
-    )

@@ -19,6 +19,7 @@ from django.utils.translation import gettext as _
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
 from boucle.foundation.core import clock, ids
+from boucle.foundation.open_items.actions import store as open_items_store
 from boucle.foundation.situations.models import Situation
 from boucle.standby.copies import tables
 from boucle.standby.journals import changes, envelope, former_rows, queries
@@ -84,6 +85,8 @@ def _receive_journal(journal: dict[str, Any], digest: str) -> int:
         repair.repair_derived_data(merge)
         log_merge(merge, is_refill=bool(journal.get("point")), is_exchange=journal.get("is_exchange", False))
         reconcile.reconcile(merge, datetime.fromisoformat(journal["since"]) if journal.get("since") else None)
+    if not journal.get("is_exchange"):  # those come every few seconds
+        open_items_store.rebuild()
     receipt = Receipt.objects.create(
         takeover=journal["takeover"],
         number=number,

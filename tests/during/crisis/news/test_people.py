@@ -6,7 +6,6 @@ import pytest
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Message, Signal
-from boucle.during.crisis.open_items.queries import list_unattended
 from boucle.during.crisis.people.actions import mentions
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.timeline import list_needs
@@ -18,6 +17,7 @@ from boucle.foundation.sms.actions import receive
 from boucle.foundation.sms.backends.base import Incoming
 from tests.during.crisis.news.helpers import INSIDE, LUC, OUTSIDE, call, check_in, count, find, list_items, route, tell
 from tests.during.crisis.subscribers.helpers import subscribe
+from tests.factories.open_items import list_unattended
 from tests.foundation.sms.helpers import reply
 
 pytestmark = pytest.mark.slow
@@ -118,7 +118,7 @@ def test_an_sms_that_only_says_left_rings_nobody(crew, gateway):
     assert (find(crew, "Luc").status, list_items(crew)) == ("left", [])
     reply("Partis", "+32470000199")
     with clock.freeze(clock.now() + timedelta(days=1)):
-        assert not [item for _source, item in list_unattended() if item.key.startswith("signal")]
+        assert not [item for item in list_unattended() if item.key.startswith("signal")]
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ from django.urls import reverse
 
 from boucle.during.cases.actions import reports
 from boucle.during.crisis import actions
-from boucle.during.crisis.open_items.queries import list_open_items, list_unattended
+from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.during.mutual_aid.calls.in_crisis import actions as in_crisis
@@ -16,6 +16,7 @@ from tests.during.crisis.people.evacuation_helpers import say
 from tests.during.crisis.people.rounds_helpers import start_round
 from tests.during.crisis.people.town import evacuate, find, tally, url
 from tests.factories import mutual_aid, situations
+from tests.factories.open_items import list_unattended
 
 WELFARE, ORDER, LIFTED = "de l’eau", "quitter", "est levé"
 
@@ -31,7 +32,7 @@ def list_items(name):
 
 
 def list_escalated():
-    return [item.person.title.split(" · ")[1] for _source, item in list_unattended(urgent_only=True)]
+    return [item.person.title.split(" · ")[1] for item in list_unattended(is_urgent=True)]
 
 
 def ring_everybody(mayor, room):

@@ -10,7 +10,7 @@ from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import Message, Signal, Team, Transfer
-from boucle.during.crisis.open_items.queries import list_open_items, list_unattended
+from boucle.during.crisis.open_items.queries import list_open_items
 from boucle.during.crisis.people.actions import help_requests, mentions
 from boucle.during.crisis.signals.reporting.actions import finish_withdrawals
 from boucle.during.crisis.team.actions import members
@@ -32,6 +32,7 @@ from tests.factories import accounts, initiatives, situations
 from tests.factories.contributions import commune, theme
 from tests.factories.lesson_pages import client_for
 from tests.factories.mutual_aid import staff_path
+from tests.factories.open_items import list_unattended
 from tests.foundation.sms.helpers import reply
 from tests.roles import read_main
 
@@ -62,7 +63,7 @@ def test_a_caller_in_danger_is_listed_as_one_emergency_that_is_not_unread(crew, 
     found = mayor.get(reverse("crisis:people", args=[crew.room.pk]), {"q": "Ortiz"})
     assert "Paul Ortiz" in found.text and find(crew, "Ortiz").status == "help"
     assert not message.is_unread and count_urgent(crew) == 1
-    assert [(item.key, item.author_id) for _source, item in list_unattended(urgent_only=True)] == [
+    assert [(item.key, item.author_id) for item in list_unattended(is_urgent=True)] == [
         (f"signal:{message.signal_id}", crew.mayor.pk)
     ]
     assert "Paul Ortiz" in mayor.get(page(message.signal)).text

@@ -49,7 +49,7 @@ def ring(minutes=0):
 
 def list_items(crew):
     rows = rank_items(list_open_items(situation=crew.room.situation))
-    return [row.item for row in rows if row.group.kind != "shelter"]
+    return [row.item for row in rows if row.kind != "shelter"]
 
 
 def rescue(crew, mayor, status, note):

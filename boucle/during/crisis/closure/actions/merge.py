@@ -23,6 +23,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.live import actions as live_actions
+from boucle.foundation.open_items.actions import store as open_items_store
 from boucle.foundation.situations.actions.situation import invalidate_pages, save_report
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.tasks import actions as tasks_actions
@@ -61,6 +62,7 @@ def merge_situations(*, duplicate: Situation, into: Situation, user: User) -> Si
     closed = close.close_situation(situation=duplicate, by=user)
     save_report(situation=closed, report=closed.report | {"merged_into": into.pk})
     invalidate_pages(into)
+    open_items_store.rebuild()
     return into
 
 

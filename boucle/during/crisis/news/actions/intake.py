@@ -53,6 +53,7 @@ def submit_request(answers: Answers, situation: Situation | None, **options: Any
     )
     options.setdefault("alarm", words if answers.is_alarming else "")
     return submit_need(
+        is_declared=answers.what in (What.DANGER, What.MISSING),
         territory=answers.place,
         situation=None if situation is None or situation.is_closed else situation,
         content=answers.errand | people | {"text": words, "territory": answers.place.code},

@@ -12,13 +12,13 @@ from typing import Any, NamedTuple
 
 from django.conf import settings
 from django.db import transaction
+from django.db.models import Q
 from django.urls import reverse
 from django.utils import formats, timezone, translation
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis.models import Escalation
-from boucle.during.crisis.open_items import duty, queries, ringing
-from boucle.during.crisis.open_items.due import keep_due, keep_new_dangers
+from boucle.during.crisis.open_items import duty, queries, ranking, ringing
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import actions as core_actions
 from boucle.foundation.core import clock, sms
@@ -27,6 +27,9 @@ from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.actions.notifier import list_mobiles
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.open_items import registry
+from boucle.foundation.open_items.actions import store
+from boucle.foundation.open_items.models import Item
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms import queries as sms_queries
 from boucle.foundation.sms.actions import enqueue as sms_enqueue
@@ -54,39 +57,72 @@ def escalate_emergencies() -> int:
 
 def escalate_items(*, urgent_only: bool = False) -> int:
     """Notify staff of the items that are due, with one message per member and level. Return the number of items."""
+    stored = _list_to_examine(urgent_only=urgent_only)
+    if not stored:
+        return 0
     with translation.override(settings.LANGUAGE_CODE):
-        due = _list_due(urgent_only=urgent_only)
-        list_recent = cache(_list_recent_dangers)
-        now = clock.now()
-        dangers = [
-            each
-            for each in due
-            if each.item.wakes and not ringing.waits_in_rush(each.item, list_recent(each.item.territory_id, now), now)
-        ]
-        late = [each for each in due if not each.item.wakes]
-        return _notify_staff(dangers, wakes=True) + _notify_staff(late, wakes=False)
+        count, waits = notify_due(_list_due(stored, urgent_only=urgent_only))
+    _postpone(stored, waits)
+    return count
+
+
+def notify_due(due: list[DueItem]) -> tuple[int, dict[str, datetime]]:
+    """Return how many items were handled and, by key, until when those that await a digest must wait."""
+    list_recent = cache(_list_recent_dangers)
+    now = clock.now()
+    dangers = [
+        each
+        for each in due
+        if each.item.wakes and not ringing.waits_in_rush(each.item, list_recent(each.item.territory_id, now), now)
+    ]
+    late = [each for each in due if not each.item.wakes]
+    _notify_staff(dangers, wakes=True)
+    waits = _notify_staff(late, wakes=False)
+    return len(dangers) + len(late) - len(waits), waits
 
 
 def purge_escalations() -> int:
     return Escalation.objects.filter(notified_at__lt=clock.now() - RETENTION).delete()[0]
 
 
-def _list_due(*, urgent_only: bool) -> list[DueItem]:
-    is_ready = cache(partial(_is_ready_for_digest, is_urgent=False))
-    narrow: queries.RowFilter = keep_new_dangers if urgent_only else partial(keep_due, is_ready=is_ready)
-    unattended = list(queries.list_unattended(urgent_only=urgent_only, narrow=narrow))
-    if not unattended:
-        return []
+def _list_to_examine(*, urgent_only: bool) -> list[Item]:
     now = clock.now()
-    known = Escalation.objects.in_bulk([item.key for _source, item in unattended], field_name="key")
-    due = []
-    for source, item in unattended:
+    was_clock_wrong = Q(examined_at__gt=now)
+    items = queries.select_unattended().filter(Q(remind_at__lte=now) | was_clock_wrong)
+    return list(items.filter(is_urgent=True, wakes=True) if urgent_only else items)
+
+
+def _load_escalations(stored: list[Item]) -> dict[str, Escalation]:
+    return Escalation.objects.in_bulk([item.key for item in stored], field_name="key")
+
+
+def _list_due(stored: list[Item], *, urgent_only: bool) -> list[DueItem]:
+    now = clock.now()
+    known = _load_escalations(stored)
+    rounds = {}
+    for item in stored:
         round_ = ringing.find_due_round(item, known.get(item.key), now)
-        is_new_danger = item.wakes and round_ == 1
         # Reminders wait for the general pass, which groups those of the same minute.
-        if round_ and (is_new_danger or not urgent_only):
-            due.append(DueItem(source.label, item, round_))
+        if round_ == 1 or (round_ and not urgent_only):
+            rounds[item] = round_
+    kinds = registry.get_kinds()
+    due = [DueItem(str(kinds[row.kind].label), item, rounds[row]) for row, item in ranking.describe(list(rounds))]
     return sorted(due, key=lambda each: (not each.item.is_urgent, each.item.is_guessed))
+
+
+def _postpone(stored: list[Item], waits: dict[str, datetime]) -> None:
+    """Spare the next passes the items that cannot be due: thousands wait after a rush."""
+    now = clock.now()
+    known = _load_escalations(stored)
+    times = {}
+    for item in stored:
+        next_at = waits.get(item.key)
+        previous = known.get(item.key)
+        if previous and not ringing.find_due_round(item, previous, now):
+            next_at = ringing.find_next_time(previous, wakes=item.wakes)
+        if next_at:
+            times[item] = min([next_at, *(each for each in item.list_attend_times() if each > now)])
+    store.postpone(times)
 
 
 def _list_recent_dangers(territory_id: int, now: datetime) -> list[tuple[datetime, bool]]:
@@ -96,36 +132,41 @@ def _list_recent_dangers(territory_id: int, now: datetime) -> list[tuple[datetim
     return list(recent.order_by().values_list("notified_at", "is_guessed").distinct())
 
 
-def _is_ready_for_digest(user: User, is_urgent: bool) -> bool:
+def _find_next_digest_time(user: User, is_urgent: bool) -> datetime:
     """An urgent item, such as an alert about to expire, waits only for the shortest gap."""
     now = clock.now()
     digests = OutgoingEmail.objects.filter(
         user=user, dedupe__startswith=DIGEST_KEY, created_at__range=(now - SHIFT, now)
     )
     times = list(digests.values_list("created_at", flat=True))
-    return not times or now - max(times) >= DIGEST_GAPS[0 if is_urgent else min(len(times), len(DIGEST_GAPS)) - 1]
+    if not times:
+        return now
+    return max(times) + DIGEST_GAPS[0 if is_urgent else min(len(times), len(DIGEST_GAPS)) - 1]
 
 
-def _notify_staff(due: list[DueItem], *, wakes: bool) -> int:
-    """Notify each item's recipients. An item waits while all of them have had a digest too recently."""
+def _notify_staff(due: list[DueItem], *, wakes: bool) -> dict[str, datetime]:
+    """Notify each item's recipients. Return until when an item waits, if all of them have had a digest too recently."""
     load_duty = cache(duty.load_duty)
-    is_ready = cache(_is_ready_for_digest)
+    find_next_digest = cache(_find_next_digest_time)
     can_be_texted = cache(_can_be_texted)
     by_user: dict[User, list[DueItem]] = defaultdict(list)
     handled: list[tuple[DueItem, ringing.Audience]] = []
+    waits = {}
     for each in due:
         item = each.item
         outsiders = load_duty(item.territory_id).last_resort
         can_ring = partial(can_be_texted, territory_id=item.territory_id)
         audience = ringing.choose_audience(item, each.round, load_duty(item.territory_id), can_ring)
-        ready = [user for user in audience.users if wakes or is_ready(user, item.is_urgent)]
+        ready = [user for user in audience.users if wakes or find_next_digest(user, item.is_urgent) <= clock.now()]
         if ready or not audience.users:
             handled.append((each, replace(audience, users=ready)))
+        else:
+            waits[item.key] = min(find_next_digest(user, item.is_urgent) for user in audience.users)
         for user in ready:
             by_user[user].append(_point_to_group_page(each) if user in outsiders else each)
     if handled:
         _send_and_record(by_user, handled, wakes=wakes)
-    return len(handled)
+    return waits
 
 
 def _point_to_group_page(due: DueItem) -> DueItem:

@@ -1,14 +1,15 @@
 """Show staff whom open items are about, and record it in the access logs."""
 
-from collections import defaultdict
 from collections.abc import Callable
 from dataclasses import replace
 from typing import Any
 
 from boucle.before.plans.activation.actions import activations
+from boucle.before.plans.models import Recipient
 from boucle.during.cases.models import Case
 from boucle.during.crisis.open_items.ranking import RankedItem
 from boucle.during.crisis.people.actions import access
+from boucle.during.mutual_aid.models import Callee
 from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core.open_items import OpenItem, Person
@@ -16,21 +17,23 @@ from boucle.foundation.core.open_items import OpenItem, Person
 
 def name_people(rows: list[RankedItem], reader: User) -> list[RankedItem]:
     """Return the rows with names and numbers. An observer calls nobody, so gets none."""
-    records: defaultdict[str, list[Any]] = defaultdict(list)
-    for row in rows:
-        if row.item.person:
-            records[row.group.kind].append(row.item.person.record)
-    if not records or reader.is_observer:
+    people = [row.item.person for row in rows if row.item.person]
+    if not people or reader.is_observer:
         return rows
-    for kind, read in records.items():
-        ACCESS_LOGS[kind](read, reader)
+    _log_reading(people, reader)
     return [replace(row, person=row.item.person) for row in rows]
 
 
 def read_person(item: OpenItem, reader: User) -> Person | None:
     if item.person:
-        ACCESS_LOGS[item.key.partition(":")[0]]([item.person.record], reader)
+        _log_reading([item.person], reader)
     return item.person
+
+
+def _log_reading(people: list[Person], reader: User) -> None:
+    for model, log in ACCESS_LOGS.items():
+        if records := [each.record for each in people if isinstance(each.record, model)]:
+            log(records, reader)
 
 
 def _log_cases(cases: list[Case], reader: User) -> None:
@@ -39,8 +42,8 @@ def _log_cases(cases: list[Case], reader: User) -> None:
         access.log_access(situation=situation, cases=own, user=reader)
 
 
-ACCESS_LOGS: dict[str, Callable[[list[Any], User], None]] = {
-    "party": _log_cases,
-    "recipient": activations.log_reading,
-    "welfare_call": register_actions.log_callees_read,
+ACCESS_LOGS: dict[type, Callable[[list[Any], User], None]] = {
+    Case: _log_cases,
+    Recipient: activations.log_reading,
+    Callee: register_actions.log_callees_read,
 }

@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases.actions import mentions
 from boucle.during.crisis.classification import classifier
-from boucle.during.crisis.enums import Direction, MessageCategory, Topic, Urgency
+from boucle.during.crisis.enums import EMERGENCY_SERVICES, Direction, MessageCategory, Topic, Urgency
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.log.actions.entries import EntryDraft
 from boucle.during.crisis.models import Household, Signal
@@ -34,7 +34,6 @@ CHOICE_FIELDS = {
     "urgency": [str(value) for value in Urgency.values],
 }
 TEXT_FIELD_LIMITS = {"title": 160, "place": 200}
-EMERGENCY_SERVICES = "112"  # the recipient of the log entry that passes a signal on
 MAX_CALL_AGE = timedelta(hours=12)
 
 

@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from boucle.during.crisis.enums import (
+    EMERGENCY_SERVICES,
     SHORT_CATEGORY_LABELS,
     MessageCategory,
     Origin,
@@ -185,7 +186,7 @@ def _build_signal_context(
     ctx: RoomContext, found: Signal, message_rows: list[queue.MessageRow], timeline: str = ""
 ) -> dict[str, Any]:
     lines = list(found.entries.filter(room=found.room_id).select_related("strike").order_by("-number")[:10])
-    passed = (line for line in lines if line.recipient == triage.EMERGENCY_SERVICES and not hasattr(line, "strike"))
+    passed = (line for line in lines if line.recipient == EMERGENCY_SERVICES and not hasattr(line, "strike"))
     return {
         "signal": found,
         "passed": next(passed, None),

@@ -6,13 +6,10 @@ Staff must decide on each proposal to activate a scenario, and acknowledge each 
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import timedelta
-from functools import partial
 from typing import Any
 
-from django.db.models import Exists, F, OuterRef, Q, QuerySet, Subquery
-from django.urls import reverse
+from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils import formats
-from django.utils.translation import gettext as _
 
 from boucle.before.plans.enums import Phenomenon
 from boucle.before.plans.models import Activation, Plan, Scenario, Trigger
@@ -22,10 +19,8 @@ from boucle.during.crisis.sources import coverage
 from boucle.during.crisis.sources import queries as sources_queries
 from boucle.during.crisis.sources.engine import awareness, vigilance
 from boucle.during.crisis.sources.gauges import queries as gauges_queries
-from boucle.during.crisis.sources.proposals import on_call
 from boucle.foundation.core import formatting
 from boucle.foundation.core.columns import fit
-from boucle.foundation.core.open_items import ItemSource, OpenItem
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import GroupAccess
@@ -146,80 +141,10 @@ def select_undecided() -> QuerySet[Any]:
     return select_proposals().filter(declined_at=None, is_activated=False)
 
 
-def list_item_sources() -> list[ItemSource]:
-    """Return the `ItemSource` of proposals. Each scenario gives one item, for its worst undecided proposal."""
-    order = (F("cleared_at").desc(nulls_first=True), F("ended_at").desc(nulls_first=True), "-level", "-pk")
-    worst = select_undecided().filter(scenario=OuterRef("scenario")).order_by(*order).values("pk")[:1]
-    return [
-        ItemSource(
-            kind="proposal",
-            label=_("Proposed scenarios"),
-            rows=select_undecided().filter(pk=Subquery(worst)).select_related("scenario__plan"),
-            build=_build_item,
-            territory_field="scenario__plan__territory",
-            situation_field="situation",
-            urgent=IS_MET,
-            shared=Q(declined_at=None),
-            unattended=IS_MET,
-        )
-    ]
-
-
-def _build_item(proposal: Proposal) -> OpenItem:
-    scenario = proposal.scenario
-    is_met = proposal.is_met
-    title = _("Activate “%(scenario)s”?") % {"scenario": scenario.name}
-    return OpenItem(
-        key=f"scenario_proposal:{scenario.pk}",
-        title=title,
-        summary=f"{title} {proposal.reason}.",
-        status=proposal.reason if is_met else _("%(reason)s (no longer the case)") % {"reason": proposal.reason},
-        url=reverse("crisis:triggers", args=[scenario.plan.slug, scenario.pk]),
-        territory_id=scenario.plan.territory_id,
-        situation_id=proposal.situation_id,
-        since=proposal.raised_at,
-        is_urgent=is_met,
-        unattended_since=(proposal.notified_at or proposal.raised_at) if is_met else None,
-        list_on_call=partial(on_call.list_on_call, scenario.plan),
-    )
-
-
 def select_unacknowledged_worsenings(territory: Territory | None = None) -> QuerySet[Worsening]:
     rows = Worsening.objects.filter(acknowledged_at=None, situation__closed_at=None)
     return (
         rows.filter(territories_queries.match_granting([territory.pk], GroupAccess.NAMES, "situation__territory"))
         if territory
         else rows
-    )
-
-
-def list_worsening_item_sources() -> list[ItemSource]:
-    return [
-        ItemSource(
-            kind="worsening",
-            label=_("Worsening warnings"),
-            rows=select_unacknowledged_worsenings().select_related("situation__territory"),
-            build=_build_worsening_item,
-            territory_field="situation__territory",
-            situation_field="situation",
-            urgent=Q(ended_at=None),
-            unattended=Q(ended_at=None),
-        )
-    ]
-
-
-def _build_worsening_item(worsening: Worsening) -> OpenItem:
-    territory = worsening.situation.territory
-    is_met = worsening.ended_at is None
-    return OpenItem(
-        key=f"worsening:{worsening.pk}",
-        title=worsening.reason if is_met else _("%(reason)s (no longer the case)") % {"reason": worsening.reason},
-        summary=f"{worsening.situation.name}. {worsening.reason}.",
-        status=_("The situation is getting worse"),
-        url=reverse("crisis:sources", args=[territory.slug]),
-        territory_id=territory.pk,
-        situation_id=worsening.situation_id,
-        since=worsening.raised_at,
-        is_urgent=is_met,
-        unattended_since=worsening.raised_at if is_met else None,
     )

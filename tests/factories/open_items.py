@@ -1,0 +1,22 @@
+"""Read the open items as pages and reminders get them."""
+
+from boucle.during.crisis.open_items import queries, ranking, worklist
+from boucle.foundation.core.open_items import OpenItem
+from boucle.foundation.open_items import queries as stored_queries
+from boucle.foundation.open_items.actions import store
+
+
+def list_items(*kinds: str) -> list[OpenItem]:
+    """Those of exercises too."""
+    stored = stored_queries.select_current().filter(kind__in=kinds).order_by("rank", *worklist.ORDER)
+    return [item for _row, item in ranking.describe(list(stored))]
+
+
+def list_unattended(**filters) -> list[OpenItem]:
+    return [item for _row, item in ranking.describe(list(queries.select_unattended().filter(**filters)))]
+
+
+def list_differences() -> list[str]:
+    """Return the keys of the stored items that a rebuild would change."""
+    store.settle_leftovers()
+    return stored_queries.compare(stored_queries.list_all_records()).keys
