@@ -14,7 +14,7 @@ from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.id_queries import IdQuery, match_ids, pack_ids
 from boucle.foundation.open_items import engine, events, registry
 from boucle.foundation.open_items.enums import Rank
-from boucle.foundation.open_items.models import NEVER, Item
+from boucle.foundation.open_items.models import NEVER, Change, Item
 from boucle.foundation.open_items.registry import Facts, Kind, Watch
 
 Records = Mapping[str, Collection[int]]  # ids, by kind
@@ -41,12 +41,16 @@ def select_current() -> QuerySet[Item]:
     return Item.objects.filter(has_opened, has_not_closed, is_repeat=False)
 
 
+def has_changes() -> bool:
+    return bool(fast_select.fetch_rows(Change, "LIMIT 1"))
+
+
 def find_concerned(changes: Iterable[tuple[str, int]]) -> Records:
     """Return the records whose items these (watch, value) pairs may have changed."""
     values = defaultdict(set)
     for name, value in changes:
         values[name].add(value)
-    records = defaultdict(set)
+    records: defaultdict[str, set[int]] = defaultdict(set)
     lookups = []
     for name, ids in values.items():
         for kind, watch in registry.get_watchers().get(name, ()):

@@ -47,6 +47,10 @@ class Watch:
     changing: str = ""  # names of fields. If given, only an update that changes one of them counts.
     siblings: str = ""  # a lookup. The records that have the same value as those are concerned too.
 
+    @property
+    def events(self) -> tuple[str, ...]:
+        return ("UPDATE",) if self.changing else ("INSERT", "UPDATE", "DELETE")
+
     @cached_property
     def column(self) -> str:
         return self._get_column(self.field)

@@ -2,18 +2,19 @@
 
 import inspect
 
+import pytest
 from django import forms
 from django.apps import apps
 from django.contrib import messages
 from django.contrib.auth.middleware import AuthenticationMiddleware
 from django.contrib.messages.middleware import MessageMiddleware
 from django.core.cache.backends.db import DatabaseCache
-from django.db import connection, models, transaction
+from django.db import connection, connections, models, transaction
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.state import ProjectState
 from django.http import HttpResponse
 
-from boucle.foundation.core import django_internals
+from boucle.foundation.core import clock, django_internals
 from boucle.foundation.live.models import Channel
 from boucle.foundation.server.schema import IncrementalState
 
@@ -30,6 +31,27 @@ def test_a_block_without_a_savepoint_is_counted(db):
     outside = django_internals.count_atomic_blocks(connection)
     with transaction.atomic(savepoint=False):
         assert django_internals.count_atomic_blocks(connection) == outside + 1
+
+
+@pytest.mark.django_db(transaction=True)
+def test_a_callback_runs_in_the_outermost_transaction_before_it_commits(monkeypatch):
+    calls = []
+    monkeypatch.setattr(connection, "commit", connection.commit)
+    django_internals.run_before_commit(connections["default"], lambda: calls.append(connection.get_autocommit()))
+    with transaction.atomic():
+        with transaction.atomic():
+            transaction.on_commit(lambda: calls.append("committed"))
+        assert calls == []
+    assert calls == [False, "committed"]
+
+
+def test_compiled_values_are_converted_as_the_orm_does(db):
+    Channel.objects.create(name="room")
+    rows = Channel.objects.values_list("name", models.Value(clock.now()), models.Exists(Channel.objects.all()))
+    sql, parameters, convert = django_internals.compile_values(rows)
+    with connection.cursor() as cursor:
+        cursor.execute(sql, parameters)
+        assert [tuple(row) for row in convert(cursor.fetchall())] == list(rows)
 
 
 def test_captured_messages_stay_apart(rf):

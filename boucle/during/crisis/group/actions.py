@@ -31,27 +31,29 @@ MAX_CALLERS = 5
 
 @transaction.atomic
 def read_callers(*, escalated: Escalated, user: User) -> list[Contact]:
-    """Return who raised the alarm. The commune's log says, once, that the member read it."""
+    """Return who raised the alarm. The holder's log says, once, that the member read it."""
     record = escalated.find_record()
-    contacts = _list_callers(record)
+    contacts = _list_callers(escalated, record)
     lifecycle_actions.log_contact_access(contacts=contacts, reader=user)
     situation = Situation.objects.running().filter(pk=escalated.item.situation_id or 0).first()
     if situation is not None:
         with site_language():
             reference = transfers_queries.describe(record).reference if record else escalated.label
             text = _("%(item)s: left unanswered, and read by the group of communes.") % {"item": reference}
+            if escalated.is_held_by_group:
+                text = _("%(item)s: read by %(commune)s.") % {"item": reference, "commune": escalated.commune.name}
         room = actions.get_or_create_room(situation)
         if not room.entries.filter(text=text, sender=str(user)).exists():
             entries.create_entry(room=room, draft=entries.EntryDraft(text, sender=str(user), is_follow_up=True))
     return contacts
 
 
-def _list_callers(record: Item | None) -> list[Contact]:
+def _list_callers(escalated: Escalated, record: Item | None) -> list[Contact]:
     if isinstance(record, Need):
         return list(filter(None, [find_author_contact(record.contribution)]))
     if not isinstance(record, Signal):
         return []
-    messages = record.messages.select_related("contact", "contribution").defer("photo")[:MAX_CALLERS]
+    messages = escalated.select_messages(record).select_related("contact", "contribution").defer("photo")[:MAX_CALLERS]
     return list(dict.fromkeys(filter(None, map(_find_caller, messages))))
 
 
@@ -77,7 +79,7 @@ def notify_commune(*, item: Item, place: Territory | None, **kwargs: Any) -> Non
             territory=place,
             text=_("%(commune)s: an emergency was reported to %(group)s. Start your own crisis to take it on.")
             % values,
-            path=reverse("crisis:group_board", args=[held.situation.pk]),
+            path=reverse("crisis:escalated"),
             email=messages_actions.Email(_("An emergency in %(commune)s") % values),
             is_urgent=True,
         )

@@ -7,7 +7,9 @@ commune without a crisis, for that commune's staff.
 from dataclasses import dataclass
 from datetime import timedelta
 
-from boucle.during.crisis.models import Escalation
+from django.db.models import Q, QuerySet
+
+from boucle.during.crisis.models import Escalation, Message, Signal
 from boucle.during.crisis.models.transfers import Item
 from boucle.during.crisis.open_items import queries as open_items_queries
 from boucle.during.crisis.open_items import ranking, worklist
@@ -31,9 +33,24 @@ class Escalated:
     item: OpenItem
     commune: Territory
 
+    @property
+    def is_held_by_group(self) -> bool:
+        return self.commune.pk != self.item.territory_id
+
     def find_record(self) -> Item | None:
         kind, _colon, pk = self.item.key.partition(":")
         return transfers_queries.find_item(kind, int(pk)) if pk.isdecimal() else None
+
+    def select_messages(self, signal: Signal) -> QuerySet[Message]:
+        """A group's signal may also hold the messages of other communes, which this one may not read."""
+        is_own = Q(contribution__territory=self.commune) | Q(case__territory=self.commune)
+        return signal.messages.filter(is_own) if self.is_held_by_group else signal.messages.all()
+
+    def list_texts(self) -> list[str]:
+        record = self.find_record()
+        if isinstance(record, Signal):
+            return list(self.select_messages(record).values_list("text", flat=True)[: transfers_queries.MAX_TEXTS])
+        return transfers_queries.list_texts(record) if record else []
 
 
 def list_escalated(user: User) -> list[Escalated]:

@@ -75,7 +75,7 @@ class TakeOverForm(forms.Form):
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
 def escalated_list(request: HttpRequest) -> HttpResponseBase:
-    """Read the emergencies that communes left unanswered, and move one to the group's room."""
+    """Read the emergencies that another room of the group holds, and move one to the member's own."""
     user = current_user.get_member(request)
     own = crisis_queries.list_visible_territories(user)
     if not own:
@@ -105,11 +105,11 @@ def escalated_list(request: HttpRequest) -> HttpResponseBase:
 
 def _read(each: escalated.Escalated, user: User) -> dict[str, Any]:
     record = each.find_record()
-    staff = accounts_queries.list_responsible(each.commune.pk, Q(post=Post.COORDINATOR))
+    staff = accounts_queries.list_responsible(each.item.territory_id, Q(post=Post.COORDINATOR))
     return {
         "escalated": each,
         "person": readings.read_person(each.item, user),
-        "texts": transfers_queries.list_texts(record) if record else [],
+        "texts": each.list_texts(),
         "is_movable": record is not None and transfers_queries.describe(record).is_movable,
         "callers": actions.read_callers(escalated=each, user=user),
         "staff": [member for rank in staff for member in rank],

@@ -101,7 +101,7 @@ def describe(stored: Sequence[Item]) -> list[tuple[Item, OpenItem]]:
     ids = defaultdict(list)
     for each in stored:
         ids[each.kind].append(each.record_id)
-    words = {}
+    words: dict[tuple[str, int], Words] = {}
     for name, pks in ids.items():
         kind = registry.get_kinds()[name]
         for start in range(0, len(pks), CHUNK_SIZE):

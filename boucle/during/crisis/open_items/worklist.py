@@ -2,6 +2,7 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass, replace
+from typing import Any
 
 from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
@@ -64,7 +65,7 @@ def match_held_for(commune_ids: Collection[int]) -> Q:
     return Q(commune_id__in=commune_ids, is_urgent=True) & ~Q(commune_id__in=in_crisis)
 
 
-def select_granting(territory_ids: Collection[int], access: GroupAccess) -> QuerySet[Within, dict[str, int]]:
+def select_granting(territory_ids: Collection[int], access: GroupAccess) -> QuerySet[Within, Any]:
     return Within.objects.granting(access).filter(outside__in=territory_ids).order_by().values("inside")
 
 

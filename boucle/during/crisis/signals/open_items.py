@@ -53,7 +53,7 @@ def list_kinds() -> list[Kind]:
             Watch(LogEntry, field="signal"),
             Watch(Signal.tasks.through, field="signal"),
             Watch(Task, "tasks", changing="status is_refused"),
-            Watch(Case, "messages__case", changing="merged_into status source"),
+            Watch(Case, "messages__case", changing="merged_into status source territory"),
             Watch(Contribution, "messages__contribution", changing="territory"),
             Watch(Situation, "room", changing="closed_at territory"),
         ],
@@ -92,11 +92,14 @@ def _name_signal_columns(unread: QuerySet[Message]) -> dict[str, Any]:
     entries = LogEntry.objects.filter(signal=OuterRef("pk"))
     latest = messages.filter(received_at__gte=OuterRef("attention_at")).order_by("-pk")
     logged = entries.filter(written_at__gte=OuterRef("attention_at")).order_by("pk")
-    from_commune = messages.filter(contribution__territory__level=Level.COMMUNE).order_by("pk")
+    communes = [
+        Subquery(messages.filter(**{f"{path}__level": Level.COMMUNE}).order_by("pk").values(path)[:1])
+        for path in ("case__territory", "contribution__territory")
+    ]
     return name_columns(
         "room urgency reading verification_level is_guessed is_borderline first_at unread_since attention_at",
         territory="room__situation__territory",
-        commune=Subquery(from_commune.values("contribution__territory")[:1]),
+        commune=Coalesce(*communes),
         is_unread=Exists(unread),
         unread_by=Subquery(unread.values("entered_by")[:1]),
         typed_by=Subquery(latest.values("entered_by")[:1]),

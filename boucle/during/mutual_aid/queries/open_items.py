@@ -199,7 +199,7 @@ def _declare_callbacks() -> Kind:
         name="callback",
         label=gettext_lazy("Callbacks to make"),
         records=Notification.objects.select_related("need__contribution", "need__owner", "contact"),
-        is_open=callbacks.IS_UNDELIVERED & (Q(event=Event.PAUSED) | ~Exists(earlier.filter(callbacks.HAS_ERROR))),
+        is_open=callbacks.IS_UNDELIVERED & (Q(event=Event.PAUSED) | Q(~Exists(earlier.filter(callbacks.HAS_ERROR)))),
         columns=name_columns(
             "event is_for_helper unanswered created_at due_at",
             has_error=ExpressionWrapper(callbacks.HAS_ERROR, BooleanField()),

@@ -10,10 +10,10 @@ from django.db import transaction
 from django.db.backends.base.base import BaseDatabaseWrapper
 
 from boucle.foundation.core import django_internals
-from boucle.foundation.open_items import registry
+from boucle.foundation.open_items import queries, registry
 from boucle.foundation.open_items.actions import store, triggers
 
-WRITE = re.compile(r'\s*(?:INSERT (?:OR \w+ )?INTO|UPDATE|DELETE FROM) "?(\w+)')
+WRITE = re.compile(r'\s*(INSERT|UPDATE|DELETE)(?: OR \w+)?(?: INTO| FROM)? "?(\w+)')
 
 logger = logging.getLogger(__name__)
 
@@ -26,7 +26,7 @@ class WriteDetector:
 
     def __call__(self, execute: Callable[..., Any], sql: Any, *rest: Any) -> Any:
         if not self.has_written and (write := WRITE.match(str(sql))):
-            self.has_written = write[1] in _list_watched_tables()
+            self.has_written = write.groups() in _list_watched_writes()
         return execute(sql, *rest)
 
 
@@ -39,8 +39,9 @@ def watch_connection(connection: BaseDatabaseWrapper, **kwargs: Any) -> None:
 
 
 @cache
-def _list_watched_tables() -> set[str]:
-    return {watch.model._meta.db_table for kind in registry.get_kinds().values() for watch in kind.watches}
+def _list_watched_writes() -> set[tuple[str, str]]:
+    watches = [watch for kind in registry.get_kinds().values() for watch in kind.watches]
+    return {(event, watch.model._meta.db_table) for watch in watches for event in watch.events}
 
 
 def _settle_if_written(connection: BaseDatabaseWrapper, detector: WriteDetector) -> None:
@@ -49,7 +50,7 @@ def _settle_if_written(connection: BaseDatabaseWrapper, detector: WriteDetector)
     if not (detector.has_written and is_writing):
         return
     detector.has_written = False
-    if not triggers.are_installed():
+    if not (triggers.are_installed() and queries.has_changes()):
         return
     try:
         with transaction.atomic():

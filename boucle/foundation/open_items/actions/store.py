@@ -31,10 +31,8 @@ def settle(*, is_committing: bool = False) -> None:
 
 def settle_leftovers(**kwargs: Any) -> None:
     """Apply the changes of this transaction so far, and of any write that was made outside one."""
-    with connection.cursor() as cursor:
-        cursor.execute(f"SELECT 1 FROM {Change._meta.db_table} LIMIT 1")
-        if cursor.fetchone() is None:
-            return
+    if not queries.has_changes():
+        return
     try:
         with transaction.atomic():
             settle()

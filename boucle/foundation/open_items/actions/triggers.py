@@ -72,7 +72,7 @@ def _build_definitions() -> dict[str, str]:
         _build_template(table, event, body)
         for table, watches in by_table.items()
         for event in ROWS
-        if (body := "".join(_build_insert(watch, event) for watch in watches))
+        if (body := "".join(_build_insert(watch, event) for watch in watches if event in watch.events))
     ]
     named = {PREFIX + hashlib.sha256(each.encode()).hexdigest()[:16]: each for each in templates}
     return {name: template.format(name=name) for name, template in named.items()}
@@ -87,8 +87,6 @@ def _build_template(table: str, event: str, body: str) -> str:
 
 
 def _build_insert(watch: Watch, event: str) -> str:
-    if watch.changing and event != "UPDATE":
-        return ""
     differs = "IS NOT" if connection.vendor == "sqlite" else "IS DISTINCT FROM"
     changes = " OR ".join(f'OLD."{each}" {differs} NEW."{each}"' for each in watch.changing_columns) or "TRUE"
     selects = " UNION ".join(
