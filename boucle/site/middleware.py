@@ -8,7 +8,7 @@ from django.http import HttpRequest, HttpResponseBase
 from django.middleware.locale import LocaleMiddleware
 from django.utils.cache import patch_vary_headers
 
-from boucle.during.crisis.workspace.menu import CRISIS_MENU, MAIN_MENU, MENU_CHOICE
+from boucle.during.crisis.workspace.menu import MAIN_MENU, MENU_CHOICE
 from boucle.site.views import errors
 
 GetResponse = Callable[[HttpRequest], HttpResponseBase]
@@ -38,13 +38,16 @@ def maintenance(get_response: GetResponse) -> GetResponse:
 
 
 def remember_menu(get_response: GetResponse) -> GetResponse:
-    """Remember from which menu a member opened a page that is in both, so that its own links keep that menu."""
+    """Remember that a member opened mutual aid from the main menu, which its links then keep until a room is opened."""
 
     def middleware(request: HttpRequest) -> HttpResponseBase:
         response = get_response(request)
-        choice = request.GET.get(MENU_CHOICE)
-        if choice in (MAIN_MENU, CRISIS_MENU) and "no-store" in response.get("Cache-Control", ""):
-            response.set_cookie(MENU_CHOICE, choice, httponly=True, samesite="Lax")
+        if "no-store" not in response.get("Cache-Control", ""):
+            return response
+        if request.GET.get(MENU_CHOICE) == MAIN_MENU:
+            response.set_cookie(MENU_CHOICE, MAIN_MENU, httponly=True, samesite="Lax")
+        elif MENU_CHOICE in request.COOKIES and request.path_info.startswith("/room/"):
+            response.delete_cookie(MENU_CHOICE, samesite="Lax")
         return response
 
     return middleware

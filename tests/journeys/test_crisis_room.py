@@ -82,6 +82,7 @@ def play_evening(evening: Evening) -> None:
     follow(evening.mayor, "Synthèse")
     expect(evening.mayor.locator("g.spot-road, g.spot-task")).to_have_count(2)
     evening.look(evening.mayor)
+    evening.mayor.get_by_label("Autres actions").first.click()
     follow(evening.mayor, "Débriefing")
     expect(evening.mayor.locator("main")).to_contain_text("longue interruption")
     evening.look(evening.mayor)
@@ -111,14 +112,14 @@ def press(page: Page, button: str, **typed: str) -> None:
 
 def take_call(evening: Evening) -> None:
     phone, mayor = evening.phone, evening.mayor
-    follow(phone, "Signalements", "Saisir un appel")
+    follow(phone, "À traiter", "Saisir un appel")
     evening.look(phone)
     phone.get_by_label("À secourir").check()
     phone.get_by_text("établissement, main courante").click()
     phone.get_by_label("Copier les précisions").check()
     press(phone, "Enregistrer", text="Mon voisin est coincé dans sa cave", address="rue du Lavoir")
     expect(mayor.locator("#latest")).to_contain_text("coincé dans sa cave", timeout=PATIENCE)
-    follow(mayor, "Signalements")
+    follow(mayor, "À traiter")
     evening.look(mayor)
     follow(mayor, "coincé dans sa cave")
     follow(mayor, "Envoyer une équipe")
@@ -128,7 +129,7 @@ def take_call(evening: Evening) -> None:
 
 def close_road(evening: Evening) -> None:
     checker = evening.checker
-    follow(checker, "Signalements", "la N61 est coupée")
+    follow(checker, "À traiter", "la N61 est coupée")
     press(checker, "Je vérifie")
     follow(checker, "C’est vrai")
     checker.locator("[name=first_hand][value=team]").check()
@@ -141,13 +142,13 @@ def close_road(evening: Evening) -> None:
 
 def send_alert(evening: Evening) -> None:
     writer, mayor = evening.press, evening.mayor
-    follow(writer, "Communication", "Rédiger une alerte")
+    follow(writer, "Informer", "Alerter", "Se tenir informés")
     writer.locator("[name=event]").select_option("flood")
     writer.locator("[name=ready]").first.check()
     writer.get_by_text("Durée, titre").click()
     evening.look(writer)
     press(writer, "Vérifier avant l’envoi", headline="La Vesdre déborde, évitez la N61")
-    follow(mayor, "Communication", "La Vesdre déborde")
+    follow(mayor, "Informer", "La Vesdre déborde")
     press(mayor, "Valider et publier")
     evening.look(mayor)
     mayor.get_by_label("Autres actions").click()
@@ -160,7 +161,7 @@ def send_alert(evening: Evening) -> None:
 
 def sign_report(evening: Evening, sentence: str) -> None:
     writer, mayor = evening.press, evening.mayor
-    follow(writer, "Communication", "Points de situation")
+    follow(writer, "Informer", "Points de situation")
     press(writer, "Commencer le")
     evening.look(writer)
     press(writer, "Soumettre à la signature", changed=sentence)
@@ -194,7 +195,7 @@ def write_without_network(evening: Evening) -> None:
 
 def deny_rumour(evening: Evening) -> None:
     checker = evening.checker
-    follow(checker, "Signalements", "Le barrage a cédé")
+    follow(checker, "À traiter", "Le barrage a cédé")
     press(checker, "Je vérifie")
     follow(checker, "C’est vrai")
     expect(checker.locator("[name=messages]")).to_have_count(2)

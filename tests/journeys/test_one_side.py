@@ -49,6 +49,7 @@ def order_even_side(page):
     page.get_by_role("radio", name="Crise réelle").check()
     page.get_by_label("Que se passe-t-il").select_option("inondation")
     page.get_by_role("button", name="Activer").first.click()
+    page.get_by_role("link", name="Alerter").first.click()
     page.get_by_role("link", name="Évacuer").first.click()
     streets = page.get_by_label("Rues, une par ligne")
     streets.fill("5 orm")

@@ -7,6 +7,7 @@ from django.contrib.auth.models import AnonymousUser
 from django.test import Client, RequestFactory
 from django.urls import resolve, reverse
 from django.utils import translation
+from lxml import html
 
 from boucle.after.library.enums import NotebookPreset
 from boucle.after.library.notebooks import actions as notebooks_actions
@@ -129,11 +130,34 @@ def test_mutual_aid_keeps_the_menu_that_led_to_it():
     client = sign_in(crew.mayor)
     for start, menu in (
         (reverse("moderation:queue"), "Espace de travail"),
-        (f"/room/{crew.room.pk}/", "Salle de crise"),
+        (f"/room/{crew.room.pk}/signals/", "Salle de crise"),
     ):
-        link = read_page(client.get(start)).get("region", menu).get("link", "Demandes d’aide")["href"]
+        link = read_page(client.get(start)).all("link", "Demandes d’aide")[0]["href"]
         for path in (link, reverse("mutual_aid:volunteers", args=["bron"])):
             assert read_page(client.get(path)).all("region", menu), path
+
+
+def read_home_actions(user):
+    """Return the URL of the staff home's main button, and the names of all the links in its header."""
+    [header] = html.fromstring(sign_in(user).get(reverse("moderation:queue")).text).find_class("page-header")
+    [main] = header.find_class("button--primary")
+    return main.get("href"), [link.text_content() for link in header.iter("a")]
+
+
+def test_the_staff_home_opens_the_crisis_under_way(place, secretary):
+    crisis = situations.situation(place, by=secretary)
+    board = reverse("crisis:board", args=[crisis.pk])
+    others = ["Déclencher une autre crise", "Lancer un exercice"]
+    assert read_home_actions(secretary) == (board, ["Ouvrir la salle de crise", *others])
+    assert read_home_actions(accounts.referent(place)) == (board, ["Ouvrir la salle de crise"])
+
+
+def test_neither_an_exercise_nor_a_communes_crisis_hides_the_button_that_starts_one(place, secretary):
+    situations.exercise(place, by=secretary)
+    assert read_home_actions(secretary)[0] == reverse("crisis:start", args=[place.slug])
+    situations.situation(place, by=secretary)
+    group = contributions.metropole()
+    assert read_home_actions(accounts.coordinator(group))[0] == reverse("crisis:start", args=[group.slug])
 
 
 def test_crises_and_exercises_are_one_list(place, secretary):

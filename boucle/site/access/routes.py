@@ -143,7 +143,7 @@ DECLARED = {
         "mutual_aid": "add_registered_person call end_campaign need_command next_call one_call registered_person",
         "crisis": (
             "add_party alert_calls call change_alert confirm_signal deny_signal door_streets field_staff"
-            " import_entries import_messages offers party_correct party_place unplaced"
+            " import_entries import_messages inform offers party_correct party_place unplaced"
             " party_same party_split party_team pass_on round"
             " shelter_settings team_sheet write_alert write_report"
             " change_order end_order give_order escalated hosted_shelter_offers hosted_shelter_settings"

@@ -143,15 +143,16 @@ def back(label: Text, target: str, *args: Any, suffix: str = "") -> SafeString:
     return format_html('<a class="back" href="{}{}">{}{}</a>', *values)
 
 
-@register.simple_block_tag
-def page_header(content: SafeString, title: Text, lede: Text = "", **attributes: Any) -> SafeString:
-    """Render the page's title and one line of context. The content is its actions."""
+@register.simple_block_tag(takes_context=True)
+def page_header(context: Context, content: SafeString, title: Text, lede: Text = "", **attributes: Any) -> SafeString:
+    """Render the page's title and one line of context, then the layout's `page_tabs`. The content is its actions."""
     return format_html(
-        '<header class="page-header"><div><h1{}>{}</h1>{}</div>{}</header>',
+        '<header class="page-header"><div><h1{}>{}</h1>{}</div>{}</header>{}',
         _format_attributes(attributes),
         title,
         _wrap("<p>{}</p>", lede),
         _wrap('<div class="cluster">{}</div>', content),
+        context.get("page_tabs", ""),
     )
 
 

@@ -58,6 +58,7 @@ def play(page: Page) -> None:
 def debrief(page: Page, row: Activation) -> None:
     page.goto(f"/activations/{row.pk}/board/")
     page.get_by_role("link", name="Vue d’ensemble").first.click()
+    page.get_by_label("Autres actions").first.click()
     page.get_by_role("link", name="Clôture").click()
     page.get_by_role("checkbox", name="Tenir le standard").uncheck()
     page.get_by_role("button", name="Voir le récapitulatif").click()

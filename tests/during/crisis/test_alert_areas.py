@@ -26,7 +26,7 @@ from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory, Within
 from tests import scenes
 from tests.during.crisis.alert_areas_helpers import EVACUATION, STREETS, publish, submit
-from tests.during.crisis.subscribers.helpers import subscribe, work
+from tests.during.crisis.subscribers.helpers import call_next, subscribe, work
 from tests.factories import accounts, contributions, orders, rooms
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main, read_page
@@ -176,8 +176,8 @@ def test_a_person_not_reached_stays_open_after_the_alert_expires_until_it_is_lif
     with clock.freeze(clock.now() + timedelta(hours=9)):
         work()
         assert [group.count for group in list_open_items(kind="alert_calls")] == [1]
-        page = client_for(crew.mayor).get(f"/room/{crew.room.pk}/alerts/{alert.pk}/calls/")
-        assert "continuez d’appeler" in page.text
+        page = call_next(client_for(crew.mayor), crew.room)
+        assert "Odette Arnaud" in read_page(page).names("heading")[0]
         publication.cancel_alert(alert=silent, user=crew.mayor, reason="Fin")
         assert not list_open_items(kind="alert_calls")
 

@@ -11,6 +11,7 @@ from django.urls import reverse
 from boucle.before.plans.models import Activation
 from boucle.during.crisis.alerts import initial_data
 from boucle.during.crisis.models import LogEntry, Room, TeamMember
+from boucle.during.crisis.workspace import menu
 from boucle.foundation.core import clock
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Situation
@@ -21,6 +22,8 @@ from boucle.foundation.territories import actions as territories_actions
 from tests import scenes
 from tests.factories import accounts, contributions, plan_active, plans, rooms
 from tests.roles import read_main, read_page
+
+SECTION_TABS = "Pages de cette rubrique"
 
 
 @scenes.scene
@@ -104,21 +107,62 @@ def test_only_a_coordinator_starts_a_crisis(crew):
     assert start(crew.checker, crew.room.situation.territory).status_code == 403
 
 
-def test_every_page_of_the_menu_opens_inside_the_workspace(crew):
+def read_menu(page):
+    """Return the sidebar's current entry, and the names of the section's tabs."""
+    document = read_page(page)
+    [entry] = [link for link in document.get("region", "Salle de crise").all("link") if link["aria-current"]]
+    return entry.text, [name for tabs in document.all("region", SECTION_TABS) for name in tabs.names("link")]
+
+
+def test_the_menu_has_eight_entries_and_no_submenu(crew):
+    page = read_page(client_for(crew.mayor).get(f"/room/{crew.room.pk}/alerts/"))
+    first = ["À traiter", "Personnes", "Carte"]
+    last = ["Équipes et moyens", "Centres d’accueil", "Informer", "Main courante"]
+    assert page.get("region", "Salle de crise").names("link") == ["Vue d’ensemble", *first, *last]
+    assert page.get("region", "Menu principal").names("link") == ["Synthèse", *first, "Plus"]
+
+
+def test_every_declared_page_is_a_link_from_its_entry_and_keeps_it_current(crew):
     client = client_for(crew.mayor)
-    menu = client.get(f"/room/{crew.room.pk}/").context["workspace"].menu
-    assert len(menu) <= 8
-    for link in (link for section in menu for link in section.children or [section]):
-        shown = client.get(link.url).context["workspace"].menu
-        assert [each.url for section in shown for each in section.children or [section] if each.is_current] == [
-            link.url
-        ]
+    entries = client.get(f"/room/{crew.room.pk}/").context["workspace"].menu
+    reached = set()
+    for entry in entries:
+        first = client.get(entry.url)
+        offered = {link["href"] for link in read_page(first).all("link")}
+        workspace = first.context["workspace"]
+        for url in {entry.url, *(link.url for link in (*workspace.tabs, *workspace.links))}:
+            assert url in offered
+            page = first if url == entry.url else client.get(url)
+            assert [each.url for each in page.context["workspace"].menu if each.is_current] == [entry.url]
+            reached.add(page.resolver_match.view_name)
+    assert set(menu.PAGES) - reached == {"crisis:group_board"}
+
+
+@pytest.mark.parametrize(
+    ("path", "entry", "tabs"),
+    [
+        ("resources/", "Équipes et moyens", ["Équipes", "Moyens", "Prêts et voisins"]),
+        ("orders/", "Informer", ["Alertes", "Arrêtés", "Points de situation", "Textes publics"]),
+        ("map/order/", "Informer", []),
+        ("tasks/", "À traiter", []),
+        ("", "Vue d’ensemble", []),
+    ],
+)
+def test_a_section_shows_its_tabs_on_its_tabs_only(crew, path, entry, tabs):
+    assert read_menu(client_for(crew.mayor).get(f"/room/{crew.room.pk}/{path}", follow=True)) == (entry, tabs)
+
+
+def test_an_observer_reaches_the_resources_without_the_teams(crew):
+    client = client_for(accounts.observer(crew.room.situation.territory))
+    page = read_page(client.get(f"/room/{crew.room.pk}/log/"))
+    url = page.get("region", "Salle de crise").get("link", "Équipes et moyens")["href"]
+    assert read_menu(client.get(url)) == ("Équipes et moyens", ["Moyens", "Prêts et voisins"])
 
 
 def test_the_menu_counts_unread_signals_and_hides_what_a_member_cannot_do(crew):
     rooms.signal(crew.room, "La cave est inondée")
     page = client_for(crew.phone).get(f"/room/{crew.room.pk}/log/")
-    assert "Signalements 1" in read_page(page).get("region", "Menu principal").names("link")
+    assert "À traiter 1" in read_page(page).get("region", "Menu principal").names("link")
     assert "/close/" not in client_for(crew.phone).get(f"/room/{crew.room.pk}/").text
 
 

@@ -12,8 +12,8 @@ from boucle.before.plans.entries.presets import PresetMessage
 from boucle.before.plans.interview import model_text
 from boucle.before.plans.models import Scenario
 from boucle.during.crisis.alerts import queries
-from boucle.during.crisis.alerts.engine import phrases
-from boucle.during.crisis.enums import CapCertainty, CapMessageType, CapSeverity, CapUrgency
+from boucle.during.crisis.alerts.engine import phrases, responses
+from boucle.during.crisis.enums import CapCertainty, CapMessageType, CapSeverity, CapUrgency, ZoneKind
 from boucle.during.crisis.maps import queries as maps_queries
 from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.models import PublicAlert, Room, Zone
@@ -103,8 +103,24 @@ def list_preset_messages(room: Room) -> list[tuple[str, PresetMessage]]:
     return [(_build_message_key(each), each) for each in messages]
 
 
+def find_preset_message(room: Room, key: str) -> PresetMessage | None:
+    return dict(list_preset_messages(room)).get(key) if key else None
+
+
+def detect_order_kind(message: PresetMessage) -> str:
+    """Return the kind of the gravest order that a message gives, or "". It may open with its sender and a colon."""
+    ordered = responses.detect_responses([message.text, message.text.partition(":")[2]])
+    if responses.EVACUATE in ordered:
+        return ZoneKind.EVACUATED
+    return ZoneKind.CONFINED if responses.SHELTER in ordered else ""
+
+
 def _build_message_key(message: PresetMessage) -> str:
     return cache_control.compute_etag(f"{message.title}\n{message.text}".encode())[:12]
+
+
+def build_new_initial(room: Room, message: PresetMessage | None) -> dict[str, Any]:
+    return build_preset_initial(room, message) if message else build_blank_initial(room)
 
 
 def build_preset_initial(room: Room, message: PresetMessage) -> dict[str, Any]:

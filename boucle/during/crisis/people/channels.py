@@ -6,13 +6,13 @@ from boucle.during.cases import engine
 from boucle.during.cases.enums import CaseKind, CaseStatus
 from boucle.during.cases.models import Case
 from boucle.during.cases.queries import match_group, select_history
-from boucle.during.crisis.alerts.display import build_alert_texts
-from boucle.during.crisis.alerts.queries import find_order_alert, select_to_pass_on
+from boucle.during.crisis.alerts.display import AlertText, build_alert_texts
+from boucle.during.crisis.alerts.queries import find_order_alert
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.people import addresses
+from boucle.during.crisis.people.queries import select_alert_calls
 from boucle.during.crisis.shelters.queries import list_available
-from boucle.during.crisis.subscribers.queries import select_waiting_calls
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.callees import read_case, select_callees
@@ -29,13 +29,16 @@ def describe_calls(case: Case) -> dict[str, Any]:
     """Return the context of `crisis/people/script.html`: what to say to a case."""
     running = select_callees().filter(match_group(case, "case__"), campaign__ended_at=None)
     callee = running.order_by("-pk").first()
-    alerts = select_to_pass_on().filter(calls__in=select_waiting_calls().filter(match_group(case, "case__")))
-    to_read = [*_list_confinement_alerts(case), *alerts.distinct().order_by("-pk")]
+    awaited = select_alert_calls().filter(match_group(case, "case__"))
+    calls = list(awaited.select_related("alert", "subscriber").order_by("-alert"))
+    to_read = dict.fromkeys([*_list_confinement_alerts(case), *(call.alert for call in calls)])
+    languages = {call.subscriber.language for call in calls}
     has_left = case.kind == CaseKind.PERSON and case.evacuated > 0
     order = case.zone if case.is_evacuating and not has_left else None
     return {
         "callee": read_case(callee) if callee else None,
-        "alerts": [build_alert_texts(alert)[0] for alert in dict.fromkeys(to_read)],
+        "alerts": [text for alert in to_read for text in _list_texts(alert, languages)],
+        "awaits_alert": bool(calls),
         "order": order,
         "order_shelters": sorted(list_available(order.room), key=lambda each: each != order.shelter) if order else [],
         "is_return_to_tell": case.is_lifted and not case.is_displaced and not _is_back_home(case),
@@ -48,6 +51,12 @@ def _list_confinement_alerts(case: Case) -> list[PublicAlert]:
     zones = addresses.select_orders_in_force(case.situation, ZoneKind.CONFINED)
     covering = (zone for zone in zones if Impact(zone).contains(case.location) is not False)
     return list(filter(None, map(find_order_alert, covering)))
+
+
+def _list_texts(alert: PublicAlert, languages: set[str]) -> list[AlertText]:
+    """Return the alert's main text, then its translations into the languages that the subscribers chose."""
+    main, *others = build_alert_texts(alert)
+    return [main, *(each for each in others if each.language in languages)]
 
 
 def _is_back_home(case: Case) -> bool:

@@ -12,6 +12,7 @@ from django.utils.crypto import salted_hmac
 from boucle.during.cases import engine
 from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
+from boucle.during.crisis.alerts.queries import select_to_pass_on
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import (
     AlertCall,
@@ -46,6 +47,7 @@ class Delivery:
     email: dict[str, int]
     push: dict[str, int]
     calls: dict[str, int]  # "waiting" and "reached"
+    has_calls_due: bool  # false once the alert is lifted or replaced
     gateway_error: ErrorType | None
     is_mail_down: bool
     is_purged: bool
@@ -83,6 +85,7 @@ def load_delivery(alert: PublicAlert) -> Delivery | None:
         email=email,
         push=dict(alert.pushes.order_by().values_list("status").annotate(Count("pk"))),
         calls={"waiting": waiting, "reached": alert.calls.count() - waiting},
+        has_calls_due=waiting > 0 and select_to_pass_on().filter(pk=alert.pk).exists(),
         gateway_error=sms_queries.get_blocking_error(alert.room.situation.territory_id) if sms[Status.QUEUED] else None,
         is_mail_down=bool(email["queued"]) and messages_queries.is_mail_server_down(),
         is_purged=clock.now() - alert.sent_at > DELIVERY_RETENTION,

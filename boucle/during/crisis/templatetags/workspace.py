@@ -11,6 +11,7 @@ from boucle.during.crisis.alerts import approvers
 from boucle.during.crisis.models import PublicAlert, Room
 from boucle.during.crisis.team import queries as team_queries
 from boucle.during.crisis.team.forms import TaskForm
+from boucle.during.crisis.workspace import queries as workspace_queries
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Post
 from boucle.foundation.accounts.models import User
@@ -21,6 +22,7 @@ from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.tasks.models import Task
+from boucle.foundation.territories.models import Territory
 
 register = template.Library()
 
@@ -44,8 +46,13 @@ def shelter_links(context: template.Context, room: Room) -> dict[str, Any]:
 
 @register.inclusion_tag("crisis/workspace/start_buttons.html")
 def start_buttons(user: User, has_menu: bool = False) -> dict[str, Any]:
-    scopes = accounts_queries.list_scopes(user).filter(post=Post.COORDINATOR)
-    return {"territories": list(dict.fromkeys(scope.territory for scope in scopes)), "has_menu": has_menu}
+    return {"territories": _list_coordinated(user), "has_menu": has_menu}
+
+
+@register.inclusion_tag("crisis/workspace/home_buttons.html")
+def home_buttons(user: User) -> dict[str, Any]:
+    """Open the crisis under way, or else start one."""
+    return {"territories": _list_coordinated(user), "crisis": workspace_queries.find_own_crisis(user)}
 
 
 @register.inclusion_tag("crisis/team/task_messages.html")
@@ -79,3 +86,8 @@ def last_override_reason(room: Room, user: User) -> str:
     alerts = PublicAlert.objects.filter(room=room, approved_by=user).exclude(override_reason="").order_by("-sent_at")
     last = alerts.values_list("override_reason", flat=True).first()
     return last or ("" if approvers.select_approvers(room, user.pk).exists() else _("No other member can approve"))
+
+
+def _list_coordinated(user: User) -> list[Territory]:
+    scopes = accounts_queries.list_scopes(user).filter(post=Post.COORDINATOR)
+    return list(dict.fromkeys(scope.territory for scope in scopes))

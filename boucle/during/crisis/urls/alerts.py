@@ -4,10 +4,11 @@ from django.urls import URLPattern, path
 
 from boucle.during.crisis.address_check.views import check_address
 from boucle.during.crisis.alerts.orders import views as orders
-from boucle.during.crisis.alerts.views import public, staff
+from boucle.during.crisis.alerts.views import entrance, public, staff
 
 patterns: list[URLPattern] = [
     path("room/<int:number>/alerts/", staff.alert_list, name="alerts"),
+    path("room/<int:number>/inform/", entrance.choose_instruction, name="inform"),
     path("room/<int:number>/alerts/new/", staff.create_alert, name="write_alert"),
     path("room/<int:number>/alerts/<int:alert_id>/", staff.alert_detail, name="alert"),
     path("room/<int:number>/alerts/<int:alert_id>/change/", staff.edit_alert, name="change_alert"),

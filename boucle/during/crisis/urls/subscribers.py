@@ -2,12 +2,12 @@
 
 from django.urls import URLPattern, path
 
-from boucle.during.crisis.people.views import alert_calls
+from boucle.during.crisis.people.views import calls
 from boucle.during.crisis.subscribers.views import public, staff
 from boucle.foundation.offline import views as offline_views
 
 patterns: list[URLPattern] = [
-    path("room/<int:number>/alerts/<int:alert_id>/calls/", alert_calls.call_list, name="alert_calls"),
+    path("room/<int:number>/alerts/<int:alert_id>/calls/", calls.redirect_alert_calls, name="alert_calls"),
 ]
 territory_patterns: list[URLPattern] = [
     path("t/<slug:slug>/alerts/subscribers/", staff.subscriber_list, name="subscribers"),

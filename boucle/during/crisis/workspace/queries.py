@@ -1,12 +1,14 @@
-"""Queries for the start page."""
+"""Queries for the start page, and for the buttons that lead to a crisis."""
 
 from datetime import timedelta
 
 from django.db.models import Q, QuerySet
 
 from boucle.before.plans.models import Scenario
+from boucle.during.crisis.queries import select_room_scopes
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.core import clock
+from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.models import Territory
@@ -28,6 +30,16 @@ def select_running(territory: Territory) -> QuerySet[Situation]:
     """Select the open situations in and around the territory, exercises included."""
     overlaps = territories_queries.match_containing(territory.pk) | territories_queries.match_within([territory.pk])
     return Situation.objects.running().filter(overlaps).select_related("territory", "activated_by")
+
+
+def find_own_crisis(user: accounts_queries.AnyUser) -> Situation | None:
+    """Return the latest real crisis under way in the member's own territory.
+
+    A commune's crisis is not its group's, which may still have to start one. Nor does an exercise hide that button.
+    """
+    own = select_room_scopes(user).values("territory")
+    running = Situation.objects.running().filter(nature=Nature.REAL, territory__in=own)
+    return running.order_by("-activated_at", "-pk").first()
 
 
 def find_same_crisis(territory: Territory, nature: str, scenario: Scenario | None) -> Situation | None:

@@ -21,3 +21,8 @@ def work():
     sms_jobs.send_all_due()
     messages_jobs.send_all_due()
     dispatch.update_call_lists()
+
+
+def call_next(client, room):
+    """Press "Next call", and return the page that it leads to."""
+    return client.post(f"/room/{room.pk}/people/next-call/", follow=True)

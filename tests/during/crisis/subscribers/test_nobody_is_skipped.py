@@ -8,7 +8,7 @@ from boucle.during.crisis.models import AlertSubscriber
 from boucle.during.crisis.subscribers.actions import importer
 from tests import import_pages, scenes
 from tests.during.crisis.alerts_helpers import send
-from tests.during.crisis.subscribers.helpers import subscribe, work
+from tests.during.crisis.subscribers.helpers import call_next, subscribe, work
 from tests.factories import addresses, rooms
 from tests.foundation.sms.helpers import reply
 from tests.html_forms import read_form
@@ -57,7 +57,10 @@ def test_households_that_share_a_failed_mobile_are_all_called_with_their_landlin
     alert = send(crew)
     assert list_called(alert) == {"3 rue Basse", "4 rue Haute"}
     client.force_login(crew.mayor)
-    assert "tel:+33465710002" in client.get(f"/room/{alert.room_id}/alerts/{alert.pk}/calls/").text
+    pages = [call_next(client, crew.room).text]
+    client.force_login(crew.phone)
+    pages.append(call_next(client, crew.room).text)
+    assert sorted("04 65 71 00 02" in page for page in pages) == [False, True]
 
 
 def test_the_import_reads_languages_and_reports_refusals_and_typos(crew):
@@ -115,7 +118,7 @@ def test_imported_remarks_reach_the_call_list_and_a_later_import_corrects_them(c
     work()
     assert alert.calls.get().subscriber.remarks.splitlines()[0] == "sourde"
     client.force_login(crew.mayor)
-    page = client.get(f"/room/{alert.room_id}/alerts/{alert.pk}/calls/").text
+    page = call_next(client, crew.room).text
     assert "sourde" in page and "sa fille" in page and "1940" not in page
     assert "06 39 98 00 06" in alert.calls.get().subscriber.remarks
 

@@ -30,7 +30,7 @@ from boucle.foundation.sms.models import OptOut, OutgoingSms
 from boucle.foundation.territories.addresses import reader
 from tests import scenes
 from tests.during.crisis.alerts_helpers import send, write
-from tests.during.crisis.subscribers.helpers import subscribe, work
+from tests.during.crisis.subscribers.helpers import call_next, subscribe, work
 from tests.factories import addresses, contributions, rooms, situations
 from tests.foundation.sms.helpers import reply
 
@@ -61,8 +61,8 @@ def list_numbers(gateway):
     return sorted(number for number, _text in gateway.sent)
 
 
-def read(client, alert, suffix=""):
-    return client.get(f"/room/{alert.room_id}/alerts/{alert.pk}/{suffix}").text
+def read(client, alert):
+    return client.get(f"/room/{alert.room_id}/alerts/{alert.pk}/").text
 
 
 @pytest.mark.parametrize(
@@ -111,7 +111,9 @@ def test_landlines_and_failures_make_the_call_list(crew, residents, gateway, cli
     work()
     assert sorted(call.subscriber.destination for call in alert.calls.all()) == [LANDLINE, NEAR, FAR]
     assert "À appeler : 3 (joints : 0)" in read(client, alert).replace("\u00a0", " ").replace("\u202f", " ")
-    assert "04 65 71 00 04" in read(client, alert, "calls/")
+    people = client.get(f"/room/{crew.room.pk}/alerts/{alert.pk}/calls/", follow=True)
+    assert people.redirect_chain == [(f"/room/{crew.room.pk}/people/", 302)]
+    assert "Odette Essai" in people.text and "Prochain appel" in people.text and "Prochain appel" in read(client, alert)
     for call, action in zip(alert.calls.all(), ("unanswered", "reached", "reached"), strict=True):
         client.post(f"/room/{crew.room.pk}/alerts/{alert.pk}/calls/", {"call": call.pk, "do": action})
     [group] = list_open_items(user=crew.mayor, kind="alert_calls")
@@ -200,7 +202,7 @@ def test_the_end_of_an_alert_replaces_what_has_not_left(crew, residents, gateway
     work()
     assert len(gateway.sent) == 3 and not [text for _number, text in gateway.sent if "Montez" in text]
     assert ["Montez" in each.body for each in mail.outbox] == [False]
-    assert "ne la transmettez plus" in read(client, alert, "calls/")
+    assert "Prochain appel" not in read(client, alert) and "Montez" not in call_next(client, crew.room).text
 
 
 def test_the_end_of_an_alert_does_not_repeat_an_order_given_in_its_headline(crew, gateway):
@@ -319,7 +321,7 @@ def test_the_end_of_one_alert_does_not_give_the_all_clear_during_another(crew, g
     work()
     [(_number, text)] = gateway.sent
     client.force_login(crew.mayor)
-    assert "reprendre" not in text + read(client, end) + read(client, end, "calls/") + exports.render_cap(end).decode()
+    assert "reprendre" not in text + read(client, end) + exports.render_cap(end).decode()
 
 
 def test_a_subscribers_call_for_help_shows_the_address_on_file(crew, residents, gateway):

@@ -29,9 +29,15 @@ FORM_METHODS = ["GET", "HEAD", "POST"]
 @require_http_methods(FORM_METHODS)
 @room_view
 def give_order(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Order an area to evacuate or to shelter in place."""
+    """Order an area to evacuate or to shelter in place.
+
+    `?kind=<kind>` preselects which, and `?ready=<key>` starts from a plan's preset message.
+    """
     ctx = get_room_context(request, number)
-    initial = initial_data.build_blank_initial(ctx.room)
+    message = initial_data.find_preset_message(ctx.room, request.GET.get("ready", ""))
+    initial = initial_data.build_new_initial(ctx.room, message)
+    if request.GET.get("kind") in RESPONSES:
+        initial["kind"] = request.GET["kind"]
     prepared = list(select_ready_areas(ctx.room.situation.territory).values_list("pk", flat=True)[:2])
     if len(prepared) == 1:
         initial["hazard_zone"] = prepared[0]
@@ -40,6 +46,7 @@ def give_order(request: HttpRequest, number: int) -> HttpResponseBase:
         ctx,
         initial=initial,
         save=lambda data: publication.create_alert(room=ctx.room, user=ctx.user, draft=data["draft"]),
+        can_cover_commune=True,
     )
 
 

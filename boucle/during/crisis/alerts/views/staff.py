@@ -8,12 +8,15 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from boucle.before.plans.entries.presets import PresetMessage
 from boucle.during.crisis.alerts import approvers, display, evacuations, exports, initial_data, named_shelters, queries
 from boucle.during.crisis.alerts.actions import publication
+from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.forms import AlertForm, ApprovalForm
 from boucle.during.crisis.alerts.orders import preview, proposals
 from boucle.during.crisis.alerts.orders import views as orders_views
-from boucle.during.crisis.enums import CapMessageType
+from boucle.during.crisis.alerts.orders.forms import RESPONSES
+from boucle.during.crisis.enums import CapMessageType, ZoneKind
 from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.subscribers import queries as subscribers_queries
@@ -41,7 +44,6 @@ def alert_list(request: HttpRequest, number: int) -> HttpResponseBase:
         "in_force": [alert for alert in alerts if queries.is_shown(alert)],
         "drafts": [alert for alert in alerts if alert.sent_at is None],
         "over": [alert for alert in alerts if alert.sent_at and not queries.is_shown(alert)],
-        "preset_messages": initial_data.list_preset_messages(ctx.room),
     }
     return render_room(request, ctx, "crisis/alerts/alerts.html", context)
 
@@ -52,7 +54,7 @@ def create_alert(request: HttpRequest, number: int) -> HttpResponseBase:
     """Draft an alert.
 
     `?ready=<key>` starts from a plan's preset message, and `?zone=<id>` from a zone. `?after=<id>` updates an earlier
-    alert, and `?after=<id>&end` cancels it.
+    alert, and `?after=<id>&end` cancels it. `?kind=<kind>` ticks the instruction of an order, for the whole commune.
     """
     ctx = get_room_context(request, number)
     follows = _get_followed_alert(request, ctx)
@@ -62,16 +64,19 @@ def create_alert(request: HttpRequest, number: int) -> HttpResponseBase:
         return orders_views.show_change_form(request, ctx, order, follows)
     if order is not None and request.method != "POST":
         return redirect("crisis:end_order", number, order.pk)
+    key = request.GET.get("ready", "")
+    message = initial_data.find_preset_message(ctx.room, key)
+    if message and _needs_order_form(request, message):
+        return redirect(f"{reverse('crisis:give_order', args=[number])}?kind={ZoneKind.EVACUATED}&ready={key}")
     return _form_page(
         request,
         ctx,
-        initial=_build_initial(request, ctx, follows, is_end=is_end),
+        initial=_build_initial(request, ctx, follows, message, is_end=is_end),
         follows=follows,
         message_type=publication.get_message_type(follows, is_end=is_end),
         save=lambda data: publication.create_alert(
             room=ctx.room, user=ctx.user, draft=data["draft"], follows=follows, is_end=is_end
         ),
-        preset_messages=[] if follows else initial_data.list_preset_messages(ctx.room),
     )
 
 
@@ -181,18 +186,22 @@ def _get_followed_alert(request: HttpRequest, ctx: RoomContext) -> PublicAlert |
     return _get_alert_or_404(ctx, parse_int(number, 0)) if number else None
 
 
+def _needs_order_form(request: HttpRequest, message: PresetMessage) -> bool:
+    """A prepared evacuation needs an area and a shelter, unless its author has chosen the whole commune."""
+    is_evacuation = initial_data.detect_order_kind(message) == ZoneKind.EVACUATED
+    return is_evacuation and request.method != "POST" and "kind" not in request.GET
+
+
 def _build_initial(
-    request: HttpRequest, ctx: RoomContext, follows: PublicAlert | None, *, is_end: bool
+    request: HttpRequest, ctx: RoomContext, follows: PublicAlert | None, message: PresetMessage | None, *, is_end: bool
 ) -> dict[str, Any]:
     if follows is not None and is_end:
         return initial_data.build_cancel_initial(follows)
     if follows is not None:
         return initial_data.with_open_shelters(ctx.room, initial_data.build_update_initial(follows))
-    messages = dict(initial_data.list_preset_messages(ctx.room)) if request.GET.get("ready") else {}
-    message = messages.get(request.GET.get("ready", ""))
-    initial = (
-        initial_data.build_preset_initial(ctx.room, message) if message else initial_data.build_blank_initial(ctx.room)
-    )
+    initial = initial_data.build_new_initial(ctx.room, message)
+    if response := RESPONSES.get(request.GET.get("kind", "")):
+        initial["ready"] = phrases.list_order_steps(initial["event"], response)
     if zone := ctx.room.zones.filter(pk=parse_int(request.GET.get("zone"), 0)).first():
         initial |= follow_up.build_alert_initial(Impact(zone, ctx.user))
     return initial_data.with_open_shelters(ctx.room, initial)

@@ -14,6 +14,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import AlertCall, AlertSubscriber, Room
 from boucle.during.crisis.people.actions import residents
+from boucle.during.crisis.people.queries import match_awaiting_alert, select_to_phone
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -30,11 +31,13 @@ def claim_next_call(*, room: Room, user: User) -> Case | None:
     """Reserve and return the next case to phone, or None if no call is due."""
     actions.lock_room(room)  # so that two callers never get the same case
     now = clock.now()
-    waiting = queries.select_to_call(room.situation)
-    is_pressing = Q(is_fragile=True) | Q(instruction=Instruction.LEAVE)
+    waiting = select_to_phone(room.situation)
+    is_pressing = Q(is_fragile=True) | Q(instruction=Instruction.LEAVE) | match_awaiting_alert(room.situation)
     is_due = Q(tried_at=None) | Q(tried_at__lte=now - RETRY_DELAY)
     is_due |= is_pressing & Q(tried_at__lte=now - PRESSING_RETRY_DELAY)
-    case = waiting.filter(taken_by=user, taken_until__gt=now, visit_at=None).first()
+    # A claim on a grave status outlives an unanswered call, so it does not mean that the call is unfinished.
+    unfinished = waiting.filter(taken_by=user, taken_until__gt=now, visit_at=None).exclude(status__in=engine.GRAVE)
+    case = unfinished.first()
     case = case or queries.rank(waiting.filter(is_due, Q(taken_until=None) | Q(taken_until__lte=now))).first()
     if case is not None:
         Case.objects.filter(pk=case.pk).update(taken_by=user, taken_until=now + calls_actions.CLAIM_DURATION)

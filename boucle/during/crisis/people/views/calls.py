@@ -4,14 +4,16 @@ from http import HTTPStatus
 
 from django.contrib import messages
 from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import redirect
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
+from boucle.during.cases.models import Case
 from boucle.during.crisis.people.actions import calls, orders
 from boucle.during.crisis.people.forms import RoundForm
 from boucle.during.crisis.views import RoomContext, get_room_context, room_view
+from boucle.foundation.core.params import get_post_int
 from boucle.foundation.lifecycle.views import form_actions
 
 
@@ -48,3 +50,17 @@ def start_round(request: HttpRequest, number: int) -> HttpResponseBase:
     )
     is_calling = response.status_code == HTTPStatus.FOUND and "at_once" in request.POST
     return redirect_to_next_call(request, ctx) if is_calling else response
+
+
+@require_http_methods(["GET", "HEAD", "POST"])
+@room_view
+def redirect_alert_calls(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+    """Lead to the list of people, where an alert's calls are made. POST records a call about the alert."""
+    ctx = get_room_context(request, number)
+    alert = get_object_or_404(ctx.room.alerts, pk=alert_id, dispatch__isnull=False)
+    posted = alert.calls.filter(pk=get_post_int(request, "call"))
+    if case := Case.objects.filter(alert_calls__in=posted).first():
+        calls.record_alert_call(case=case, user=ctx.user, is_reached=request.POST.get("do") == "reached")
+    if ctx.room.situation.is_closed:  # its list offers no calls, but its all-clear may still have to be phoned
+        return redirect("crisis:alert", ctx.room.pk, alert.pk)
+    return redirect("crisis:people", ctx.room.pk)
