@@ -79,7 +79,7 @@ def test_a_prepared_evacuation_gives_an_order(crew, choose, client):
 
 def test_the_released_link_to_a_prepared_evacuation_leads_to_the_order(crew, choose, client):
     request = choose("Départ des riverains").wsgi_request
-    response = client.get(reverse("crisis:write_alert", args=[crew.room.pk]), request.GET)
+    response = client.get(reverse("crisis:write_alert", args=[crew.room.pk]), {"ready": request.GET["ready"]})
     assert response.url == request.get_full_path()
 
 

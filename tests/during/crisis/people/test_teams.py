@@ -71,7 +71,7 @@ def test_streets_given_to_a_team_are_texted_to_those_who_joined_it(crew, mayor, 
     assert COURT in sms.text and sms.text.endswith(team.path)
     assert "SMS · envoi en attente" in staff_page.get("region", "Équipes").text
     page = Client().get(reverse("tasks:entrusted", args=[SIGNER.sign(member.contact_id)]), follow=True)
-    assert page.request["PATH_INFO"] == team.path and "3 visites à faire" in page.text and "ni action" not in page.text
+    assert page.request["PATH_INFO"] == team.path and "3 portes à visiter" in page.text and "ni action" not in page.text
     post_streets(mayor, crew)
     assert OutgoingSms.objects.count() == 1
     post_streets(mayor, crew, "Équipe B")
@@ -148,7 +148,7 @@ def test_each_household_of_a_block_of_flats_has_its_own_mark(crew, mayor, evacua
     Client().post(f"{link}{find(crew, '1 Chemin').pk}/", {"status": "left"})
     mark(link, "Famille Sow", "left")
     assert (find(crew, "Sow").status, find(crew, "Aimé").status) == ("left", "to_warn")
-    assert "3 visites à faire" in Client().get(link).text
+    assert "3 portes à visiter" in Client().get(link).text
 
 
 def test_a_team_checks_its_unvisited_doors_after_the_return(crew, mayor, evacuation):
@@ -156,9 +156,9 @@ def test_a_team_checks_its_unvisited_doors_after_the_return(crew, mayor, evacuat
     link = give_streets(mayor, crew)
     zones_actions.end_zone(zone=zone, user=crew.mayor)
     page = Client().get(link).text
-    assert "3 visites à faire" in page and "Gymnase" not in page and "Refuse de partir" not in page
+    assert "3 portes à visiter" in page and "Gymnase" not in page and "Refuse de partir" not in page
     mark(link, "1 Chemin de la Court", "well")
-    assert find(crew, "Aimé").status == "well" and "2 visites à faire" in Client().get(link).text
+    assert find(crew, "Aimé").status == "well" and "2 portes à visiter" in Client().get(link).text
 
 
 def test_a_dispatcher_sends_a_team_from_a_case_a_signal_and_a_request(crew, gateway):
