@@ -27,7 +27,7 @@ from tests.factories.rooms import Crew
 
 CAP = "{urn:oasis:names:tc:emergency:cap:1.2}"
 ATOM = "{http://www.w3.org/2005/Atom}"
-PUBLIC_QUERIES, ROOM_QUERIES = 10, 16
+PUBLIC_QUERIES, ROOM_QUERIES = 10, 13
 
 
 @scenes.scene
@@ -93,7 +93,7 @@ def test_an_alert_begins_from_a_message_of_a_plan(crew: Crew, client: Client) ->
         hazard="shedding",
     )
     client.force_login(crew.press)
-    page = client.get(reverse("crisis:alerts", args=[crew.room.pk]))
+    page = client.get(reverse("crisis:inform", args=[crew.room.pk]))
     key = page.context["preset_messages"][0][0]
     form = client.get(reverse("crisis:write_alert", args=[crew.room.pk]), {"ready": key}).context["form"]
     assert form["event"].value() == "shedding"
@@ -108,7 +108,7 @@ def test_a_model_alert_is_translated_unless_its_french_is_rewritten(
     section = plan_entries.section(Content.MESSAGES, plans.plan(crew.room.situation.territory))
     plan_entries.entry(section, text=f"Bron : {model_text.load('hazards')['flood']['alert']}", hazard="flood")
     client.force_login(crew.press)
-    key = client.get(reverse("crisis:alerts", args=[crew.room.pk])).context["preset_messages"][0][0]
+    key = client.get(reverse("crisis:inform", args=[crew.room.pk])).context["preset_messages"][0][0]
     url = f"{reverse('crisis:write_alert', args=[crew.room.pk])}?ready={key}"
     client.post(url, fill(client, url, **changes))
     assert ("Go upstairs" in PublicAlert.objects.get().texts[1]["headline"]) == is_kept

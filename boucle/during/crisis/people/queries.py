@@ -1,6 +1,7 @@
 """Whom "Next call" has to phone. Rounds, campaigns and alerts all feed this one queue."""
 
 from django.db.models import Q, QuerySet
+from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine
 from boucle.during.cases import queries as cases_queries
@@ -22,7 +23,8 @@ def select_to_phone(situation: Situation) -> QuerySet[Case]:
 
 
 def match_awaiting_alert(situation: Situation) -> Q:
-    return Q(pk__in=select_alert_calls().filter(alert__room=situation.pk).values("root"))
+    calls = select_alert_calls().filter(alert__room=situation.pk)
+    return Q(pk__in=calls.values_list(Coalesce("case__merged_into", "case")))
 
 
 def select_alert_calls() -> QuerySet[AlertCall]:

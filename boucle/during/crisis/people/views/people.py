@@ -13,6 +13,7 @@ from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.people import addresses, figures
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.people.display import Row
+from boucle.during.crisis.people.queries import select_to_phone
 from boucle.during.crisis.people.search import search_mentions
 from boucle.during.crisis.shelters.forms import SearchForm
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
@@ -60,7 +61,7 @@ def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
         for name, label in TAB_LABELS.items()
         if tally.rows[name] or name in ("open", context.get("tab"))
     ]
-    context |= {"rows": list(map(Row, found)), "has_calls": queries.select_to_call(situation).exists()}
+    context |= {"rows": list(map(Row, found)), "has_calls": select_to_phone(situation).exists()}
     return render_room(request, ctx, "crisis/people/list.html", context)
 
 
