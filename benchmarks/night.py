@@ -20,7 +20,7 @@ READ_PAUSE_SECONDS = (20, 28)  # the server closes a connection that is idle for
 CHECK_SHARE = 0.04  # of a reader's pages: one address check in ten minutes
 EMERGENCY_EVERY = 50  # forms
 WATCHED_EVERY, WATCH_PAUSE_SECONDS = 150, 0.5  # one emergency in that many forms is awaited on a staff screen
-POLL_SECONDS, RELOAD_SECONDS, MENU_SECONDS = 0.5, (1, 1.5), 5  # as in live.js
+POLL_SECONDS, RELOAD_SECONDS = 0.5, (1, 1.5)  # as in live.js
 MAP_SECONDS = 10  # as in the overview
 SPREAD_DEGREES = 0.005  # of positions, around the town's centre
 TIMEOUT_SECONDS = 60
@@ -152,16 +152,13 @@ class Night:
 
     async def reload(self, session: str, page: str) -> None:
         stream = await self.connect()
-        menu_asked_at = map_asked_at = time.monotonic()
+        map_asked_at = time.monotonic()
         while time.monotonic() < self.end:
             await asyncio.sleep(self.rng.uniform(*RELOAD_SECONDS))
             headers = build_reload_headers(session)
             if not page and time.monotonic() - map_asked_at > MAP_SECONDS:
                 map_asked_at = time.monotonic()
                 await self.request("staff", stream, f"/room/{self.room}/?part=map", None, **headers)
-            if time.monotonic() - menu_asked_at > MENU_SECONDS:
-                menu_asked_at = time.monotonic()
-                headers["Live-Menu"] = "1"
             await self.request("staff", stream, f"/room/{self.room}/{page}?part=1", None, **headers)
         stream[1].close()
 

@@ -18,7 +18,7 @@ MAX_SECONDS = 360  # a tenth of the hour over which they arrive
 def main() -> None:
     ground.setup_with_territories("signals")
     from boucle.during.crisis.enums import Origin
-    from boucle.during.crisis.signals import queue
+    from boucle.during.crisis.open_items import worklist
     from boucle.during.crisis.signals.actions import ingest
 
     measured, others = reading.load_samples(reading.find_folder())
@@ -32,7 +32,7 @@ def main() -> None:
     for at in range(0, MESSAGE_COUNT, BATCH_SIZE):
         drafts = [ingest.MessageDraft(text, Origin.WATCHED) for text in texts[at : at + BATCH_SIZE]]
         messages += ingest.ingest_messages(room=crisis_room, drafts=drafts)
-        queue.load_queue_page(crisis_room, crisis_room.situation.activated_by, queue.Filters())
+        worklist.list_rows(worklist.select_items(crisis_room.situation), crisis_room.situation)
     total = time.perf_counter() - started
     duplicates = zip(originals, messages[-len(originals) :], strict=True)
     grouped_share = sum(messages[index].signal_id == duplicate.signal_id for index, duplicate in duplicates) / len(

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from boucle.during.crisis import actions
 from boucle.during.crisis.enums import Origin, VerificationLevel
 from boucle.during.crisis.models import Message, Room, Signal
+from boucle.during.crisis.open_items import worklist
 from boucle.during.crisis.signals.actions import ingest
 from boucle.during.crisis.signals.actions.ingest import MessageDraft
 from boucle.during.crisis.verification import actions as verification_actions
@@ -67,3 +68,10 @@ def confirmed(territory: Territory) -> Signal:
     evidence = Evidence(list(made.messages.values_list("pk", flat=True)))
     decider = contributions.default_decider(territory)
     return verification_actions.confirm_signal(signal=made, user=decider, evidence=evidence)
+
+
+def list_waiting_signals(room: Room) -> list[Signal]:
+    """Return the signals of the room's first tab, in its order."""
+    rows = worklist.list_rows(worklist.select_items(room.situation).filter(kind="signal"), room.situation)
+    signals = Signal.objects.in_bulk([row.record_id for row in rows])
+    return [signals[row.record_id] for row in rows]

@@ -10,7 +10,6 @@ from django.urls import reverse
 from boucle.during.crisis.enums import FirstHand, Origin, Urgency, VerificationLevel
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.open_items.actions import screening
-from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions import membership, triage
 from boucle.during.crisis.team.actions import tasks
 from boucle.during.crisis.verification import actions as verification_actions
@@ -41,7 +40,7 @@ def agent(crew):
 
 
 def list_queue(crew):
-    return queue.load_queue_page(crew.room, crew.phone, queue.Filters()).rows
+    return rooms.list_waiting_signals(crew.room)
 
 
 @pytest.mark.shared

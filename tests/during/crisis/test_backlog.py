@@ -57,7 +57,7 @@ def test_reports_are_listed_without_a_worker_with_their_number_and_age(crew: Cre
 def test_an_emergency_does_not_wait_for_the_worker(crew: Crew) -> None:
     send(crew, text=OTHER)
     send(crew, in_danger="yes")
-    first = queue.list_first_signals(crew.room)[0]
+    first = rooms.list_waiting_signals(crew.room)[0]
     assert (first.title, first.urgency, first.ungrouped_since) == (BRIDGE, Urgency.HIGH, None)
 
 
@@ -174,7 +174,7 @@ def test_in_a_rush_emergencies_are_listed_at_once_and_grouped_first_by_household
         send(crew, text=OTHER)
     for number in (3, 3, 5):
         send(crew, address=f"{number} rue du Lac", in_danger="yes")
-    assert [each.urgency for each in queue.list_first_signals(crew.room)[:3]] == [Urgency.HIGH] * 3
+    assert [each.urgency for each in rooms.list_waiting_signals(crew.room)[:3]] == [Urgency.HIGH] * 3
     monkeypatch.setattr(backlog, "BATCH_SIZE", 3)
     backlog.group_next_batch()
     urgent = Signal.objects.filter(queue.OPEN, queue.URGENT, queue.UNREAD, ungrouped_since=None)

@@ -46,7 +46,7 @@ def test_the_wall_shows_unattended_items_and_the_latest_events(client: Client, c
     forgotten = page.partition('id="oublis"')[2].partition('id="fil"')[0]
     assert "coincée rue du Lavoir" in forgotten and "Rappeler la maison de repos" in forgotten
     assert forgotten.index("coincée") < forgotten.index("Rappeler"), "somebody in danger comes first"
-    assert "Danger possible" in page.partition('aria-label="Légende"')[2]
+    assert "Urgence" in page.partition('aria-label="Légende"')[2]
     Signal.objects.filter(pk=signal.pk).update(
         holder=crew.checker,
         held_until=clock.now() + timedelta(minutes=5),

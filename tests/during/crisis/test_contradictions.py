@@ -15,7 +15,6 @@ from boucle.during.crisis.closure.actions import situation as closing
 from boucle.during.crisis.enums import Origin, VerificationLevel
 from boucle.during.crisis.models import Notice, Signal
 from boucle.during.crisis.open_items.queries import list_open_items
-from boucle.during.crisis.signals import queue
 from boucle.during.crisis.verification import actions
 from boucle.during.crisis.verification.notices import actions as notices_actions
 from boucle.foundation.core import clock
@@ -96,7 +95,7 @@ def test_a_message_that_the_detector_nearly_flagged_is_read_first(crew, monkeypa
     monkeypatch.setattr(detector, "grade_text", lambda text: grades.get(text, detector.Grade.CALM))
     receive(crew, "Il nous faut des sacs de sable aujourd'hui")
     worrying = receive(crew, *grades)
-    assert queue.load_queue_page(crew.room, crew.phone, queue.Filters()).rows[0] == worrying
+    assert rooms.list_waiting_signals(crew.room)[0] == worrying
     assert worrying.attention_at <= clock.now() + timedelta(minutes=5)
 
 

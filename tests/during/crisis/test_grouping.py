@@ -4,7 +4,6 @@ import pytest
 
 from boucle.during.crisis.enums import MessageCategory, Origin, Urgency
 from boucle.during.crisis.models import Message, Signal
-from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions import membership, triage
 from boucle.during.crisis.signals.actions.ingest import MessageDraft, ingest_messages
 from boucle.during.crisis.verification import actions as verification_actions
@@ -70,7 +69,7 @@ def test_an_urgent_call_comes_first_even_if_classified_as_needing_no_action(crew
     tree, call = (receive(crew, text).signal for text in ("Un arbre est tombé", "Merci, bonne soirée"))
     Signal.objects.filter(pk=tree.pk).update(reading=MessageCategory.DAMAGE, urgency=Urgency.SOON)
     Signal.objects.filter(pk=call.pk).update(reading=MessageCategory.NOISE, urgency=Urgency.HIGH)
-    assert queue.load_queue_page(crew.room, crew.phone, queue.Filters()).rows == [call, tree]
+    assert rooms.list_waiting_signals(crew.room) == [call, tree]
 
 
 def test_two_events_in_one_street_stay_apart(crew):

@@ -57,10 +57,25 @@ def later(seconds):
     return clock.freeze(clock.now() + timedelta(seconds=seconds))
 
 
+def add_household(crew):
+    draft = new_cases.CaseDraft(kind="household", name="Jo Roux", size=3, address="3 chemin de la Court")
+    report = reports.Report(source=StatusSource.STAFF, status="help")
+    new_cases.add_case(situation=crew.room.situation, draft=draft, report=report, form_key=ids.uuid7())
+
+
 def client_for(user):
     client = Client()
     client.force_login(user)
     return client
+
+
+def test_an_overview_that_nobody_has_rendered_reloads_in_25_statements(crew, reload, django_assert_max_num_queries):
+    add_signals(crew, 2, urgency=2)
+    add_household(crew)
+    mutual_aid.need(crew.room.situation.territory, "Ma mère est inconsciente, elle ne respire plus")
+    reload()  # logs the reader, which the next reloads need not do again
+    with later(1), django_assert_max_num_queries(25):
+        assert "Roux" in reload().text
 
 
 @pytest.mark.parametrize("route", PAGES)
@@ -106,9 +121,7 @@ def test_an_observers_fragment_has_no_buttons_and_takes_none_from_the_others(cre
 
 @pytest.mark.parametrize("route", PAGES)
 def test_each_reader_of_a_shared_name_is_logged_and_an_observer_gets_none(crew, reload, route):
-    draft = new_cases.CaseDraft(kind="household", name="Jo Roux", size=3, address="3 chemin de la Court")
-    report = reports.Report(source=StatusSource.STAFF, status="help")
-    new_cases.add_case(situation=crew.room.situation, draft=draft, report=report, form_key=ids.uuid7())
+    add_household(crew)
     observer = client_for(accounts.observer(crew.room.situation.territory))
     assert "Roux" in reload(route).text and "Roux" in reload(route, by=client_for(crew.checker)).text
     assert "Roux" not in reload(route, by=observer).text

@@ -57,7 +57,7 @@ def test_an_overdue_request_comes_after_emergencies_and_before_fresh_messages(cl
     Signal.objects.bulk_create(rows)
     client.force_login(crew.mayor)
     first, second, third, *_rest = read_main(client.get(reverse(route, args=[crew.room.pk]))).names("listitem")
-    assert "Personne bloquée" in first and "Danger possible" in first
+    assert "Personne bloquée" in first and "Danger signalé" in first
     assert "Pompe demandée" in second and "Chambre libre" in third
 
 

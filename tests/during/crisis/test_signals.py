@@ -18,7 +18,6 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 from tests import scenes
 from tests.factories import rooms
 from tests.factories.rooms import Crew
-from tests.roles import read_main
 
 
 @scenes.scene
@@ -92,29 +91,6 @@ def read(client: Client, path: str, **typed: Any) -> str:
     response = client.post(path, typed, follow=True) if typed else client.get(path)
     assert response.status_code == 200, response.status_code
     return response.content.decode().replace("\xa0", " ").replace("\u202f", " ")
-
-
-def test_the_queue_sorts_by_urgency_then_sources_then_age_and_hides_nothing(crew: Crew) -> None:
-    said = ("Bravo à tous", "Odeur de gaz rue du Moulin", "Arbre couché route de Lyon", "Plus de pain à Carrefour")
-    signals = [message.signal for message in receive(crew, *said)]
-    for signal, reading, urgency, voices in zip(
-        signals, ("noise", "damage", "damage", "request"), (1, 2, 1, 1), (9, 1, 1, 2), strict=True
-    ):
-        Signal.objects.filter(pk=signal.pk).update(
-            reading=reading, urgency=urgency, source_count=voices, unread_since=None
-        )
-    client = Client()
-    client.force_login(crew.phone)
-    page = read(client, f"/room/{crew.room.pk}/signals/")
-    places = [page.index(said[number]) for number in (1, 3, 2, 0)]
-    assert places == sorted(places) and "Tout 4" in read_main(page).get("region", "Type").names("link")
-    narrow = read(client, f"/room/{crew.room.pk}/signals/?reading=damage&urgency=2&held=nobody")
-    assert (
-        said[1] in narrow
-        and said[2] not in narrow
-        and "1 signalement que personne ne vérifie" in " ".join(narrow.split())
-    )
-    assert said[0] not in read(client, f"/room/{crew.room.pk}/signals/?q=pain&urgency=poem")
 
 
 def test_query_count_does_not_grow_with_the_queue(crew: Crew, django_assert_num_queries: Any) -> None:

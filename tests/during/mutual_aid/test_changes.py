@@ -95,7 +95,7 @@ def test_an_emergency_stays_before_staff_until_checked(place: Territory, staff: 
         [item] = mutual_aid_factories.items("need", unattended=True)
         assert item.is_urgent and "retirée par son auteur" in item.status and erasure.run_pending_erasures() == 0
     page = read(staff, staff_path(need))
-    assert "Danger possible" in page and "04 00 00 00 07" in page and GRAVE in read(staff, board)
+    assert "Urgence" in page and "04 00 00 00 07" in page and GRAVE in read(staff, board)
     read(staff, f"{staff_path(need)}do/", do="lower")
     assert not mutual_aid_factories.items("need") and erasure.run_pending_erasures() == (verb == "erase")
     assert ("a été effacée" in staff.get(staff_path(need), follow=True).content.decode()) == (verb == "erase")

@@ -108,7 +108,7 @@ def test_the_wall_and_the_queue_refresh_without_events_and_show_outages(phone: P
     sign_in(phone, live_server, crew.mayor)
     for path, fault in (("", "hang"), ("signals/", "502")):
         phone.goto(f"/room/{crew.room.pk}/{path}")
-        phone.locator("[data-refresh]").evaluate("element => { element.textContent = 'outdated'; }")
+        phone.locator("[data-live]").evaluate("element => { element.textContent = 'outdated'; }")
         with phone.expect_request("**/*part=1"):
             phone.clock.fast_forward(30_000)
         advance_until(phone, phone.get_by_text("outdated").is_hidden)

@@ -12,9 +12,9 @@ from boucle.during.crisis import queries, rules
 from boucle.during.crisis.board import key_figures, overview
 from boucle.during.crisis.group import queries as group_queries
 from boucle.during.crisis.maps import places
+from boucle.during.crisis.open_items import worklist
 from boucle.during.crisis.open_items.actions import readings
-from boucle.during.crisis.open_items.queries import count_emergencies, list_open_items
-from boucle.during.crisis.open_items.ranking import RankedItem, rank_items
+from boucle.during.crisis.open_items.ranking import RankedItem
 from boucle.during.crisis.sources import coverage
 from boucle.during.crisis.sources import queries as sources_queries
 from boucle.during.crisis.sources.gauges import queries as gauges_queries
@@ -31,6 +31,7 @@ MAX_ROWS = 5
 class _Live(NamedTuple):
     work: str  # HTML of the figures and of the first rows to handle
     log: str  # HTML
+    counts: worklist.TabCounts  # for the menu
     rows: list[RankedItem]  # to log each reader of their names
 
 
@@ -72,21 +73,21 @@ def _render_page(request: HttpRequest, ctx: RoomContext, context: dict[str, Any]
 
 def _render_live(ctx: RoomContext) -> _Live:
     room = ctx.room
-    groups = list_open_items(situation=room.situation)
-    rows = rank_items(groups)[:MAX_ROWS]
+    items = worklist.select_items(room.situation)
+    counts = worklist.count_tabs(items, room.situation)
+    rows = worklist.list_rows(items, room.situation, limit=MAX_ROWS)
     event = group_queries.load_event(room.situation) if group_queries.list_commune_crises(room.situation) else None
     context = {
         "room": room,
         "is_exercise": queries.is_exercise(room),
         "shown_event": ctx.last_event_id,
         "rows": readings.name_people(rows, ctx.user),
-        "waiting_count": sum(group.count for group in groups),
-        "urgent_count": count_emergencies(groups),
+        "counts": counts,
         "event": event,
         "figures": key_figures.list_event_figures(room, event) if event else key_figures.list_key_figures(room),
     }
     log = render_to_string("crisis/board/state.html", {"lines": list(overview.list_latest_entries(room))})
-    return _Live(render_to_string("crisis/board/work.html", context), log, rows)
+    return _Live(render_to_string("crisis/board/work.html", context), log, counts, rows)
 
 
 def _render_picture(ctx: RoomContext) -> str:

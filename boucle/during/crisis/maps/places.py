@@ -62,7 +62,7 @@ class Symbol(NamedTuple):
 SYMBOLS = {
     symbol.shape: symbol
     for symbol in (
-        Symbol("danger", gettext_lazy("Possible danger"), "triangle-alert"),
+        Symbol("danger", gettext_lazy("Emergency"), "triangle-alert"),
         Symbol("evacuated", gettext_lazy("evacuated zone"), "log-out"),
         Symbol("confined", gettext_lazy("shelter-in-place zone"), "shield"),
         Symbol("flood", gettext_lazy("flooded zone"), "waves-horizontal"),

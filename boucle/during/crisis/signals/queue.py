@@ -1,34 +1,20 @@
-"""Query the triage queue of signals (groups of messages about one event).
+"""Queries on signals (groups of messages about one event) and on their messages."""
 
-Signals follow the severities of `open_items.ranking`: emergencies, overdue signals, then the rest.
-"""
-
-from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
-from urllib.parse import urlencode
 
-from django.db.models import Case, Count, Exists, Min, OuterRef, Prefetch, Q, QuerySet, When
-from django.utils.translation import gettext_lazy as _
+from django.db.models import Case, Count, Exists, Min, OuterRef, Prefetch, Q, When
 
-from boucle.during.crisis.enums import MessageCategory, Origin, Topic, Urgency, VerificationLevel
+from boucle.during.crisis.enums import MessageCategory, Urgency, VerificationLevel
 from boucle.during.crisis.models import Message, Observation, Reply, Room, Signal
-from boucle.during.crisis.queries import is_exercise
-from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, phones
 from boucle.foundation.lifecycle.models import Contact
-from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.tasks.models import Task
-from boucle.foundation.territories.enums import GroupAccess
-from boucle.foundation.territories.queries import match_granting
 
 MAX_SHOWN = 50  # messages on the page of a signal
 UNREAD_ORDER = ("-is_urgent", "-id")
 
-PAGE_SIZE = 25
-MAX_BESIDE = 10  # signals listed beside the open one
-MAX_UNREAD_IN_ROW = 4
 USUAL_GROUPING_DELAY = timedelta(seconds=10)
 DISMISSED = Q(reading=MessageCategory.NOISE, is_sorted=True) | Q(verification_level=VerificationLevel.DENIED)
 OPEN = Q(ended_at=None, merged_into=None) & ~DISMISSED
@@ -36,58 +22,6 @@ UNREAD = Q(unread_since__isnull=False)
 UNGROUPED = Q(ungrouped_since__isnull=False)
 URGENT = Q(urgency=Urgency.HIGH)
 IS_TASK_NOTE = Q(external_id__startswith="task:")  # of a message
-CLAIM_LABELS = {"nobody": _("nobody"), "me": _("me"), "somebody": _("somebody")}
-
-
-@dataclass(frozen=True)
-class Filters:
-    reading: str = ""  # a MessageCategory
-    topic: str = ""
-    urgency: str = ""
-    rung: str = ""  # a VerificationLevel, under its name in released URLs
-    origin: str = ""
-    held: str = ""  # who is verifying the signal: a key of CLAIM_LABELS
-    words: str = ""
-    is_over: bool = False  # show ended signals
-
-    @property
-    def has_extra_filters(self) -> bool:
-        return bool(self.to_query_string(reading=""))
-
-    def to_query_string(self, **changes: Any) -> str:
-        chosen = {**self.__dict__, "is_over": "1" if self.is_over else "", **changes}
-        return urlencode({PARAMETER_NAMES.get(name, name): value for name, value in chosen.items() if value})
-
-
-PARAMETER_NAMES = {"words": "q", "is_over": "over"}
-ALLOWED_VALUES = {
-    "reading": MessageCategory.values,
-    "topic": Topic.values,
-    "urgency": list(map(str, Urgency.values)),
-    "rung": VerificationLevel.values,
-    "origin": Origin.values,
-    "held": list(CLAIM_LABELS),
-}
-
-
-@dataclass
-class QueuePage:
-    """One page of the triage queue.
-
-    `counts` is the number of signals in each category, ignoring the category filter. `count` is the number of signals
-    on all pages.
-    """
-
-    rows: list[Signal] = field(default_factory=list)
-    counts: dict[str, int] = field(default_factory=dict)
-    count: int = 0
-    unheld: int = 0  # unverified signals that nobody has claimed
-    page: int = 1
-    pages: int = 1
-
-    @property
-    def first(self) -> int:
-        return (self.page - 1) * PAGE_SIZE + 1
 
 
 def build_order() -> tuple[Any, ...]:
@@ -109,35 +43,6 @@ def build_order() -> tuple[Any, ...]:
     return rank, "-urgency", "-source_count", "first_at", "id"
 
 
-def list_first_signals(room: Room) -> list[Signal]:
-    return list(room.signals.filter(OPEN).order_by(*build_order())[:MAX_BESIDE])
-
-
-def parse_filters(query: Mapping[str, str]) -> Filters:
-    chosen = {name: query.get(name, "") for name, values in ALLOWED_VALUES.items() if query.get(name) in values}
-    return Filters(**chosen, words=query.get("q", "").strip()[:100], is_over=query.get("over") == "1")
-
-
-def load_queue_page(room: Room, user: User, filters: Filters, page: int = 1) -> QueuePage:
-    found = _filter_signals(room, user, filters)
-    totals = (
-        found.order_by().values_list("reading").annotate(Count("id"), unclaimed=Count("id", filter=match_unclaimed()))
-    )
-    counts = {category: count for category, count, _unclaimed in totals}
-    shown = found.filter(reading=filters.reading) if filters.reading else found
-    count = counts.get(filters.reading, 0) if filters.reading else sum(counts.values())
-    pages = max(1, -(-count // PAGE_SIZE))
-    page = min(max(page, 1), pages)
-    start = (page - 1) * PAGE_SIZE
-    rows = list(
-        shown.order_by(*build_order()).prefetch_related(prefetch_unread(MAX_UNREAD_IN_ROW + 1))[
-            start : start + PAGE_SIZE
-        ]
-    )
-    unclaimed = sum(number for category, _count, number in totals if filters.reading in ("", category))
-    return QueuePage(rows, counts, count, unclaimed, page, pages)
-
-
 def measure_backlog(room: Room) -> dict[str, Any] | None:
     """Return the `count` of ungrouped reports and `since` when they have waited, or None if the worker keeps up."""
     found = room.signals.filter(UNGROUPED, OPEN).aggregate(count=Count("id"), since=Min("ungrouped_since"))
@@ -148,6 +53,12 @@ def prefetch_unread(limit: int) -> "Prefetch[Any]":
     """Return a Prefetch that sets `unread` on each signal to its most urgent unread messages."""
     unread = Message.objects.filter(is_unread=True).defer("photo").order_by(*UNREAD_ORDER)
     return Prefetch("messages", unread[:limit], to_attr="unread")
+
+
+def list_unread_texts(room: Room, signal_ids: list[int], limit: int) -> dict[int, list[str]]:
+    """Return the texts of each signal's most urgent unread messages, by id. Another room's signals are left out."""
+    signals = room.signals.filter(UNREAD, pk__in=signal_ids).only("room").prefetch_related(prefetch_unread(limit))
+    return {signal.pk: [message.text for message in vars(signal)["unread"]] for signal in signals}
 
 
 def get_last_message_id(room: Room) -> int:
@@ -168,22 +79,6 @@ def match_unclaimed() -> Q:
         & ~_match_claimed()
         & ~DISMISSED
     )
-
-
-def _filter_signals(room: Room, user: User, filters: Filters) -> QuerySet[Signal]:
-    found = room.signals.filter(merged_into=None, ended_at__isnull=not filters.is_over).select_related("holder")
-    chosen = {"topic": filters.topic, "urgency": filters.urgency, "verification_level": filters.rung}
-    found = found.filter(**{name: value for name, value in chosen.items() if value})
-    if filters.origin:
-        found = found.filter(pk__in=room.messages.filter(origin=filters.origin).values("signal"))
-    if filters.held == "me":
-        found = found.filter(_match_claimed(), holder=user)
-    elif filters.held:
-        found = found.filter(_match_claimed() if filters.held == "somebody" else match_unclaimed())
-    if filters.words:
-        matching = Exists(Message.objects.filter(signal=OuterRef("pk"), text__icontains=filters.words))
-        found = found.filter(Q(title__icontains=filters.words) | Q(place__icontains=filters.words) | matching)
-    return found
 
 
 @dataclass(frozen=True)
@@ -214,14 +109,3 @@ def find_mobile(message: Message) -> str:
 def _list_contacts(message: Message) -> list[Contact]:
     submitted = list(message.contribution.contacts.all()) if message.contribution else []
     return [*submitted, *([message.contact] if message.contact else [])]
-
-
-def count_waiting_elsewhere(room: Room) -> int:
-    """Count the urgent or unread signals in the territory's other real crises."""
-    if is_exercise(room):
-        return 0
-    path = "room__situation__territory"
-    others = Signal.objects.filter(
-        OPEN, URGENT | UNREAD, match_granting([room.situation.territory_id], GroupAccess.NAMES, path)
-    )
-    return others.filter(room__situation__nature__in=PUBLIC_NATURES).exclude(room=room).count()

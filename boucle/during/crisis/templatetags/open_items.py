@@ -4,10 +4,11 @@ from typing import Any
 
 from django import template
 
-from boucle.during.crisis.open_items import ranking, views
+from boucle.during.crisis.open_items import ranking, views, worklist
 from boucle.during.crisis.open_items.actions import readings
 from boucle.during.crisis.open_items.queries import ItemGroup
 from boucle.foundation.accounts.models import User
+from boucle.foundation.situations.models import Situation
 
 register = template.Library()
 
@@ -23,6 +24,13 @@ def rank_items(groups: list[ItemGroup]) -> list[ranking.RankedItem]:
 
 
 register.filter(readings.name_people)
+register.simple_tag(views.list_first_rows)
+
+
+@register.inclusion_tag("crisis/open_items/tabs.html")
+def task_tabs(situation: Situation) -> dict[str, Any]:
+    counts = worklist.count_tabs(worklist.select_items(situation), situation)
+    return {"work_tabs": views.build_tabs(situation, counts, views.TASKS)}
 
 
 @register.inclusion_tag("crisis/open_items/real_crisis.html")

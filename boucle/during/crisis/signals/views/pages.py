@@ -1,120 +1,35 @@
-"""The triage queue of signals (groups of messages about one event), and a signal's page."""
+"""The page of a signal (a group of messages about one event)."""
 
-from functools import cache
 from typing import Any
 from uuid import UUID
 
 from django.contrib import messages
 from django.core.paginator import Paginator
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, QueryDict
-from django.shortcuts import redirect, render
-from django.template.loader import render_to_string
-from django.utils.text import capfirst
+from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from boucle.during.crisis.enums import (
     EMERGENCY_SERVICES,
     SHORT_CATEGORY_LABELS,
-    MessageCategory,
-    Origin,
     Topic,
     TransferOutcome,
     Urgency,
-    VerificationLevel,
 )
 from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.signals import queries, queue, suggestions
 from boucle.during.crisis.signals.actions import sms, triage
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
-from boucle.foundation.core import clock, ids
+from boucle.foundation.core import ids
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.params import get_seen, parse_int
 from boucle.foundation.lifecycle import actions as lifecycle_actions
-from boucle.foundation.live import fragments
 from boucle.foundation.sms import queries as sms_queries
-
-MAX_PREVIEW_FORMS = 5
-
-
-@require_safe
-@room_view
-def signal_list(request: HttpRequest, number: int) -> HttpResponseBase:
-    """List the room's signals in triage order, with filters. `?part` returns only the list, for live updates."""
-    ctx = get_room_context(request, number)
-    context = _build_queue_context(request, ctx)
-    if "part" in request.GET:
-        return render(request, "crisis/signals/waiting.html", {"room": ctx.room, **context})
-    if rows := context["queue"].rows:  # a wide screen opens the gravest signal beside the list
-        context |= _build_signal_context(ctx, rows[0], *context["load_preview"]())
-    return render_room(request, ctx, "crisis/signals/queue.html", context)
-
-
-def _build_queue_context(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]:
-    filters = queue.parse_filters(request.GET)
-    number = parse_page_number(request.GET)
-    key = ("signals", ctx.room.pk, filters, number, filters.held == "me" and ctx.user.pk)
-    shared = fragments.share(request, key, lambda: _load_queue(ctx, filters, number))
-    page = shared["queue"]
-    query_string = filters.to_query_string()
-    return shared | {
-        "filters": filters,
-        "address": query_string,
-        "category_tabs": [
-            (value, label, page.counts.get(value, 0), filters.to_query_string(reading=value))
-            for value, label in MessageCategory.choices
-        ],
-        "all_count": sum(page.counts.values()),
-        "all_address": filters.to_query_string(reading=""),
-        "unheld_address": filters.to_query_string(held="nobody"),
-        "choices": _build_filter_fields(filters),
-        "queue_page": Paginator(range(page.pages), 1).page(page.page),
-    }
-
-
-def _load_queue(ctx: RoomContext, filters: queue.Filters, number: int) -> dict[str, Any]:
-    last_message = queue.get_last_message_id(ctx.room)
-    page = queue.load_queue_page(ctx.room, ctx.user, filters, number)
-    row_context = {
-        "signals": page.rows,
-        "category_labels": [(value, capfirst(str(label))) for value, label in SHORT_CATEGORY_LABELS.items()],
-        "max_unread": queue.MAX_UNREAD_IN_ROW,
-        "now": clock.now(),
-    }
-    return {
-        "queue": page,
-        "shown_event": ctx.last_event_id,
-        "queue_rows": render_to_string("crisis/signals/rows.html", row_context),
-        "load_preview": cache(lambda: _load_preview(ctx, page.rows[0])),
-        "last_message": last_message,
-        "backlog": queue.measure_backlog(ctx.room),
-        "elsewhere": queue.count_waiting_elsewhere(ctx.room),
-    }
-
-
-def _load_preview(ctx: RoomContext, signal: Signal) -> tuple[list[queue.MessageRow], str]:
-    """Return a signal's messages and, if there are many, their HTML for all readers, with links instead of forms."""
-    rows = queue.list_message_rows(signal)
-    if len(rows) <= MAX_PREVIEW_FORMS:
-        return rows, ""
-    context = {"room": ctx.room, "signal": signal, "message_rows": rows, "is_preview": True}
-    context["reply_links"] = {pk for pk, _key in _build_reply_keys(ctx, rows)}
-    return rows, render_to_string("crisis/signals/timeline.html", context)
 
 
 def parse_page_number(query: QueryDict) -> int:
     return parse_int(query.get("page"), 1, max_digits=5)
-
-
-def _build_filter_fields(filters: queue.Filters) -> list[tuple[str, str, list[tuple[Any, Any]], str]]:
-    """Return (parameter name, label, choices, selected value) for each filter."""
-    return [
-        ("urgency", _("Urgency"), list(Urgency.choices)[::-1], filters.urgency),
-        ("topic", _("About"), list(Topic.choices), filters.topic),
-        ("rung", _("Verification"), list(VerificationLevel.choices), filters.rung),
-        ("origin", _("Source"), list(Origin.choices), filters.origin),
-        ("held", _("Verifier"), list(queue.CLAIM_LABELS.items()), filters.held),
-    ]
 
 
 def get_signal_or_404(request: HttpRequest, ctx: RoomContext, signal: int) -> Signal:
@@ -166,14 +81,13 @@ def render_signal(
         lifecycle_actions.log_contact_access(
             contacts=[each for row in message_rows for each in row.contacts], reader=ctx.user
         )
-    context = _build_signal_context(ctx, found, message_rows) | {
+    context = build_signal_context(ctx, found, message_rows) | {
         "last_message": last_message if page.number == 1 else 0,  # only the first page's messages are marked as read
         "message_page": page,
         "refused_command": refused,
         "shows_contacts": "who" in request.GET,
         "is_rescue": queries.is_rescue(found),
         "similar_signals": suggestions.list_similar_signals(found),
-        "first_signals": queue.list_first_signals(ctx.room),
     }
     return render_room(request, ctx, "crisis/signals/signal.html", context, status=status)
 
@@ -182,17 +96,14 @@ def _paginate_messages(signal: Signal) -> "Paginator[int]":
     return Paginator(range(signal.messages_count), queue.MAX_SHOWN)
 
 
-def _build_signal_context(
-    ctx: RoomContext, found: Signal, message_rows: list[queue.MessageRow], timeline: str = ""
-) -> dict[str, Any]:
+def build_signal_context(ctx: RoomContext, found: Signal, message_rows: list[queue.MessageRow]) -> dict[str, Any]:
     lines = list(found.entries.filter(room=found.room_id).select_related("strike").order_by("-number")[:10])
     passed = (line for line in lines if line.recipient == EMERGENCY_SERVICES and not hasattr(line, "strike"))
     return {
         "signal": found,
         "passed": next(passed, None),
         "message_rows": message_rows,
-        "timeline": timeline,
-        "reply_keys": [] if timeline else _build_reply_keys(ctx, message_rows),
+        "reply_keys": _build_reply_keys(ctx, message_rows),
         "max_reply_length": sms.MAX_REPLY_LENGTH,
         "message_page": _paginate_messages(found).page(1),
         "has_contacts": any(row.contacts for row in message_rows),

@@ -17,8 +17,7 @@ from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.signals import queries
 from boucle.during.crisis.signals.actions import calls, membership, outcomes, sms, triage
 from boucle.during.crisis.signals.forms import CommandForm, TriageForm
-from boucle.during.crisis.signals.queue import parse_filters
-from boucle.during.crisis.signals.views.pages import get_signal_or_404, parse_page_number, render_signal
+from boucle.during.crisis.signals.views.pages import get_signal_or_404, render_signal
 from boucle.during.crisis.team.views.feedback import flash_task_reach
 from boucle.during.crisis.views import RoomContext, get_room_context, room_view
 from boucle.foundation.core.shortcuts import or_404
@@ -50,8 +49,7 @@ def triage_signal(request: HttpRequest, number: int, signal: int) -> HttpRespons
         return render_signal(request, ctx, signal, refused={"outcome": outcome})
     if queue_query is None:
         return redirect("crisis:signal", number, signal)
-    back = QueryDict(queue_query)
-    query = parse_filters(back).to_query_string(page=parse_page_number(back))
+    query = QueryDict(queue_query).urlencode()
     return redirect(f"{reverse('crisis:signals', args=[number])}?{query}{f'#s{signal}' if is_done else ''}")
 
 

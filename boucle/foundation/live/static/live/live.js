@@ -3,7 +3,7 @@
 window.livePage = (() => {
   // Milliseconds
   const SLOW = 4000; // after this delay the page is marked as stale, but the request continues
-  const TIMEOUT = 20000, RETRY = 3000, REFRESH = 20000, MENU_REFRESH = 5000;
+  const TIMEOUT = 20000, RETRY = 3000, REFRESH = 20000;
   const PAUSE = 1000; // between two reloads: the server renders a fragment no more often
   const IDLE = 1500, MAX_DEFERRAL = 8000; // a refresh waits until the user is idle, for at most MAX_DEFERRAL
 
@@ -150,7 +150,6 @@ window.livePage = (() => {
   // Fragments
 
   const fragments = [];
-  let menuAskedAt = -Infinity;
 
   function followFragment(element) {
     const period = Number(element.dataset.every) * 1000 || REFRESH;
@@ -191,9 +190,7 @@ window.livePage = (() => {
       if (!fresh) throw new Problem("denied");
       return fresh.innerHTML;
     }
-    headers["HX-Request"] = "true";
-    if (element.dataset.live && performance.now() - menuAskedAt > MENU_REFRESH) [headers["Live-Menu"], menuAskedAt] = ["1", performance.now()];
-    const html = await fetchPart(element.dataset.refresh, headers);
+    const html = await fetchPart(element.dataset.refresh, { ...headers, "HX-Request": "true" });
     return html.replace(/<template data-menu>([^]*?)<\/template>/, (_all, links) => {
       parse(links).querySelectorAll("a").forEach(copyCount);
       return "";
