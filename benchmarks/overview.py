@@ -23,6 +23,7 @@ MAX_RELOAD_MS, MAX_SHARED_MS, MAX_GROWTH = 40, 5, 1.5
 
 def main() -> None:
     ground.setup_with_territories("overview")
+    from django.conf import settings
     from django.test import Client
 
     from boucle.during.crisis import actions
@@ -30,6 +31,7 @@ def main() -> None:
     from boucle.foundation.territories import queries
     from tests.factories import accounts, situations
 
+    settings.OUTAGE_CHECK_SECONDS = None  # no worker runs, and the page would say so
     commune = territories_actions.open_territory(territory=queries.list_communes(queries.find_by_code("FR-30"))[0])
     user = accounts.coordinator(commune)
     room = actions.get_or_create_room(situations.situation(commune, by=user))

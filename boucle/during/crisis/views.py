@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
@@ -36,8 +37,11 @@ from boucle.foundation.territories.models import Territory
 class RoomContext:
     room: Room
     user: User
-    seat: Seat | None
     last_event_id: int  # read before the page's data, so that later changes arrive as events
+
+    @cached_property
+    def seat(self) -> Seat | None:
+        return queries.find_seat(self.room, self.user)
 
     @property
     def role(self) -> str:
@@ -73,9 +77,7 @@ def get_room_context(request: HttpRequest, number: int) -> RoomContext:
     situation.territory = fast_select.select(Territory, "WHERE id = %s", situation.territory_id)[0]
     room = actions.get_or_create_room(situation)
     layout.set_page_context(request, situation.territory, situation)
-    return RoomContext(
-        room, request.user, queries.find_seat(room, request.user), live_queries.get_last_event_number(room.channel)
-    )
+    return RoomContext(room, request.user, live_queries.get_last_event_number(room.channel))
 
 
 def _reads_own_records(request: HttpRequest) -> bool:

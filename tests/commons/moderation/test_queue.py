@@ -192,7 +192,7 @@ def test_a_stranger_is_refused_and_an_anonymous_visitor_signs_in_first(signed_in
 
 def test_an_empty_queue_shows_an_empty_state(signed_in: SignedIn) -> None:
     page = signed_in(accounts.coordinator(contributions.commune())).get("/moderation/")
-    assert "No signal, request, task or listing is waiting." in page.content.decode()
+    assert "Nothing is waiting." in page.content.decode()
 
 
 def test_a_tab_that_does_not_exist_is_the_first_one(signed_in: SignedIn) -> None:

@@ -57,7 +57,9 @@ def test_the_wall_shows_unattended_items_and_the_latest_events(client: Client, c
     for _twice in range(2):
         triage.assign_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
     part = read_board(client, crew, "?part=1")
-    assert "action confiée" in part and "non commencée" in part, "a task that nobody took is not a rescue"
+    assert "1 urgence" in part and "En cours (" in part, "a task that nobody took is not a rescue"
+    ongoing = client.get(reverse("crisis:signals", args=[crew.room.pk]), {"tab": "ongoing"}).text
+    assert "action confiée" in ongoing and "non commencée" in ongoing
     drawing = read_board(client, crew, "?part=map")
     assert 'class="spot-danger"' in drawing and "<html" not in part + drawing
     assert drawing.count('class="spot-task"') == 1

@@ -40,7 +40,7 @@ def crew() -> rooms.Crew:
 def get(user, path):
     client = Client()
     client.force_login(user)
-    response = client.get(path)
+    response = client.get(path, follow=True)
     assert response.status_code == 200
     return " ".join(response.text.split())
 
@@ -57,9 +57,20 @@ def test_wall_handover_and_staff_home_list_the_same_items(crew):
     signal = receive(crew.room, DROWNING)
     triage.assign_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
     mutual_aid.need(crew.room.situation.territory, "Monter mes courses")
-    for path in (f"/room/{crew.room.pk}/", f"/room/{crew.room.pk}/handover/", "/moderation/", "/open-items/"):
+    room = f"/room/{crew.room.pk}/"
+    waiting, ongoing = [False, False, True], [True, True, False]
+    expected = {
+        f"{room}handover/": [True] * 3,
+        f"{room}signals/?tab=ongoing": ongoing,
+        "/open-items/?tab=ongoing": ongoing,
+    }
+    expected |= dict.fromkeys((f"{room}signals/", "/open-items/", "/moderation/"), waiting)
+    for path, shown in expected.items():
         page = get(crew.mayor, path)
-        assert [text in page for text in (DROWNING, "Y aller en barque", "Monter mes courses")] == [True] * 3, path
+        assert [text in page for text in (DROWNING, "Y aller en barque", "Monter mes courses")] == shown, path
+    for path in (room, "/moderation/"):
+        page = get(crew.mayor, path)
+        assert "Monter mes courses" in page and "1 urgence" in page and "En cours (2)" in page, path
     assert load_handover(crew.room).count == 3
 
 
@@ -170,7 +181,7 @@ def test_a_team_can_still_be_sent_after_closing(crew):
     close_situation(situation=crew.room.situation, user=crew.mayor)
     assert 'value="task"' in get(crew.mayor, f"/room/{crew.room.pk}/signals/{signal.pk}/")
     triage.assign_task(signal=signal, user=crew.mayor, title="Y aller en barque", to="Pompiers")
-    assert "Y aller en barque" in get(crew.mayor, "/moderation/")
+    assert "Y aller en barque" in get(crew.mayor, "/open-items/?tab=ongoing")
 
 
 @pytest.mark.parametrize("has_owner", [False, True])

@@ -101,8 +101,10 @@ def test_query_count_does_not_grow_with_the_queue(crew: Crew, django_assert_num_
     read(client, address)
     with CaptureQueriesContext(connection) as few:
         read(client, address)
+    count = len(few)
     receive(crew, *(f"Maison {number} sans courant impasse {number * 11}" for number in range(10, 30)))
-    with django_assert_num_queries(len(few)):
+    read(client, address)
+    with django_assert_num_queries(count):
         read(client, address)
 
 

@@ -88,7 +88,8 @@ def test_opening_a_shelter_offers_to_tick_its_task_and_ticks_nothing(crew, mayor
     task, other = add_task(crew, "Ouvrir la Ruche"), add_task(crew, "Distribuer des sacs de sable")
     open_typed(mayor, crew.room, name="La Ruche")
     page = mayor.get(reverse("crisis:board", args=[crew.room.pk])).content.decode()
-    assert page.count('value="finish"') == 1 and "sans doute faite, à confirmer" in page
+    assert page.count('value="finish"') == 1 and "Ces actions sont-elles faites" in page
+    assert "Sans doute faite, à confirmer" in mayor.get(reverse("crisis:tasks", args=[crew.room.pk])).text
     assert list(crew.room.situation.tasks.open()) == [task, other]
     mayor.post(reverse("tasks:move", args=[task.uid]), {"do": "finish"})
     task.refresh_from_db()

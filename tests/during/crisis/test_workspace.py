@@ -240,7 +240,7 @@ def test_a_second_crisis_has_its_own_hazard_and_shows_what_waits_in_the_first(cr
         room = start(crew.mayor, territory, event="accident-industriel").url
     client = client_for(crew.mayor)
     room_id = int(re.search(r"\d+", room)[0])
-    assert "dans une autre crise" in client.get(reverse("crisis:signals", args=[room_id])).text
+    assert "rattaché à une autre crise" in client.get(reverse("crisis:signals", args=[room_id])).text
     assert initial_data.build_blank_initial(Room.objects.get(pk=room_id))["event"] == "industry"
 
 

@@ -122,7 +122,7 @@ def open_item_list(request: HttpRequest) -> HttpResponseBase:
     selection = _parse_selection(request.GET)
     if (number := parse_int(request.GET.get("situation"), None)) is not None:
         url = reverse("crisis:signals", args=[get_room_context(request, number).room.pk])
-        return redirect(f"{url}?{selection.query_string}")
+        return redirect(f"{url}?{selection.query_string}&page={selection.page}")
     if selection.tab == DONE:  # only a crisis has that tab
         return redirect("crisis:open_items")
     user = current_user.get_member(request)
