@@ -6,9 +6,11 @@ from django.urls import reverse
 from lxml import html
 
 from boucle.during.cases import queries, tally
-from boucle.during.crisis.reports import figures
+from boucle.during.cases.enums import CaseState
+from boucle.during.crisis.reports import figures as report_figures
 from boucle.foundation.situations.models import Situation
-from tests.town import checks, orders
+from tests.town import checks, figures, orders
+from tests.town.ledger import CASUALTY, NO_NEWS, RESCUE, SAFE, STATES, STAYS, TRANSPORT
 from tests.town.night import Night, get_street
 from tests.town.world import Household
 
@@ -39,52 +41,40 @@ def _read_order(page) -> str:
 
 
 def check_figures_agree(night: Night, crisis: Situation) -> None:
-    """The overview, the handover and the situation report count the same people and doors as not accounted for."""
+    """The overview, the list and the handover give the same six states, and the same doors as the report."""
     secretary = night.get_secretary(crisis)
-    overview, handover = (
-        checks.read_text(secretary.get(reverse(f"crisis:{name}", args=[crisis.pk]))) for name in ("board", "handover")
-    )
-    report = {each.name: each.value for each in figures.build_people_figures(crisis.room, None)}
-    if crisis.territory == night.town.group:
-        check_group_total(night, crisis, report)
-        for label, name in (("Personnes à suivre", "unaccounted"), ("Portes à vérifier", "addresses")):
-            shown, total = _find_count(rf"{label}\D*(\d+)", overview), report[f"people.{name}"] or 0
-            assert shown == total, f"The group's overview says {shown} for “{label}”, and its report {total}."
-        own, overview = tally.count_cases(crisis), ""  # what it hands over is its own list
-        report = {"people.unaccounted": own.open_people, "people.addresses": own.open_addresses}
-    people = {
-        "handover": _find_count(r"(\d+) personnes? à suivre", handover),
-        "report": report.get("people.unaccounted") or 0,
-    }
-    doors = {
-        "handover": _find_count(r"(\d+) portes? à vérifier", handover),
-        "report": report.get("people.addresses") or 0,
-    }
-    for label, counts in (("Personnes à suivre", people), ("Portes à vérifier", doors)):
-        if label in overview:
-            counts["overview"] = _find_count(rf"{label}\D*(\d+)", overview)
-        assert len(set(counts.values())) == 1, f"{crisis} disagrees with itself on “{label}”: {counts}."
+    report = {each.name: each.value for each in report_figures.build_people_figures(crisis.room, None)}
+    overview = figures.read_overview(secretary, crisis)
+    handover = checks.read_text(secretary.get(reverse("crisis:handover", args=[crisis.pk])))
+    people = {"list": figures.read_list(secretary, crisis), "handover": figures.read_handover(secretary, crisis)}
+    doors = {"handover": set(map(int, re.findall(r"(\d+) portes? à vérifier", handover))) or {0}}
+    if crisis.territory == night.town.group:  # its overview and report are about every room, the rest about its own
+        check_group_total(night, crisis, overview)
+        doors["list"] = {tally.count_cases(crisis).open_addresses}
+    else:
+        people["overview"] = overview
+        doors["report"] = {report.get("people.addresses") or 0}
+    reported = [report.get(f"people.{state}") or 0 for state in CaseState.values]
+    shown = [figures.count(overview, state) for state in STATES]
+    assert shown == reported, f"The overview of {crisis} says {shown}, and its report {reported}."
+    for counts in (people, doors):
+        first, *others = counts.values()
+        assert all(each == first for each in others), f"{crisis} disagrees with itself: {counts}."
 
 
-def check_group_total(night: Night, crisis: Situation, report: dict) -> None:
-    """The group's board and report agree, its rows add up, and whoever is on any room's list counts once."""
-    board = html.fromstring(night.get_secretary(crisis).get(reverse("crisis:group_board", args=[crisis.pk])).text)
-    *rows, total = (
-        [_find_count(r"(\d+)", cell.text_content()) for cell in row.xpath("td")[:4]]
-        for row in board.xpath("//tbody/tr")
-    )
-    reported = [report[f"people.{name}"] or 0 for name in ("deceased", "hospital", "missing", "unaccounted")]
-    assert total == reported, f"The group's board says {total}, and its report {reported}."
-    assert total == [sum(row[at] for row in rows) for at in range(4)], f"The group's rows {rows} do not make {total}."
-    lists = [queries.select_open(each).filter(queries.IS_NAMED) for each in night.crises]
+def check_group_total(night: Night, crisis: Situation, overview: dict) -> None:
+    """The group's table and overview agree, its rows add up, and whoever is on any room's list counts once."""
+    *rows, total = figures.read_group_table(night.get_secretary(crisis), crisis).values()
+    assert total == overview, f"The group's table says {total}, and its overview {overview}."
+    # A possible duplicate in another commune moves people from safe to no news in the total only.
+    for states in ([RESCUE], [TRANSPORT], [STAYS], [CASUALTY], [NO_NEWS, SAFE]):
+        added = sum(figures.count(row, *states) for row in rows)
+        assert added == figures.count(total, *states), f"The group's rows {rows} do not make {total}."
+    lists = [queries.select_cases(each).filter(queries.IS_NAMED) for each in night.crises]
     people = {case.continued_as_id or case.pk: case for cases in lists for case in cases}
-    if not any(case.counts for case in people.values()) and not any(each.is_closed for each in night.crises):
+    if not any(each.is_closed for each in night.crises):
         heads = sum(case.headcount for case in people.values())
-        assert total[-1] == heads, f"The rooms look for {heads} people, and the group's total says {total[-1]}."
-
-
-def _find_count(pattern: str, text: str) -> int:
-    return int(found[1]) if (found := re.search(pattern, text)) else 0
+        assert figures.count(total) == heads, f"The rooms look for {heads} people, and the group's total says {total}."
 
 
 def list_unaccounted(night: Night) -> set[int]:

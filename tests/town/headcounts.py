@@ -5,7 +5,8 @@ from collections import defaultdict
 from django.urls import reverse
 from lxml import html
 
-from boucle.during.cases import engine, queries, tally
+from boucle.during.cases import queries, tally
+from boucle.during.cases.enums import CaseState
 from tests.town.night import Night
 from tests.town.world import Household
 
@@ -25,9 +26,9 @@ def check_safe(night: Night) -> None:
         cases = list(queries.select_cases(crisis).filter(queries.IS_NAMED))
         for case in cases:
             household = night.owners[case.pk]
-            if case.current in engine.SAFE and case.pk not in night.doubtful:
+            if case.state == CaseState.SAFE and case.pk not in night.doubtful:
                 assert night.truths[household].may_be_safe, f"{household.name} (no. {case}) is wrongly safe."
-        heard = {night.owners[case.pk] for case in cases if case.current in engine.SAFE or case.counts}
+        heard = {night.owners[case.pk] for case in cases if case.state == CaseState.SAFE or case.counts}
         limit, safe = sum(each.size for each in heard), tally.count_cases(crisis).safe
         assert safe <= limit, f"{crisis} counts {safe} people as safe, but has good news of {limit} at most."
 

@@ -12,6 +12,8 @@ NUMBERS = range(1, 9)
 PARTS = {"": NUMBERS, "côté pair": (2, 4, 6, 8), "côté impair": (1, 3, 5, 7), "du 1 au 4": (1, 2, 3, 4)}
 PARTS["jusqu'au pont"] = NUMBERS
 LANDMARKS = ("la ferme après le pont", "derrière l'église")
+STATES = ("À secourir", "À transporter", "Sans nouvelles", "Reste sur place", "Victime", "En sécurité")
+RESCUE, TRANSPORT, NO_NEWS, STAYS, CASUALTY, SAFE = STATES
 
 
 @dataclass(eq=False)
@@ -24,6 +26,10 @@ class Resident:
     has_given_address: bool = False
     is_vague: bool = False  # they gave a landmark, or mistyped their street
     has_given_news: bool = False
+    size: int = 1
+    has_given_size: bool = False
+    state: str = ""  # according to the latest news; empty until they are listed
+    is_sheltered: bool = False
 
 
 @dataclass
@@ -58,6 +64,16 @@ class Ledger:
 
     def list_orders(self, resident: Resident) -> list[Order]:
         return [each for each in self.orders if each.holds(resident.house)]
+
+    def count_states(self) -> dict[str, str]:
+        """A household that never said how many they are counts as at least one."""
+        figures = {}
+        for state in STATES:
+            if households := [each for each in self.residents if each.state == state]:
+                people = sum(each.size if each.has_given_size else 1 for each in households)
+                is_exact = all(each.has_given_size for each in households)
+                figures[state] = str(people) if is_exact else f"au moins {people}"
+        return figures
 
     def write_address(self, resident: Resident) -> str:
         rng = self.town.rng

@@ -29,6 +29,33 @@ class CaseStatus(models.TextChoices):
     WELL = "well", pgettext_lazy("party", "Safe and well")
 
 
+class CaseState(models.TextChoices):
+    """What every page and document says of people, gravest first. The status is only its detail."""
+
+    RESCUE = "rescue", pgettext_lazy("state", "To rescue")
+    TRANSPORT = "transport", pgettext_lazy("state", "To transport")
+    NO_NEWS = "no_news", pgettext_lazy("state", "No news")
+    STAYS = "stays", pgettext_lazy("state", "Stays")
+    CASUALTY = "casualty", pgettext_lazy("state", "Casualty")
+    SAFE = "safe", pgettext_lazy("state", "Safe")
+
+
+STATES: dict[str, CaseState] = {
+    CaseStatus.HELP: CaseState.RESCUE,
+    CaseStatus.MISSING: CaseState.RESCUE,
+    CaseStatus.TRANSPORT: CaseState.TRANSPORT,
+    CaseStatus.TO_WARN: CaseState.NO_NEWS,
+    CaseStatus.WARNED: CaseState.NO_NEWS,
+    CaseStatus.REFUSES: CaseState.STAYS,
+    CaseStatus.DECEASED: CaseState.CASUALTY,
+    CaseStatus.HOSPITAL: CaseState.CASUALTY,
+    CaseStatus.LEFT: CaseState.SAFE,
+    CaseStatus.ARRIVED: CaseState.SAFE,
+    CaseStatus.WELL: CaseState.SAFE,
+}
+UNSETTLED = (CaseState.RESCUE, CaseState.TRANSPORT, CaseState.NO_NEWS, CaseState.STAYS)
+
+
 class StatusSource(models.TextChoices):
     STAFF = "staff", pgettext_lazy("status source", "crisis team")
     CALL = "call", pgettext_lazy("status source", "phone call")

@@ -5,7 +5,8 @@ from typing import Any
 from django.conf import settings
 from django.db import models
 
-from boucle.during.cases.enums import LIFTED, CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import LIFTED, STATES, CaseKind, CaseState, CaseStatus, Instruction, StatusSource
+from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses.stored import Addressed
@@ -96,6 +97,25 @@ class Case(Addressed):
 
     def __str__(self) -> str:
         return str(self.pk)
+
+    @property
+    def state(self) -> CaseState:
+        """`queries.match_state` says the same in SQL."""
+        return CaseState.SAFE if self.is_returning else STATES[self._current_status]
+
+    @property
+    def is_returning(self) -> bool:
+        """They had all left, and their status only says whether they were told that they may go home."""
+        have_left = self.counts is None and self.evacuated >= max(self.headcount, 1)
+        is_to_tell = self.status == CaseStatus.TO_WARN and self.source == StatusSource.ORDER
+        is_told = self._current_status == CaseStatus.WARNED
+        return self.instruction == Instruction.RETURN and have_left and (is_to_tell or is_told)
+
+    @property
+    def _current_status(self) -> str:
+        """`queries.with_current` is preferred, because it knows that news stops expiring when its crisis closes."""
+        is_expired = self.expires_at is not None and self.expires_at <= clock.now()
+        return getattr(self, "current", CaseStatus.TO_WARN if is_expired else self.status)
 
     @property
     def is_evacuating(self) -> bool:

@@ -10,7 +10,16 @@ from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine
 from boucle.during.cases.engine import matching, visits
-from boucle.during.cases.enums import LIFTED, MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import (
+    LIFTED,
+    MUST_BE_FOUND,
+    STATES,
+    CaseKind,
+    CaseState,
+    CaseStatus,
+    Instruction,
+    StatusSource,
+)
 from boucle.during.cases.models import Case, Listing, StatusUpdate
 from boucle.foundation.core import clock, fast_select, person_names
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -38,14 +47,17 @@ IS_RELEASED = (
 HAS_LEFT = Q(status=CaseStatus.TO_WARN, evacuated__gt=0, evacuated__gte=F("headcount"))
 IS_NOT_OUT = Q(status__in=(*engine.GRAVE, CaseStatus.TO_WARN, CaseStatus.WARNED)) & ~HAS_LEFT
 IS_AWAY = IS_NAMED & Q(instruction__in=LIFTED, is_displaced=False) & ~Q(IS_NOT_OUT, instruction=Instruction.CHECK)
-TABS = {
-    "open": IS_OPEN,
-    "known": ~IS_OPEN & ~Q(current__in=engine.CASUALTIES),
-    "casualties": Q(current__in=engine.CASUALTIES),
-    "return": IS_AWAY & ~Q(current__in=(CaseStatus.WELL, *engine.CASUALTIES)),
-    "displaced": Q(is_displaced=True),
-    "similar": Q(similar_to__isnull=False),
-}
+IS_NOT_HOME = IS_AWAY & ~Q(current__in=(CaseStatus.WELL, *engine.CASUALTIES))
+# See `Case.is_returning`.
+IS_RETURNING = Q(
+    instruction=Instruction.RETURN, counts__isnull=True, evacuated__gt=0, evacuated__gte=F("headcount")
+) & (Q(status=CaseStatus.TO_WARN, source=StatusSource.ORDER) | Q(current=CaseStatus.WARNED))
+
+
+def match_state(*states: CaseState) -> Q:
+    """Match the cases whose `state` is one of these. They need `current`."""
+    has_status = Q(current__in=[status for status, state in STATES.items() if state in states])
+    return has_status | IS_RETURNING if CaseState.SAFE in states else has_status & ~IS_RETURNING
 
 
 def match_listed(situation: Situation, path: str = "") -> Q:
@@ -156,10 +168,12 @@ def select_unaccounted(situation: Situation) -> QuerySet[Case]:
     return select_cases(situation).filter(IN_EMERGENCY | Q(IS_NOT_OUT, instruction__in=MUST_BE_FOUND))
 
 
-def select_open(situation: Situation) -> QuerySet[Any]:
-    """Select everybody whom the figures count as not accounted for. Those only to be told of the return are not."""
-    is_to_notify = Q(instruction=Instruction.RETURN, status=CaseStatus.TO_WARN, source=StatusSource.ORDER)
-    return select_cases(situation).filter(IS_OPEN).exclude(is_to_notify)
+def select_people(situation: Situation) -> QuerySet[Case]:
+    """Select the cases that the six states count: all but the doors of which nothing grave is known."""
+    # A union, so that the index skips the doors, which are many.
+    listed = Case.objects.filter(match_listed(situation)).order_by().values("pk")
+    counted = listed.filter(IS_NAMED).union(listed.filter(IS_ADDRESS, status__in=engine.GRAVITY), all=True)
+    return with_current(Case.objects.filter(pk__in=counted, merged_into=None), situation).exclude(IS_RELEASED)
 
 
 def select_unplaced(situation: Situation) -> QuerySet[Case]:
@@ -185,12 +199,9 @@ def rank(cases: QuerySet[Case]) -> QuerySet[Case]:
     return cases.order_by(is_plain_address, by_status, is_elsewhere, "-is_fragile", "street", "number", "id")
 
 
-def list_ranked(situation: Situation, cases: QuerySet[Case], start: int, stop: int) -> list[Case]:
-    """Return a slice of `rank(cases)`. Plain addresses are many and come last, so they are sorted only if needed."""
-    listed = Case.objects.filter(match_listed(situation)).order_by().values("pk")
-    first = listed.filter(IS_NAMED).union(listed.filter(IS_ADDRESS, status__in=engine.GRAVE), all=True)
-    found = list(rank(cases.filter(pk__in=first))[start:stop])
-    return found if len(found) == stop - start else list(rank(cases)[start:stop])
+def rank_by_state(cases: QuerySet[Case]) -> QuerySet[Case]:
+    by_state = Switch(*(When(match_state(state), then=at) for at, state in enumerate(CaseState)))
+    return cases.order_by(by_state, *rank(cases).query.order_by)
 
 
 def is_open(status: str, instruction: str) -> bool:

@@ -11,7 +11,7 @@ from lxml import html
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.actions import closing, links, sharing
 from boucle.during.cases.actions.reports import Report
-from boucle.during.cases.enums import CaseKind, StatusSource
+from boucle.during.cases.enums import CaseKind, CaseState, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions, events
 from boucle.during.crisis.enums import Origin
@@ -89,15 +89,17 @@ def test_the_groups_report_has_a_row_per_commune_and_their_total(hosting):
     report = sign(hosting.group)
     values = {each.name: each.value for each in figures.load_figures(report)}
     assert [values[f"people.{name}"] for name in ("deceased", "hospital", "missing", "evacuated")] == [1, 1, 4, 40]
-    assert [row[:4] for row in communes.build_table(figures.compare_figures(report, None)).rows] == [
+    states, official = communes.build_tables(figures.compare_figures(report, None))
+    assert [row[:4] for row in official.rows] == [
         ["Limonest", "0", "0", "3"],
         ["Bron", "1", "1", "1"],
         ["Collonges-au-Mont-d'Or\u00a0: sans nouvelles", "—", "—", "—"],
         ["Toutes les communes", "1", "1", "4"],
     ]
-    assert "Par commune" in [part.title for part in pdf.build_document(report).parts]
+    assert states.head == ["Commune", *CaseState.labels]
+    assert "Bilan humain, par commune" in [part.title for part in pdf.build_document(report).parts]
     page = visit(hosting.group).get(reverse("crisis:report", args=[report.room_id, report.uid])).text
-    assert "Par commune" in page and "Feraud" not in page
+    assert "Personnes, par commune" in page and "Feraud" not in page
 
 
 def test_the_dead_of_a_village_still_count_once_it_has_closed_its_crisis_and_left(hosting):
@@ -209,10 +211,10 @@ def test_a_member_who_was_not_rung_costs_the_overview_no_query_of_rights(hosting
     assert "accounts_scope" not in captured[0]["sql"]
 
 
-def test_the_board_and_the_report_name_the_same_columns(hosting):
+def test_the_board_has_a_column_for_each_state(hosting):
     page = visit(hosting.group).get(reverse("crisis:group_board", args=[crisis(hosting.group).pk]))
     heads = html.fromstring(page.text).xpath("//thead//th/text()")
-    assert heads == ["Commune", *map(str, queries.COMMUNE_COLUMNS.values())]
+    assert heads == ["Commune", *CaseState.labels, "Évacués", "En centre d’accueil"]
 
 
 def test_the_group_cannot_take_what_was_not_escalated_to_it(hosting):
@@ -257,4 +259,4 @@ def test_a_village_that_lowers_the_groups_rights_takes_its_people_off_the_groups
     assert visit(hosting.group).post(url, {"access": GroupAccess.ACT}).status_code == 403
     visit(hosting.bron).post(url, {"access": GroupAccess.FIGURES})
     assert not cases_queries.select_findable(crisis(hosting.group)).exists()
-    assert queries.load_event(crisis(hosting.group)).total.unaccounted == 1
+    assert queries.load_event(crisis(hosting.group)).total.tally.open_people == 1

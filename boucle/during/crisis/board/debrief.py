@@ -153,7 +153,7 @@ def list_people_facts(room: Room) -> list[Fact]:
     evacuated = max(declared or 0, count_evacuated(room, tally) or 0)
     unit = "" if evacuated == declared else _("or more")
     facts = [Fact(_("People evacuated"), evacuated, unit, page)] if evacuated else []
-    facts += [Fact(label, tally.count(name), "", page) for name, label in CASUALTY_LABELS.items() if tally.rows.total()]
+    facts += [Fact(label, tally.count(name), "", page) for name, label in CASUALTY_LABELS.items() if tally.has_list]
     if peak := cases_tally.count_peak_missing(room.situation):
         facts.append(Fact(_("Most people missing at one time"), peak, "", page))
     safe, total, _oldest_at = cases_tally.count_registered(room.situation)

@@ -14,19 +14,19 @@ from boucle.before.plans.entries.presets import PresetMessage
 from boucle.before.plans.models import Recipient
 from boucle.before.town.models import Refuge
 from boucle.during.cases import tally as cases_tally
+from boucle.during.cases.enums import CaseState
 from boucle.during.crisis.alerts import initial_data
 from boucle.during.crisis.group.queries import Event
 from boucle.during.crisis.models import PublicAlert, Room
 from boucle.during.crisis.open_items.scope import format_other_crises
 from boucle.during.crisis.people.addresses import select_evacuated_zones
-from boucle.during.crisis.people.figures import KeyFigure, format_age, list_open_figures
+from boucle.during.crisis.people.figures import KeyFigure, build_state_figures, join_notes
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.reports import people
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import Campaign, RegisteredPerson
 
-MAX_FIGURES = 4
 MAX_PREPARED_MESSAGES = 3
 MAX_PREPARED_SHELTERS = 4
 
@@ -44,30 +44,39 @@ class FirstSteps:
 def list_event_figures(room: Room, event: Event) -> list[KeyFigure]:
     """Return the totals of a group and of its communes' rooms."""
     url = reverse("crisis:group_board", args=[room.pk])
-    scope = _("All communes")
-    total = event.total
-    figures = list_open_figures(room, total.tally)
-    if total.sheltered is not None:
-        figures.append(KeyFigure(total.sheltered, None, _("people checked in at shelters"), url))
-    return [replace(each, url=url, note=" · ".join(filter(None, [scope, each.note]))) for each in figures]
+    sheltered = event.total.sheltered
+    shelters = [] if sheltered is None else [KeyFigure(sheltered, None, _("people checked in at shelters"), url)]
+    figures = _list_state_figures(event.total.tally, url, shelters) or shelters
+    return [replace(each, url=url, note=join_notes(_("All communes"), each.note)) for each in figures]
 
 
 def list_key_figures(room: Room) -> list[KeyFigure]:
-    """Return the gravest figures."""
+    """Return how people are or, until somebody is listed, how ready the team and the shelters are."""
+    tally = cases_tally.count_cases(room.situation)
+    shelters = _list_shelter_figures(room)
+    figures = _list_state_figures(tally, reverse("crisis:people", args=[room.pk]), shelters)
+    return figures or [*_list_team_figures(room), *shelters]
+
+
+def _list_state_figures(tally: cases_tally.Tally, url: str, shelters: list[KeyFigure]) -> list[KeyFigure]:
+    """Leave out the states that have nothing to say. Shelters are a note, so that the figures add up."""
+    figures = build_state_figures(tally, url)
+    if safe := figures.get(CaseState.SAFE):
+        figures[CaseState.SAFE] = replace(safe, note=join_notes(safe.note, *map(_describe_sheltered, shelters)))
+    return [each for each in figures.values() if each.count or each.note]
+
+
+def _describe_sheltered(figure: KeyFigure) -> str:
+    return (
+        f"{_('%(n)s in shelters') % {'n': figure.count}} {figure.note}".strip() if figure.count or figure.note else ""
+    )
+
+
+def _list_team_figures(room: Room) -> list[KeyFigure]:
     roll_call = count_roll_call(list(Recipient.objects.filter(activation__situation=room.pk)))
     tasks = reverse("crisis:tasks", args=[room.pk])
-    people_page = reverse("crisis:people", args=[room.pk])
-    safe, total, oldest_at = cases_tally.count_registered(room.situation)
-    others = [
-        KeyFigure(safe, total, _("vulnerable people safe or taken care of"), people_page, format_age(oldest_at)),
-        KeyFigure(roll_call.available, roll_call.total, _("crisis team members available"), tasks),
-    ]
-    tally = cases_tally.count_cases(room.situation)
-    # With only the register and the shelters on the list, their own figures say it all.
-    is_wider = tally.addresses or tally.open_people > total - safe or tally.count("hospital", "deceased")
-    figures = list_open_figures(room, tally) if is_wider else []
-    shelters = _list_shelter_figures(room)
-    return [*figures, *(each for each in others if each.total)][: MAX_FIGURES - len(shelters)] + shelters
+    figure = KeyFigure(roll_call.available, roll_call.total, _("crisis team members available"), tasks)
+    return [figure] if roll_call.total else []
 
 
 def _list_shelter_figures(room: Room) -> list[KeyFigure]:

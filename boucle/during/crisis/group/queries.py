@@ -3,17 +3,19 @@
 from collections import defaultdict
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 from django.db.models import Case as Switch
 from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Sum, When
 from django.utils.translation import gettext_lazy as _
 
 from boucle.during.cases import tally as cases_tally
+from boucle.during.cases.enums import UNSETTLED, CaseState
 from boucle.during.cases.tally import Tally
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Household, LogEntry, Room, Shelter, SituationReport, Zone
 from boucle.during.crisis.open_items.queries import count_event_emergencies
+from boucle.during.crisis.people import figures
 from boucle.foundation.core import clock
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation, SituationQuerySet
@@ -21,15 +23,17 @@ from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.enums import GroupAccess, Level
 from boucle.foundation.territories.models import Territory
 
-# The attributes of `Counts` that the board and the report show, in order.
-COMMUNE_COLUMNS = {
-    "deceased": _("Deaths"),
-    "hospital": _("Injured"),
-    "missing": _("Missing people"),
-    "unaccounted": _("To account for"),
-    "evacuated": _("Evacuees"),
-    "sheltered": _("In shelters"),
-}
+STATE_COLUMNS = {state.value: state.label for state in CaseState}
+PLACE_COLUMNS = {"evacuated": _("Evacuees"), "sheltered": _("In shelters")}
+BOARD_COLUMNS = STATE_COLUMNS | PLACE_COLUMNS
+# A report also keeps the official counts, which are statuses.
+REPORT_COLUMNS = STATE_COLUMNS | {"deceased": _("Deaths"), "hospital": _("Injured"), "missing": _("Missing people")}
+REPORT_COLUMNS |= PLACE_COLUMNS
+
+
+class Cell(NamedTuple):
+    value: int | None  # None: nothing was recorded
+    is_at_least: bool = False
 
 
 @dataclass
@@ -46,12 +50,20 @@ class Counts:
     news_at: datetime | None = None
 
     @property
-    def cells(self) -> list[int | None]:
-        return [getattr(self, name) for name in COMMUNE_COLUMNS]
+    def cells(self) -> list[Cell]:
+        return [self.get_cell(name) for name in BOARD_COLUMNS]
 
     @property
     def has_list(self) -> bool:
-        return self.tally.rows.total() > 0
+        return self.tally.has_list
+
+    @property
+    def unsettled(self) -> str:
+        return figures.describe_states(self.tally, UNSETTLED)
+
+    @property
+    def doubt(self) -> str:
+        return figures.describe_doubt(self.tally)
 
     @property
     def has_news(self) -> bool:
@@ -74,14 +86,16 @@ class Counts:
         return self._if_listed(self.tally.count("missing"))
 
     @property
-    def unaccounted(self) -> int | None:
-        return self._if_listed(self.tally.open_people)
-
-    @property
     def evacuated(self) -> int | None:
         if self.declared is None:
             return self._if_listed(self.tally.evacuated)
         return max(self.declared, self.tally.evacuated)
+
+    def get_cell(self, column: str) -> Cell:
+        if column in STATE_COLUMNS:
+            state = CaseState(column)
+            return Cell(self._if_listed(self.tally.states[state]), self.tally.is_state_at_least(state))
+        return Cell(getattr(self, column), self.tally.is_at_least(column))
 
     def _if_listed(self, count: int) -> int | None:
         return count if self.has_list else None
@@ -220,6 +234,6 @@ def _add_up(total: Counts, rows: list[Counts]) -> Counts:
 
 def _rank(rows: dict[int, Counts]) -> list[Counts]:
     def rank(row: Counts) -> tuple[bool, bool, int, int, str]:
-        return is_group(row.place), not row.has_news, -row.emergencies, -(row.unaccounted or 0), row.place.name
+        return is_group(row.place), not row.has_news, -row.emergencies, -row.tally.open_people, row.place.name
 
     return sorted(rows.values(), key=rank)

@@ -55,7 +55,7 @@ def group_board(request: HttpRequest, number: int) -> HttpResponseBase:
     else:
         raise PermissionDenied(accounts_rules.DENIED_MESSAGES[Right.SEE])
     context |= fragments.share(request, ("communes", situation.pk), lambda: _summarize(situation))
-    context["columns"] = list(queries.COMMUNE_COLUMNS.values())
+    context["columns"] = list(queries.BOARD_COLUMNS.values())
     context["open_rooms"] = list_open_rooms(request.user, context["event"])
     return render(request, "crisis/group/board.html", context)
 

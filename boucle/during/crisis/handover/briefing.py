@@ -12,7 +12,6 @@ from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.handover.queries import Handover
 from boucle.during.crisis.models import PublicAlert, Room, SituationReport
 from boucle.during.crisis.orders import queries as orders_queries
-from boucle.during.crisis.reports import figures
 from boucle.during.crisis.reports import queries as reports_queries
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import formatting
@@ -27,7 +26,6 @@ class Line(NamedTuple):
 
 @dataclass(frozen=True)
 class Briefing:
-    people: list[figures.ComparedFigure]  # those that are known
     in_force: list[Line]  # alerts, orders and notices
     shelters: list[Line]
     report: Line
@@ -39,11 +37,8 @@ class Briefing:
 
 def load_briefing(room: Room, handover: Handover) -> Briefing:
     last = reports_queries.find_last_signed(room)
-    computed = figures.build_people_figures(room, last.evacuated if last else None)
-    people = [figures.ComparedFigure(each, None) for each in computed]
     shelters = shelters_queries.select_shelters(room).filter(closed_at=None)
     return Briefing(
-        people=[each for each in people if each.figure.value is not None or each.figure.other],
         in_force=_list_in_force(room, handover),
         shelters=[
             Line(

@@ -5,12 +5,16 @@ from collections.abc import Sequence
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
+from boucle.during.cases.enums import CaseState
+from boucle.during.cases.tally import Tally
 from boucle.during.crisis.handover import queries
 from boucle.during.crisis.handover.briefing import Briefing, Line
 from boucle.during.crisis.models import LogEntry, Room
 from boucle.during.crisis.open_items import ranking
 from boucle.during.crisis.open_items.actions import readings
+from boucle.during.crisis.people import figures
 from boucle.during.crisis.people.actions import access
+from boucle.during.crisis.people.unaccounted import Unaccounted
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.team import queries as team_queries
 from boucle.foundation.accounts.models import User
@@ -29,13 +33,16 @@ MAX_LINES, MAX_TITLE_LENGTH, MAX_DETAIL_LENGTH = 30, 200, 400
 
 
 def build_document(room: Room, handover: queries.Handover, briefing: Briefing, reader: User) -> Document:
-    people = [Boxes([[(each.value, each.label) for each in briefing.people]])] if briefing.people else []
+    found = access.load_and_log_unaccounted(situation=room.situation, user=reader, limit=MAX_LINES)
+    sections = [_build_unaccounted(found), *_list_sections(room, handover, briefing, reader)]
     signatures = Table("", (_("Handed over by"), _("Taken over by")), [("", "")], widths=(1, 1), row_height_mm=12)
     return Document(
         f"{_('Handover')} · {room.situation.name}",
         [
-            Part("", blocks=[*people, Paragraph(_("Open: %(open)s.") % {"open": handover.summary})]),
-            *(part for part in _list_sections(room, handover, briefing, reader) if part.blocks),
+            Part(
+                "", blocks=[*_list_figures(found.tally), Paragraph(_("Open: %(open)s.") % {"open": handover.summary})]
+            ),
+            *(part for part in sections if part.blocks),
             Part("", blocks=[signatures], is_unbroken=True),
         ],
         layout="brief",
@@ -45,6 +52,14 @@ def build_document(room: Room, handover: queries.Handover, briefing: Briefing, r
         header=_("Confidential. For the crisis team only."),
         audience=_("THIS IS AN EXERCISE. None of it is real.") if is_exercise(room) else "",
     )
+
+
+def _list_figures(tally: Tally) -> list[Boxes | Paragraph]:
+    if not tally.has_list:
+        return []
+    boxes = Boxes([[(figures.format_state(tally, state), str(state.label)) for state in CaseState]])
+    notes = [figures.describe_safe(tally), figures.describe_doubt(tally)]
+    return [boxes, *(Paragraph(f"{note}.") for note in notes if note)]
 
 
 def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing, reader: User) -> list[Part]:
@@ -57,7 +72,6 @@ def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing, r
     entries += [each.line for each in handover.asked if each.line not in entries]
     seats = [f"{seat.user} ({each.role})" for each in team_queries.list_role_seats(room) for seat in each.seats]
     return [
-        _build_unaccounted(room, reader),
         _build_section(_("Emergencies"), urgent, urgent_count, weight=3),
         _build_section(_("Alerts, orders and notices in force"), briefing.in_force, weight=2),
         _build_section(_("Shelters and last report"), [briefing.report, *briefing.shelters]),
@@ -71,10 +85,10 @@ def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing, r
     ]
 
 
-def _build_unaccounted(room: Room, reader: User) -> Part:
-    found = access.load_and_log_unaccounted(situation=room.situation, user=reader, limit=MAX_LINES)
+def _build_unaccounted(found: Unaccounted) -> Part:
     streets = ", ".join(f"{street} ({count})" for street, count in found.streets)
-    lines = [Line(found.summary, streets), *(Line(row.heading, row.status) for row in found.rows)] if found else []
+    lines = [Line(found.homes_summary, streets)] if found.homes_summary else []
+    lines += [Line(row.heading, row.status) for row in found.rows]
     return _build_section(_("Not accounted for"), lines, len(lines) + found.hidden_count, weight=3)
 
 

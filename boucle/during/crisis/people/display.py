@@ -1,4 +1,4 @@
-"""How a case is named and coloured on a page, and which statuses its buttons offer."""
+"""How a case is named and coloured on a page, and which outcomes its form offers."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -7,12 +7,12 @@ from django.utils.timesince import timesince
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
-from boucle.during.cases import engine, queries
-from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
+from boucle.during.cases import engine, queries, tally
+from boucle.during.cases.enums import CaseKind, CaseState, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case
 from boucle.foundation.core import clock
 
-UNANSWERED, DISPLACED, HABITABLE = "unanswered", "displaced", "habitable"  # buttons' values that are not statuses
+UNANSWERED, DISPLACED, HABITABLE = "unanswered", "displaced", "habitable"  # outcomes that are not statuses
 ICONS = {"person": "user-round", "household": "users", "site": "building-2", "address": "door-closed"}
 ORIGINS = {
     "register": gettext_lazy("in the register"),
@@ -20,11 +20,21 @@ ORIGINS = {
     "stay": gettext_lazy("shelter’s register"),
     "self": gettext_lazy("their own form"),
 }
-EVACUATION_BUTTONS = ("warned", "left", "arrived", "transport", "refuses", "help", UNANSWERED)
-CHECK_BUTTONS = ("well", "left", "missing", "help", UNANSWERED)
-RETURN_BUTTONS = ("warned", "well", DISPLACED, "transport", "help", UNANSWERED)
-ROUND_BUTTONS = ("well", "arrived", "help", UNANSWERED)
-ALERT_BUTTONS = ("warned", "well", "help", UNANSWERED)
+EVACUATION_OUTCOMES = ("warned", "left", "arrived", "transport", "refuses", "help", UNANSWERED)
+CHECK_OUTCOMES = ("well", "left", "missing", "help", UNANSWERED)
+RETURN_OUTCOMES = ("warned", "well", DISPLACED, "transport", "help", UNANSWERED)
+ROUND_OUTCOMES = ("well", "arrived", "help", UNANSWERED)
+ALERT_OUTCOMES = ("warned", "well", "help", UNANSWERED)
+AWAY_OUTCOMES = ("left", "arrived", "help", UNANSWERED)
+PLAIN_STATUSES = (CaseStatus.HELP, CaseStatus.TRANSPORT, CaseStatus.TO_WARN)  # they add nothing to their state
+TONES = {
+    CaseState.RESCUE: "danger",
+    CaseState.TRANSPORT: "warning",
+    CaseState.NO_NEWS: "warning",
+    CaseState.STAYS: "warning",
+    CaseState.CASUALTY: "info",
+    CaseState.SAFE: "success",
+}
 OTHER_LABELS = {
     UNANSWERED: gettext_lazy("No answer"),
     DISPLACED: gettext_lazy("Cannot return"),
@@ -51,50 +61,70 @@ class Row:
         return str(ORIGINS.get(self.case.origin, ""))
 
     @property
-    def status(self) -> str:
-        case = self.case
-        status = f"{self.label} ({case.place})" if case.place and case.current == case.status else self.label
-        if not self.is_parted:
-            return status
-        counts = {"sheltered": case.counts["arrived"], "others": case.headcount - case.counts["arrived"]}
-        return _("In a shelter: %(sheltered)d. Others (%(others)d): %(status)s") % (counts | {"status": status})
+    def state(self) -> str:
+        """Nobody knows who lives behind a door, so an empty house makes nobody safe."""
+        if not self.is_plain_door:
+            return str(self.case.state.label)
+        return _("Door to check") if self.is_open else _("Door checked")
 
     @property
-    def is_parted(self) -> bool:
-        """Only some of a household are in a shelter, and its status is that of the others."""
+    def label(self) -> str:
+        """The state and its status, such as "To rescue, missing"."""
+        return ", ".join(filter(None, [self.state, self._word]))
+
+    @property
+    def status(self) -> str:
+        """The label, with where they are, or with how many of them are in each state."""
+        return self.shares or f"{self.label} {self._place}".strip()
+
+    @property
+    def detail(self) -> str:
+        """What follows a badge of the state."""
+        return self.shares or f"{self._word} {self._place}".strip()
+
+    @property
+    def shares(self) -> str:
+        """How many are in each state, if they are not all in the same."""
+        counts = tally.split_by_state(self.case) if self.case.counts else {}
+        if len(counts) < 2:
+            return ""
+        labels = {state: str(state.label) for state in CaseState if state in counts}
+        if self.case.state in labels:
+            labels[self.case.state] = f"{self.label} {self._place}".strip()
+        return " · ".join(format_share(label, counts[state]) for state, label in labels.items())
+
+    @property
+    def _word(self) -> str:
+        status = self.case.current
+        return "" if status in PLAIN_STATUSES else get_label(status).lower()
+
+    @property
+    def _place(self) -> str:
         case = self.case
-        return bool(case.kind != CaseKind.SITE and case.counts and case.counts["arrived"] < case.headcount)
+        return f"({case.place})" if case.place and case.current == case.status else ""
+
+    @property
+    def is_plain_door(self) -> bool:
+        return self.is_address and self.case.status not in engine.GRAVITY
 
     @property
     def is_in_evacuated_shelter(self) -> bool:
         return (self.case.status, self.case.source) == (CaseStatus.TO_WARN, StatusSource.SHELTER)
 
     @property
-    def label(self) -> str:
-        if self.is_in_evacuated_shelter:
-            return _("In a shelter to evacuate")
-        case = self.case
-        if case.instruction == Instruction.CHECK and case.status in (CaseStatus.TO_WARN, CaseStatus.WARNED):
-            return self._unchecked_label
-        if case.status == CaseStatus.MISSING and case.kind == CaseKind.SITE and case.counts:
-            return _("Missing: %(count)d") % {"count": self.counts["missing"]}
-        if case.is_displaced and case.current == CaseStatus.WELL:
-            return str(CaseStatus.WELL.label)
-        if case.needs_visit and case.current == CaseStatus.TO_WARN and not case.is_evacuating:
-            return _("Visit needed")
-        is_order = case.instruction and case.source in ("", StatusSource.ORDER)
-        if case.current == CaseStatus.TO_WARN and (case.since or case.status_at) and not is_order:
-            return _("News needed")
-        return get_label(case.current, case.instruction)
+    def is_to_tell(self) -> bool:
+        """That they may go home."""
+        return bool(self.case.is_returning and self.case.status == CaseStatus.TO_WARN)
 
     @property
-    def _unchecked_label(self) -> str:
+    def is_emergency(self) -> bool:
+        return self.case.status in engine.EMERGENCIES
+
+    @property
+    def has_news(self) -> bool:
+        """A round only asks for news."""
         case = self.case
-        if case.kind == CaseKind.SITE and case.counts:
-            return _("Not found: %(count)d") % {"count": case.headcount - self.counts["left"]}
-        if case.status == CaseStatus.WARNED:
-            return _("Stayed, to check")
-        return _("Door to check") if self.is_address else _("Departure not confirmed")
+        return bool(case.status_at and case.source and case.source != StatusSource.ROUND)
 
     @property
     def age(self) -> str:
@@ -108,11 +138,7 @@ class Row:
 
     @property
     def tone(self) -> str:
-        if self.case.current in engine.EMERGENCIES:
-            return "danger"
-        if self.is_open:
-            return "warning"
-        return "success" if self.case.current in engine.SAFE else "info"
+        return TONES[self.case.state]
 
     @property
     def icon(self) -> str:
@@ -120,7 +146,7 @@ class Row:
 
     @property
     def rival(self) -> str:
-        return get_label(self.case.rival, self.case.instruction) if self.case.rival else ""
+        return get_label(self.case.rival) if self.case.rival else ""
 
     @property
     def is_address(self) -> bool:
@@ -133,36 +159,26 @@ class Row:
         return {"left": shares["left"] + shares["arrived"], "arrived": shares["arrived"], "missing": shares["missing"]}
 
 
-def get_label(status: str, instruction: str) -> str:
-    if status in OTHER_LABELS:
-        return str(OTHER_LABELS[status])
-    if instruction == Instruction.CHECK and status == CaseStatus.WELL:
-        return _("At home, safe and well")
-    if instruction == Instruction.RETURN and status in (CaseStatus.WARNED, CaseStatus.WELL):
-        return _("Told they may go home") if status == CaseStatus.WARNED else _("Back home")
-    if instruction == Instruction.RETURN and status == CaseStatus.TO_WARN:
-        return _("To tell of the return")
-    if instruction == Instruction.LEAVE and status == CaseStatus.WARNED:
-        return _("Warned, still there")
-    return str(CaseStatus(status).label)
+def format_share(label: object, count: object) -> str:
+    return _("%(state)s: %(count)s") % {"state": label, "count": count}
 
 
-def list_buttons(case: Case) -> tuple[list[tuple[str, str]], list[tuple[str, str]]]:
+def get_label(outcome: str) -> str:
+    """Return the one wording of a status, or of another outcome."""
+    return str(OTHER_LABELS[outcome] if outcome in OTHER_LABELS else CaseStatus(outcome).label)
+
+
+def list_outcomes(case: Case) -> tuple[list[tuple[str, str]], list[tuple[str, str]]]:
     """Return the (value, label) of the usual outcomes, then those of the other statuses."""
     by_order: dict[str, tuple[str, ...]] = {
-        Instruction.LEAVE: EVACUATION_BUTTONS,
-        Instruction.CHECK: CHECK_BUTTONS,
-        Instruction.RETURN: RETURN_BUTTONS,
+        Instruction.LEAVE: EVACUATION_OUTCOMES,
+        Instruction.CHECK: CHECK_OUTCOMES,
+        Instruction.RETURN: RETURN_OUTCOMES,
     }
-    usual = by_order.get(case.instruction, ALERT_BUTTONS if case.origin == "subscriber" else ROUND_BUTTONS)
-    instruction = case.instruction
-    if case.is_displaced and case.is_lifted:  # nothing about them may say "home"
-        usual = ROUND_BUTTONS
-        instruction = ""
+    usual = by_order.get(case.instruction, ALERT_OUTCOMES if case.origin == "subscriber" else ROUND_OUTCOMES)
+    if case.is_displaced and case.is_lifted:
+        usual = AWAY_OUTCOMES
     unfit = CaseStatus.WELL if case.is_evacuating else CaseStatus.REFUSES
     others = [*CaseStatus.values, HABITABLE if case.is_displaced else DISPLACED]
     rare = [each for each in others if each not in (*usual, unfit)]
-    return (
-        [(each, get_label(each, instruction)) for each in usual],
-        [(each, get_label(each, instruction)) for each in rare],
-    )
+    return [(each, get_label(each)) for each in usual], [(each, get_label(each)) for each in rare]

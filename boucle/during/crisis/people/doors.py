@@ -9,8 +9,6 @@ from typing import Any
 from django.db.models import Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.utils.text import Truncator
-from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
@@ -114,11 +112,7 @@ class Door:
         return str(self.row.case.instruction)
 
     def _label(self, marks: Sequence[str]) -> list[tuple[str, str]]:
-        is_checked = self._instruction == Instruction.CHECK
-        labels = {each: get_label(each, Instruction.CHECK if is_checked else "") for each in marks}
-        if "left" in labels:
-            labels["left"] = pgettext("house", "Empty") if is_checked else _("Cleared")
-        return list(labels.items())
+        return [(each, get_label(each)) for each in marks]
 
 
 def list_doors(cases: Sequence[Case]) -> list[Door]:

@@ -1,17 +1,16 @@
-"""The figures of the list of people, as its page and the overview show them."""
+"""The six figures of the list of people, in the words that every page and document uses."""
 
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from django.urls import reverse
 from django.utils.timesince import timesince
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.during.cases import engine
+from boucle.during.cases.enums import CaseState, CaseStatus
 from boucle.during.cases.tally import Tally
-from boucle.during.crisis.models import Room
+from boucle.during.crisis.people.display import TONES, format_share
 from boucle.foundation.core import clock
 
 
@@ -25,61 +24,94 @@ class KeyFigure:
     tone: str = ""
     is_at_least: bool = False
 
+    @property
+    def value(self) -> str:
+        return format_count(self.count, is_at_least=self.is_at_least)
+
+
+def build_state_figures(tally: Tally, url: str) -> dict[CaseState, KeyFigure]:
+    """Return the six figures, or none if nobody is listed. `url` is that of the list of people."""
+    if not tally.has_list:
+        return {}
+    notes = _list_notes(tally)
+    return {
+        state: KeyFigure(
+            count=count,
+            total=None,
+            label=state.label,
+            url=f"{url}?show={state}",
+            note=join_notes(*notes.get(state, ())),
+            tone=TONES[state] if count else "",
+            is_at_least=tally.is_state_at_least(state),
+        )
+        for state, count in tally.states.items()
+    }
+
 
 def format_count(count: int, *, is_at_least: bool) -> str:
     return _("at least %(count)d") % {"count": count} if is_at_least else str(count)
 
 
+def format_state(tally: Tally, state: CaseState) -> str:
+    return format_count(tally.states[state], is_at_least=tally.is_state_at_least(state))
+
+
+def format_total(tally: Tally) -> str:
+    return format_count(tally.total, is_at_least=bool(tally.uncounted))
+
+
+def describe_states(tally: Tally, states: tuple[CaseState, ...]) -> str:
+    """Give these states on one line, apart from the empty ones."""
+    return join_notes(*(format_share(each.label, format_state(tally, each)) for each in states if tally.states[each]))
+
+
 def describe_safe(tally: Tally) -> str:
     """Say how many people are safe, and how far that can be trusted."""
+    if not tally.total:
+        return ""
+    counts = {"safe": format_state(tally, CaseState.SAFE), "total": format_total(tally)}
     count = tally.self_declared
-    declared = ngettext("%(count)d self-declared", "%(count)d self-declared", count) % {"count": count}
-    doubt = _("%(count)d more in doubt") % {"count": tally.in_doubt} if tally.in_doubt else ""
-    safe = _("Safe: %(count)s") % {"count": format_count(tally.safe, is_at_least=tally.is_at_least(*engine.SAFE))}
-    away = _("to tell of the return: %(count)d") % {"count": tally.to_tell} if tally.to_tell else ""
-    parts = [safe, away, doubt, declared if count else "", format_age(tally.oldest_at)]
-    return " · ".join(filter(None, parts)) if tally.safe or tally.in_doubt or away else ""
+    declared = _fill(ngettext("%(count)d self-declared", "%(count)d self-declared", count), count)
+    return join_notes(_("%(safe)s safe out of %(total)s") % counts, declared, _format_age(tally.oldest_at))
 
 
-def list_open_figures(room: Room, tally: Tally) -> list[KeyFigure]:
-    """Return who is not accounted for, the doors that are left, and the casualties."""
-    url = reverse("crisis:people", args=[room.pk])
-    grave = tally.count(*engine.GRAVE)
-    figures = []
-    if tally.total:
-        shown = format_count(grave, is_at_least=tally.is_at_least(*engine.GRAVE))
-        difficulty = _("in difficulty: %(count)s") % {"count": shown} if grave else ""
-        to_tell = _("to tell of the return: %(count)d") % {"count": tally.to_tell} if tally.to_tell else ""
-        note = " · ".join(filter(None, [difficulty, to_tell])) or format_age(tally.oldest_at)
-        if grave:
-            tone = "danger"
-        elif tally.open_people:
-            tone = "warning"
-        else:
-            tone = ""
-        figures.append(
-            KeyFigure(
-                tally.open_people, tally.total, _("people not accounted for"), url, note, tone, tally.is_open_at_least
-            )
-        )
-    if tally.addresses:
-        doors = reverse("crisis:door_streets", args=[room.pk])
-        tone = "warning" * bool(tally.open_addresses)
-        figures.append(KeyFigure(tally.open_addresses, tally.addresses, _("doors to check"), doors, tone=tone))
-    if count := tally.count(*engine.CASUALTIES):
-        note = _("deceased: %(count)d") % {"count": tally.count("deceased")} if tally.count("deceased") else ""
-        figures.append(
-            KeyFigure(
-                count,
-                None,
-                _("casualties"),
-                f"{url}?show=casualties",
-                note,
-                is_at_least=tally.is_at_least(*engine.CASUALTIES),
-            )
-        )
-    return figures
+def describe_doubt(tally: Tally) -> str:
+    return _fill(
+        _("Said to be safe, but perhaps listed twice, and so counted as without news: %(count)d"), tally.in_doubt
+    )
 
 
-def format_age(oldest_at: datetime | None) -> str:
+def join_notes(*notes: str) -> str:
+    return " · ".join(filter(None, notes))
+
+
+def _list_notes(tally: Tally) -> dict[CaseState, list[str]]:
+    missing = tally.count(CaseStatus.MISSING)
+    deceased = tally.count(CaseStatus.DECEASED)
+    doors = tally.open_addresses
+    return {
+        CaseState.RESCUE: [
+            _format_rows(tally.rows[CaseState.RESCUE]),
+            _fill(ngettext("%(count)d of them missing", "%(count)d of them missing", missing), missing),
+        ],
+        CaseState.TRANSPORT: [_format_rows(tally.rows[CaseState.TRANSPORT])],
+        CaseState.NO_NEWS: [
+            _fill(_("%(count)d of them perhaps listed twice"), tally.in_doubt),
+            _fill(ngettext("and %(count)d door to check", "and %(count)d doors to check", doors), doors),
+        ],
+        CaseState.CASUALTY: [_fill(ngettext("%(count)d of them dead", "%(count)d of them dead", deceased), deceased)],
+        CaseState.SAFE: [_("out of %(total)s") % {"total": format_total(tally)}] if tally.total else [],
+    }
+
+
+def _format_rows(count: int) -> str:
+    return _fill(ngettext("%(count)d household or site", "%(count)d households or sites", count), count)
+
+
+def _fill(text: str, count: int) -> str:
+    """A count of zero is left out."""
+    return text % {"count": count} if count else ""
+
+
+def _format_age(oldest_at: datetime | None) -> str:
     return _("oldest news: %(age)s") % {"age": timesince(oldest_at, clock.now(), depth=1)} if oldest_at else ""

@@ -50,9 +50,13 @@ class StatusForm(forms.Form):
         data = self.cleaned_data
         if data.get("status") == CaseStatus.ARRIVED and not data["place"]:
             self.add_error("place", _("Say where they have arrived."))
-        elif data.get("status") == "" and not (data["note"] or data["place"]):
+        elif data.get("status") == "" and not (data["note"] or self._has_new_place):
             self.add_error("note", _("Choose a status, or write a note."))
         return data
+
+    @property
+    def _has_new_place(self) -> bool:
+        return bool(self.cleaned_data["place"]) and "place" in self.changed_data
 
     def build_report(self, **author: Any) -> Report:
         data = self.cleaned_data

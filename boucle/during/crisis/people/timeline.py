@@ -37,7 +37,7 @@ class Event:
 
 def list_events(case: Case) -> list[Event]:
     """Two crises of an earlier release each have the same update, which is shown once."""
-    events = [_describe_update(each, case) for each in queries.select_history(case)[:MAX_EVENTS]]
+    events = [_describe_update(each) for each in queries.select_history(case)[:MAX_EVENTS]]
     events += _iter_channels(case)
     events += _iter_parts(case)
     if case.zone and case.instruction:
@@ -57,13 +57,10 @@ def list_needs(row: Row) -> list[str]:
     return list(dict.fromkeys([*([size] if is_group else []), *remarks, *notes[:MAX_NOTES]]))
 
 
-def _describe_update(update: StatusUpdate, case: Case) -> Event:
+def _describe_update(update: StatusUpdate) -> Event:
     title = _("No answer") if update.is_unanswered else update.get_status_display()
-    lifted_at = case.zone.ended_at if case.zone else None
-    if update.status and lifted_at and update.at >= lifted_at:
-        title = get_label(update.status, case.instruction)
     if update.is_displaced is not None:
-        home = get_label(DISPLACED if update.is_displaced else HABITABLE, "")
+        home = get_label(DISPLACED if update.is_displaced else HABITABLE)
         title = " · ".join(filter(None, [home, title]))
     if update.place:
         title = f"{title} ({update.place})".strip()

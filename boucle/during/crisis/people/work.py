@@ -26,6 +26,10 @@ class Work:
     def __bool__(self) -> bool:
         return any(vars(self).values())
 
+    @property
+    def needs_team(self) -> bool:
+        return bool(self.next_step) and not self.tasks
+
 
 def load_work(case: Case) -> Work:
     is_about = queries.match_group(case, "case__")

@@ -17,6 +17,7 @@ from django.utils.translation import gettext_lazy as _
 
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases import tally as cases_tally
+from boucle.during.cases.enums import STATES, CaseState
 from boucle.during.crisis import queries
 from boucle.during.crisis.enums import EntryKind, MessageCategory, Priority, Topic, VerificationLevel
 from boucle.during.crisis.group import queries as group_queries
@@ -59,6 +60,8 @@ CASUALTY_LABELS = {
     "hospital": _("Injured people recorded"),
     "missing": _("Missing people recorded"),
 }
+# Reports of earlier releases have one column for all those who are not safe yet.
+COLUMNS = group_queries.REPORT_COLUMNS | {"unaccounted": _("To account for")}
 MAX_HIGHLIGHTS = 5  # figures quoted in the email
 
 Translations = dict[str, str]  # by language code
@@ -91,7 +94,7 @@ class ComparedFigure:
     @property
     def full_label(self) -> str:
         if self.figure.group == COMMUNES:
-            column = group_queries.COMMUNE_COLUMNS.get(self.figure.name.rpartition(".")[2], gettext("No news"))
+            column = COLUMNS.get(self.figure.name.rpartition(".")[2], gettext("No news"))
             return f"{self.label} · {column}"
         if self.figure.group != "topics":
             return self.label
@@ -186,29 +189,39 @@ def _mark_minimum(is_at_least: bool) -> Any:
     return _("at least") if is_at_least else ""
 
 
+def _list_state_cells(tally: cases_tally.Tally) -> dict[str, tuple[Any, group_queries.Cell]]:
+    """Return, by name, the label and the count of the listed people, and of the six states that add up to them."""
+    if not tally.total:
+        return {}
+    cells: dict[str, tuple[Any, group_queries.Cell]] = {
+        "listed": (_("People listed"), group_queries.Cell(tally.total, bool(tally.uncounted)))
+    }
+    for state, count in tally.states.items():
+        cells[state.value] = (state.label, group_queries.Cell(count, tally.is_state_at_least(state)))
+    if tally.in_doubt:
+        cells["in_doubt"] = (
+            _("Of those without news, perhaps safe and listed twice"),
+            group_queries.Cell(tally.in_doubt),
+        )
+    return cells
+
+
 def _build_tally_figures(room: Room) -> Iterator[Figure]:
-    """Yield the casualties, who is not accounted for, and how old the good news is."""
+    """Yield the six states, the official counts, and how old the good news is."""
     tally = cases_tally.count_cases(room.situation)
     page = reverse("crisis:people", args=[room.pk])
+    for name, (label, cell) in _list_state_cells(tally).items():
+        address = f"{page}?show={name}" if name in CaseState.values else page
+        yield _build_figure(f"people.{name}", label, cell.value, address, _mark_minimum(cell.is_at_least))
     for name, label in CASUALTY_LABELS.items():
-        address = page if name == "missing" else f"{page}?show=casualties"
+        address = f"{page}?show={STATES[name]}"
         yield _build_figure(
             f"people.{name}",
             label,
-            tally.count(name) if tally.rows.total() else None,
+            tally.count(name) if tally.has_list else None,
             address,
             _mark_minimum(tally.is_at_least(name)),
         )
-    if tally.total:
-        yield _build_figure(
-            "people.unaccounted",
-            _("Listed people not accounted for"),
-            tally.open_people,
-            page,
-            _mark_minimum(tally.is_open_at_least),
-        )
-    if tally.to_tell:
-        yield _build_figure("people.to_tell", _("Evacuees to be told that they may go home"), tally.to_tell, page)
     if tally.addresses:
         yield _build_figure("people.addresses", _("Doors to check"), tally.open_addresses, page)
     if tally.self_declared:
@@ -234,7 +247,6 @@ def _build_event_figures(room: Room, event: group_queries.Event) -> Iterator[Fig
     safe, registered, _oldest_at = cases_tally.count_vulnerable(held)
     values = {
         **{name: (label, getattr(total, name)) for name, label in CASUALTY_LABELS.items()},
-        "unaccounted": (_("Listed people not accounted for"), total.unaccounted),
         "addresses": (_("Doors to check"), total.tally.open_addresses if total.tally.addresses else None),
         "sheltered": (_("People in shelters"), total.sheltered),
         "reached": (_("Vulnerable people reached and safe"), safe if registered else None),
@@ -242,9 +254,12 @@ def _build_event_figures(room: Room, event: group_queries.Event) -> Iterator[Fig
         "emergencies": (_("Open emergencies"), total.emergencies),
         "unmet": (_("Unmet needs (open requests)"), people.count_event_requests(event)),
     }
+    cells = _list_state_cells(total.tally)
     for name, (label, value) in values.items():
-        unit = _mark_minimum(total.tally.is_open_at_least if name == "unaccounted" else total.tally.is_at_least(name))
-        yield _build_figure(f"people.{name}", format_lazy(_("{label}, all communes"), label=label), value, page, unit)
+        cells[name] = (label, group_queries.Cell(value, total.tally.is_at_least(name)))
+    for name, (label, cell) in cells.items():
+        scoped = format_lazy(_("{label}, all communes"), label=label)
+        yield _build_figure(f"people.{name}", scoped, cell.value, page, _mark_minimum(cell.is_at_least))
     if event.doubts:
         yield _build_figure("people.doubts", _("Possible duplicates, not settled yet"), event.doubts, page)
 
@@ -260,8 +275,9 @@ def _build_commune_figures(room: Room, event: group_queries.Event) -> Iterator[F
             label = _("All communes")
         elif row.place == event.total.place:
             label = _("Commune not known")
-        for column in group_queries.COMMUNE_COLUMNS:
-            yield _build_figure(f"{COMMUNES}.{code}.{column}", label, getattr(row, column), page)
+        for column in group_queries.REPORT_COLUMNS:
+            cell = row.get_cell(column)
+            yield _build_figure(f"{COMMUNES}.{code}.{column}", label, cell.value, page, _mark_minimum(cell.is_at_least))
     for place in [*(row.place for row in event.communes if not row.has_news), *event.silent]:
         yield _build_figure(f"{COMMUNES}.{place.code}.silent", place.name, None, page)
 

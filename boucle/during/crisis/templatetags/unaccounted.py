@@ -1,10 +1,12 @@
-"""Lead a page with who is not accounted for."""
+"""Lead a page with the six figures, and who is not safe yet."""
 
 from typing import Any
 
 from django import template
+from django.urls import reverse
 
 from boucle.during.crisis.models import Room, Zone
+from boucle.during.crisis.people import figures
 from boucle.during.crisis.people.actions import access
 from boucle.foundation.situations.models import Situation
 
@@ -16,4 +18,6 @@ MAX_ROWS = 8
 def unaccounted(context: template.Context, situation: Situation, zone: Zone | None = None) -> dict[str, Any]:
     request = context["request"]
     found = access.load_and_log_unaccounted(situation=situation, user=request.user, zone=zone, limit=MAX_ROWS)
-    return {"found": found, "room": Room(pk=situation.pk), "zone": zone, "request": request}
+    states = {} if zone else figures.build_state_figures(found.tally, reverse("crisis:people", args=[situation.pk]))
+    room = Room(pk=situation.pk)
+    return {"found": found, "figures": list(states.values()), "room": room, "zone": zone, "request": request}

@@ -119,7 +119,9 @@ def test_the_safe_count_takes_the_lower_reading_until_somebody_answers(crew, may
     mayor.post(url(find(crew, "Camping")), {"expected": 140, "left": 136, "arrived": 0, "missing": 0})
     stay = check_in(crew, "Camping des Pins", 96)
     assert (tally(crew).safe, tally(crew).in_doubt, tally(crew).evacuated) == (136, 96, 136)
-    assert "96 de plus à confirmer" in mayor.get(reverse("crisis:people", args=[crew.room.pk])).text
+    assert sum(tally(crew).states.values()) == tally(crew).total
+    assert "doublon est possible : 96" in read_main(mayor.get(reverse("crisis:people", args=[crew.room.pk]))).text
+    assert "dont 96 en doublon possible" in mayor.get(reverse("crisis:board", args=[crew.room.pk])).text
     mayor.post(url(stay, "party_unlink"), {"other": find(crew, "Camping").pk})
     assert (tally(crew).safe, tally(crew).in_doubt) == (232, 0)
 
@@ -229,7 +231,8 @@ def test_closing_keeps_a_doubt_doubtful(crew, storm, mayor):
 def test_a_household_says_where_each_part_is(crew, mayor):
     family = add(mayor, crew, "Morel", "left", 3, place="Gap")
     mayor.post(url(family, "party_link"), {"other": check_in(crew, "Morel", 2).pk})
-    assert "Autres (1) Parti (Gap)" in " ".join(mayor.get(url(family)).text.replace(":", "").split())
+    page = read_main(mayor.get(url(family))).text
+    assert "En sécurité parti (Gap)" in page and "2 sur 3 en centre d’accueil" in page
 
 
 def test_a_household_is_corrected_but_not_below_its_registers(crew, mayor, evacuation):

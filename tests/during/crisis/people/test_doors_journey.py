@@ -22,7 +22,7 @@ def test_marks_made_without_a_network_show_at_once_and_arrive_later(page_with_wo
     axe.assert_accessible(phone)
     wait_until_saved(phone, link, f"{link}?street=Route+de+Grimaud")
     proxy.fault = "502"
-    phone.get_by_role("form", name="1 Chemin de la Court").get_by_role("button", name="Évacué").click()
+    phone.get_by_role("form", name="1 Chemin de la Court").get_by_role("button", name="Parti", exact=True).click()
     phone.get_by_role("button", name="Fait").click()
     phone.get_by_role("link", name="Route de Grimaud").click()
     door = phone.get_by_role("form", name="2 Route de Grimaud", exact=True)

@@ -5,6 +5,7 @@ from datetime import timedelta
 from django.test import Client
 from django.urls import reverse
 
+from boucle.during.cases.enums import CaseState
 from boucle.during.cases.models import Case
 from boucle.during.crisis.board import debrief
 from boucle.during.crisis.models import CaseAccess, Team
@@ -20,8 +21,6 @@ from tests.factories import accounts
 from tests.factories.lesson_pages import client_for
 from tests.roles import read_main
 
-PEOPLE = "Personnes à suivre"
-
 
 @scenes.scene
 def evacuation(crew):
@@ -29,9 +28,9 @@ def evacuation(crew):
 
 
 def test_a_zone_lists_its_doors_people_and_sites_with_those_who_cannot_leave_first(crew, mayor, evacuation):
-    rows = read_main(mayor.get(reverse("crisis:people", args=[crew.room.pk]))).get("region", PEOPLE).names("listitem")
-    assert {row.split()[0] for row in rows[:2]} == {"Félix", "Ehpad"} and "Transport" in rows[0]
-    assert len(rows) == 8 and not any("Tilleuls" in row for row in rows)
+    rows = read_main(mayor.get(reverse("crisis:people", args=[crew.room.pk]))).names("row")
+    assert {row.split()[0] for row in rows[:2]} == {"Félix", "Ehpad"} and "À transporter" in rows[0]
+    assert len(rows) == 4 and not any("Tilleuls" in row for row in rows)
     assert (tally(crew).open_people, tally(crew).open_addresses) == (304, 4)
     [group] = [each for each in list_open_items(situation=crew.room.situation) if each.kind == "party"]
     assert [item.is_urgent for item in group.items] == [True, True]
@@ -54,7 +53,8 @@ def test_the_call_says_the_order_and_where_to_go_and_being_warned_is_not_being_s
     evacuate(crew)
     page = read_main(mayor.post(reverse("crisis:next_call", args=[crew.room.pk]), follow=True))
     assert page.get("heading", "Aimé Feraud") and "Gymnase" in page.get("region", "À dire").text
-    assert page.all("button", "Refuse de partir") and not page.all("button", "Va bien")
+    outcomes = page.node.xpath("//input[@name='status']/@value")
+    assert "refuses" in outcomes and "well" not in outcomes
     say(mayor, find(crew, "Aimé"), "warned", follow=True)
     assert tally(crew).safe == 0
     assert say(mayor, find(crew, "Aimé"), "arrived", follow=True).status_code == 422
@@ -102,7 +102,8 @@ def test_a_site_is_counted_by_head_up_to_the_debrief(crew, mayor, evacuation):
     say(mayor, find(crew, "Félix"), "deceased", follow=True)
     found = read_figures(crew)
     assert [found[name] for name in ("evacuated", "missing", "deceased", "hospital")] == [230, 2, 1, 0]
-    assert (found["unaccounted"], found["age"]) == (10 + 62 + 1, 1)
+    assert [found[name] for name in CaseState.values] == [2, 62, 8 + 1, 0, 1, 230]
+    assert (found["listed"], found["age"]) == (304, 1)
     facts = {str(fact.what): fact.figure for fact in debrief.list_facts(crew.room.situation)}
     assert facts["Personnes évacuées"] == 230 and facts["Décès recensés"] == 1
 
@@ -114,7 +115,7 @@ def test_a_shelter_proposes_a_link_and_a_person_confirms_it(crew, mayor, evacuat
     mayor.post(url(listed, "party_link"), {"other": stay.pk})
     assert (find(crew, "Aimé").status, find(crew, "Aimé").place, tally(crew).total) == ("arrived", "Gymnase", 305)
     answer = read_main(mayor.post(reverse("crisis:people", args=[crew.room.pk]), {"query": "feraud"}))
-    assert "Gymnase" in answer.get("region", PEOPLE).get("listitem").text
+    assert "Gymnase" in answer.get("row").text
     mayor.post(url(listed, "party_unlink"), {"other": stay.pk})
     assert (find(crew, "Aimé").status, tally(crew).total) == ("to_warn", 306)
 

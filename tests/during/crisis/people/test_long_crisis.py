@@ -68,7 +68,7 @@ def test_an_empty_campsite_does_not_find_its_missing_camper(crew, mayor, evacuat
 def test_a_shelter_inside_the_zone_is_an_emergency_and_nobody_is_sent_there(crew, mayor):
     Shelter.objects.update(address="3 chemin de la Court")
     evacuate(crew)
-    assert (find(crew, "Gymnase").status, tally(crew).total) == ("transport", 304)
+    assert (find(crew, "Gymnase").status, tally(crew).total) == ("transport", 304 + 1)  # its occupants: at least one
     assert "Gymnase" not in read_main(mayor.get(url(find(crew, "Aimé")))).get("region", "À dire").text
     assert list_public_shelters(crew.room.situation.territory) == []
     opening.close_shelter(shelter=Shelter.objects.get(), user=crew.mayor)
@@ -105,8 +105,9 @@ def test_the_return_lists_who_is_not_home_yet_until_the_crisis_closes(crew, mayo
     assert "Aucune alerte" in mayor.get(reverse("crisis:people", args=[crew.room.pk])).text
     zones_actions.end_zone(zone=zone, user=crew.mayor)
     page = read_main(mayor.get(reverse("crisis:people", args=[crew.room.pk]), {"show": "return"}))
-    assert len(page.get("region", "Personnes à suivre").all("listitem")) == 2 and "Morvan" in page.text
-    assert (tally(crew).to_tell, tally(crew).open_people) == (1, 303) and "chez sa fille" in page.text
+    assert len(page.all("row")) == 2 and "Morvan" in page.text
+    assert (tally(crew).safe, tally(crew).open_people) == (3, 303)
+    assert "En sécurité (chez sa fille)" in page.text and "à prévenir du retour" in page.text
     say(mayor, find(crew, "Morvan"), "well")
     assert (find(crew, "Morvan").status, Shelter.objects.get().occupancy) == ("well", 0)
     assert "evacuation" in [group.kind for group in load_open_inventory(crew.room).frozen]
@@ -204,10 +205,3 @@ def test_an_english_session_stores_the_same_log_and_figures_as_a_french_one(crew
 
     french = work("fr")
     assert [each for each in work("en") if each not in french] == []
-
-
-def test_pages_follow_the_rank_across_people_and_addresses(crew, mayor, evacuation):
-    say(mayor, find(crew, "3 Chemin"), "help")
-    cases = queries.select_cases(crew.room.situation)
-    pages = [queries.list_ranked(crew.room.situation, cases, start, start + 3) for start in (0, 3, 6)]
-    assert [case for page in pages for case in page] == list(queries.rank(cases))

@@ -169,15 +169,15 @@ def test_the_return_keeps_four_campers_and_the_unvisited_doors(crew, mayor):
     say(mayor, find(crew, "Ehpad"), "left")
     say(mayor, find(crew, "5 Chemin"), "left")
     before = load_unaccounted(crew.room.situation)
-    assert (before.people, before.doors) == (6, 3)
+    assert (before.tally.open_people, before.doors) == (6, 3)
     assert "Camping des Pins" in read_main(mayor.get(reverse("crisis:end_order", args=[crew.room.pk, zone.pk]))).text
 
     order_return(mayor, zone)
     say(mayor, find(crew, "Camping"), "well")
     after = load_unaccounted(crew.room.situation, limit=9)
-    assert (after.people, after.doors) == (6, 3)
+    assert (after.tally.open_people, after.doors) == (6, 3)
     orders.start_round(room=crew.room, user=crew.mayor, is_for_all=True)
-    assert Row(find(crew, "Camping")).label == "Non retrouvés\xa0: 4"
+    assert Row(find(crew, "Camping")).status == "Sans nouvelles\xa0: 4 · En sécurité\xa0: 236"
     assert queries.search(crew.room.situation, "3 chemin de la Court").filter(kind="address").exists()
     situation = crew.room.situation
     for page in (
@@ -192,10 +192,7 @@ def test_those_who_stay_open_are_closed_by_news_or_by_a_reason(crew, mayor):
     zone = evacuate(crew)
     count_campers(mayor, crew, 236)
     order_return(mayor, zone)
-    assert (Row(find(crew, "Aimé")).label, Row(find(crew, "Félix")).label) == (
-        "Départ non confirmé",
-        "Départ non confirmé",
-    )
+    assert (Row(find(crew, "Aimé")).label, Row(find(crew, "Félix")).label) == ("Sans nouvelles",) * 2
     count_campers(mayor, crew, 236, expected=236)
     say(mayor, find(crew, "Aimé"), "well")
     say(mayor, find(crew, "Ehpad"), "left")
@@ -219,7 +216,7 @@ def test_a_household_that_cannot_return_is_never_told_that_it_may(crew, mayor):
         say(mayor, find(crew, name), "displaced", note="Maison détruite par l’explosion" * (name == "Aimé"))
     case = find(crew, "Aimé")
     assert (case.is_displaced, case.status, case.place) == (True, "left", "Chez sa fille")
-    assert Row(find(crew, "Félix")).label == "Départ non confirmé"  # a burnt house says nothing of its people
+    assert Row(find(crew, "Félix")).label == "Sans nouvelles"  # a burnt house says nothing of its people
     assert (tally(crew).rows["displaced"], tally(crew).rows["return"]) == (2, 0)
     assert "vous pouvez rentrer" not in read_main(mayor.get(url(case))).text
     say(mayor, case, "habitable")

@@ -118,7 +118,7 @@ def test_no_pick_makes_the_call_form_invalid(crew, posted, cleaned):
 
 def test_a_member_is_offered_the_matches_and_the_reading_is_logged(crew, mayor):
     [offer] = ask(mayor, "ndiaye")
-    assert (offer.address, offer.tone, offer.heads) == ("3 chemin de la Court", "danger", "3 personnes")
+    assert (offer.address, offer.tone, offer.heads) == ("3 chemin de la Court", "warning", "3 personnes")
     assert [each.case_ids for each in CaseAccess.objects.filter(user=crew.mayor)] == [[offer.id]]
     assert [each.name for each in ask(mayor, "3, chemin de la court", "06.39.98.12.34")][:2] == [
         "Awa N’Diaye",
@@ -183,7 +183,7 @@ def test_the_third_of_three_is_not_accounted_for_until_they_arrive(crew, mayor, 
     arrive(mayor, ask(mayor, "ndiaye")[0], 2)
     after = tally(crew)
     assert (after.safe, after.total, after.open_people) == (2, before.total, before.open_people - 2)
-    assert after.people[status] == before.people[status] - 2 and "Autres (1)" in mayor.get(url(case)).text
+    assert after.people[status] == before.people[status] - 2 and "En sécurité\xa0: 2" in mayor.get(url(case)).text
     household, _stay = ask(mayor, "ndiaye")
     arrive(mayor, household, household.awaited)
     assert (find(crew, "Awa").status, tally(crew).safe, occupancies()) == ("arrived", 3, [3, 0])

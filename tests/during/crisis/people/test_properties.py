@@ -12,7 +12,7 @@ import pytest
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, reports, status
-from boucle.during.cases.enums import CaseStatus, StatusSource
+from boucle.during.cases.enums import CaseState, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Household, Zone
 from boucle.during.crisis.people.actions import orders
@@ -100,17 +100,14 @@ class Crisis:
         stays = {stay.case_id: stay for stay in Household.objects.all()}
         for row in rows:
             row.stay = stays.get(row.pk)
-        assert sum(tally.rows[tab] for tab in ("open", "known", "casualties")) == len(rows) - len(self.groups)
-        counted = (
-            tally.safe
-            + tally.in_doubt
-            + tally.open_people
-            + tally.to_tell
-            + sum(tally.people[each] for each in engine.CASUALTIES)
-        )
-        assert 0 <= tally.total - counted <= tally.people["warned"] and tally.open_people >= 0
+        assert tally.rows["named"] + tally.addresses == len(rows) - len(self.groups)
+        assert sum(tally.states.values()) == tally.total and min(tally.states.values()) >= 0
+        roots = [row for row in rows if row.pk not in self.groups]
+        for state in CaseState:
+            matched = queries.select_cases(self.situation).filter(queries.match_state(state))
+            assert list(matched) == [row for row in roots if row.state == state]
         total, is_shelter_inside = 0, any(STREETS[-1] in zone.streets for zone in Zone.objects.filter(ended_at=None))
-        for root in (row for row in rows if row.pk not in self.groups):
+        for root in roots:
             group = [row for row in rows if self.groups.get(row.pk, row.pk) == root.pk]
             total += max(
                 sum(row.size for row in group if row.stay and not row.stay.is_superseded), 0 if root.stay else root.size
@@ -121,7 +118,8 @@ class Crisis:
                 heard = max(self.heard[row.pk] for row in group if row.pk in self.heard)
                 assert all(heard >= self.asked.get(row.pk, heard) for row in group)
                 assert root.kind != "person" or root.is_evacuating or clock.now() - heard < timedelta(hours=24)
-        assert tally.total == total
+        grave_doors = [row for row in roots if row.kind == "address" and row.status in engine.GRAVITY]
+        assert tally.total == total + len(grave_doors)
 
 
 @pytest.mark.slow

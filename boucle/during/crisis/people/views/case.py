@@ -13,7 +13,7 @@ from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, reports
-from boucle.during.cases.enums import MESSAGE, REQUEST, CaseKind, CaseStatus, StatusSource
+from boucle.during.cases.enums import MESSAGE, REQUEST, CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.people import channels, display, maps, timeline, work
 from boucle.during.crisis.people.actions import access, calls, new_cases, orders, splits
@@ -45,7 +45,10 @@ def case_detail(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
         values = {name: counts.cleaned_data.pop(name) for name in ("left", "arrived", "missing")}
         saved = reports.record_counts(site=case, counts=values, user=ctx.user, **counts.cleaned_data)
         return _redirect_after(request, ctx, saved, "")
+    is_calling = "calling" in request.GET
     context = {"form": form, "counts": counts, **_build_context(ctx, case)}
+    context["shows_form"] = is_calling or data is not None
+    context["save_label"] = _("Save, and go to the next call") if is_calling else ""
     status = form_actions.get_form_status(counts if has_counts else form)
     return render_room(request, ctx, "crisis/people/case.html", context, status=status)
 
@@ -80,13 +83,18 @@ def _says_who(row: Case) -> bool:
     return bool(row.name) or row.origin not in (MESSAGE, REQUEST)
 
 
+def _asks_counts(case: Case) -> bool:
+    is_evacuable = case.headcount > 0 and case.instruction != Instruction.RETURN
+    return case.kind == CaseKind.SITE and (is_evacuable or case.status in engine.GRAVE)
+
+
 def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
     cases = queries.select_known(ctx.room.situation)
     events = timeline.list_events(case)
     merged = list(queries.with_current(case.merged.all(), ctx.room.situation))
     similar = list(cases.filter(Q(similar_to=case) | Q(pk=case.similar_to_id or 0), merged_into=None))
     access.log_access(situation=ctx.room.situation, cases=[case, *merged, *similar], user=ctx.user)
-    usual, rare = display.list_buttons(case)
+    usual, rare = display.list_outcomes(case)
     return {
         "case": case,
         "row": display.Row(case),
@@ -104,6 +112,7 @@ def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
         **channels.describe_calls(case),
         "shelters": list_available(ctx.room),
         "is_grave": case.status in engine.GRAVE,
+        "has_counts": _asks_counts(case),
         "usual": usual,
         "rare": rare,
     }

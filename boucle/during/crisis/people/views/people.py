@@ -1,14 +1,18 @@
 """The list of people to account for, its rounds of calls, and its access log."""
 
-from typing import Any
+from typing import Any, NamedTuple
 
 from django.core.paginator import Paginator
+from django.db.models import Q, QuerySet
 from django.http import HttpRequest, HttpResponseBase
-from django.utils.translation import pgettext_lazy
+from django.utils.translation import gettext as _
+from django.utils.translation import pgettext, pgettext_lazy
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.cases import queries
 from boucle.during.cases import tally as cases_tally
+from boucle.during.cases.enums import CaseState
+from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.people import addresses, figures
 from boucle.during.crisis.people.actions import access
@@ -16,27 +20,34 @@ from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.queries import select_to_phone
 from boucle.during.crisis.people.search import search_mentions
 from boucle.during.crisis.shelters.forms import SearchForm
-from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
+from boucle.during.crisis.views import get_room_context, render_room, room_view
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.lifecycle.views import form_actions
+from boucle.foundation.situations.models import Situation
 
 PAGE_SIZE = 30
 FORM_METHODS = ["GET", "HEAD", "POST"]
-TAB_LABELS = {
-    "open": pgettext_lazy("list of people", "To follow up"),
-    "known": pgettext_lazy("list of people", "Accounted for"),
-    "return": pgettext_lazy("list of people", "Not home yet"),
-    "displaced": pgettext_lazy("list of people", "Cannot return"),
-    "casualties": pgettext_lazy("list of people", "Casualties"),
-    "similar": pgettext_lazy("list of people", "Listed twice?"),
+ALL, DOORS = "all", "doors"
+RELEASED_TABS = {"open": ALL, "known": CaseState.SAFE.value, "casualties": CaseState.CASUALTY.value}
+# Things to do, whatever the state. Their counts are rows, not people.
+WORK_TABS = {
+    "return": (pgettext_lazy("list of people", "Not home yet"), queries.IS_NOT_HOME),
+    "displaced": (pgettext_lazy("list of people", "Cannot return"), Q(is_displaced=True)),
+    "similar": (pgettext_lazy("list of people", "Listed twice?"), Q(similar_to__isnull=False)),
 }
+
+
+class Tab(NamedTuple):
+    name: str
+    label: Any
+    figure: str = ""
 
 
 @require_http_methods(FORM_METHODS)
 @room_view
 def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
-    """List who is not accounted for, gravest first. A search is posted, so that no name appears in a URL."""
+    """List people by state, gravest first. A search is posted, so that no name appears in a URL."""
     ctx = get_room_context(request, number)
     situation = ctx.room.situation
     search = SearchForm(form_actions.get_post_data(request))
@@ -47,37 +58,62 @@ def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
         zone for zone in orders_in_force if not situation.is_closed and alerts_queries.find_order_alert(zone) is None
     ]
     context["unplaced_count"] = queries.select_unplaced(situation).count()
-    context["figures"] = figures.list_open_figures(ctx.room, tally)
+    context["doubt"] = figures.describe_doubt(tally)
     if search.is_valid():
         found = list(queries.search(situation, search.cleaned_data["query"]).select_related("situation")[:PAGE_SIZE])
         context["mentions"] = mentions = search_mentions(situation, search.cleaned_data["query"], ctx.user, found)
         access.log_access(situation=situation, cases=[each.case for each in mentions if each.case], user=ctx.user)
     else:
-        context |= _build_page(request, ctx, tally)
+        context |= _build_page(request, situation, tally)
         found = list(context["page"])
     access.log_access(situation=situation, cases=found, user=ctx.user)
-    context["tabs"] = [
-        (label, f"?show={name}", tally.rows[name], name == context.get("tab"))
-        for name, label in TAB_LABELS.items()
-        if tally.rows[name] or name in ("open", context.get("tab"))
-    ]
+    context["tabs"] = _list_tabs(tally, context.get("tab", ""))
     context |= {"rows": list(map(Row, found)), "has_calls": select_to_phone(situation).exists()}
     return render_room(request, ctx, "crisis/people/list.html", context)
 
 
-def _build_page(request: HttpRequest, ctx: RoomContext, tally: cases_tally.Tally) -> dict[str, Any]:
-    tab = request.GET.get("show", "")
+def _build_page(request: HttpRequest, situation: Situation, tally: cases_tally.Tally) -> dict[str, Any]:
     street = request.GET.get("street", "").replace("\x00", "")
-    if tab not in queries.TABS:
-        tab = "open" if tally.rows["open"] else "known"
-    cases = queries.select_cases(ctx.room.situation)
-    cases = cases.filter(street=street) if street else cases.filter(queries.TABS[tab])
-    paginator = Paginator(cases, PAGE_SIZE)
-    if not street:
-        paginator.count = tally.rows[tab]  # already counted
-    page = paginator.get_page(request.GET.get("page"))
-    page.object_list = queries.list_ranked(ctx.room.situation, cases, (page.number - 1) * PAGE_SIZE, page.end_index())
-    return {"tab": "" if street else tab, "street": street, "page": page}
+    if street:
+        tab = ""
+        cases = queries.rank(queries.select_cases(situation).filter(street=street))
+    else:
+        tab = _choose_tab(request.GET.get("show", ""), tally)
+        cases = _select_tab(situation, tab, tally)
+    return {"tab": tab, "street": street, "page": Paginator(cases, PAGE_SIZE).get_page(request.GET.get("page"))}
+
+
+def _choose_tab(asked: str, tally: cases_tally.Tally) -> str:
+    tab = RELEASED_TABS.get(asked, asked)
+    if tab in (DOORS, *CaseState.values, *WORK_TABS):
+        return tab
+    has_only_doors = tally.addresses and not (tally.total or tally.rows["named"])
+    return DOORS if has_only_doors else ALL
+
+
+def _select_tab(situation: Situation, tab: str, tally: cases_tally.Tally) -> QuerySet[Case]:
+    if tab == DOORS:
+        return queries.rank(queries.select_cases(situation).filter(queries.IS_ADDRESS))
+    if tab in WORK_TABS:
+        _label, condition = WORK_TABS[tab]
+        return queries.rank(queries.select_cases(situation).filter(condition))
+    people = queries.select_people(situation)
+    if tab == ALL:
+        return queries.rank_by_state(people)
+    state = CaseState(tab)
+    return queries.rank(people.filter(queries.match_state(state) | Q(pk__in=tally.by_head[state])))
+
+
+def _list_tabs(tally: cases_tally.Tally, current: str) -> list[Tab]:
+    tabs = [Tab(ALL, pgettext("list of people", "All"))]
+    for state, count in tally.states.items():
+        tabs.append(Tab(state.value, state.label, figures.format_state(tally, state) if count else ""))
+    if tally.addresses or current == DOORS:
+        tabs.append(Tab(DOORS, _("Doors"), str(tally.open_addresses or "")))
+    for name, (label, _condition) in WORK_TABS.items():
+        if tally.rows[name] or name == current:
+            tabs.append(Tab(name, label, str(tally.rows[name] or "")))
+    return tabs
 
 
 @require_safe

@@ -56,9 +56,9 @@ def _iter_parts(report: SituationReport) -> Iterator[Part]:
     note = _("Beside each figure: what changed since report %(number)d.") % {"number": last.number or 0} if last else ""
     if people := figures.list_people_figures(rows):
         yield Part(_("Human impact"), facts=note, blocks=[_build_table("", people)])
-    if table := communes.build_table(rows):
+    for table in communes.build_tables(rows):
         numbers = (False, *[True] * len(table.head[1:]))
-        yield Part(_("By commune"), facts=table.note, blocks=[Table("", table.head, table.rows, numbers)])
+        yield Part(table.title, facts=table.note, blocks=[Table("", table.head, table.rows, numbers)])
     if any(row.figure.is_counter for row in rows):  # a report of an earlier release was signed without a map
         yield from crisis_map.list_public_parts(report.room, report.to_at)
     texts = citations.load_marked_texts(report)

@@ -125,7 +125,7 @@ def build_report_context(report: SituationReport) -> dict[str, Any]:
         "last": last,
         "shown": shown,
         "people": figures.list_people_figures(rows),
-        "communes": communes.build_table(rows),
+        "communes": communes.build_tables(rows),
         "highlights": figures.list_highlights(rows),
         "groups": figures.group_figures(rows),
         "writer": queries.format_member(report.room, report.written_by, report.written_at),
@@ -189,7 +189,7 @@ def _build_editor_context(report: SituationReport, form: ReportForm) -> dict[str
         "report": report,
         "parts": list(form.list_editors(queries.list_suggested_entries(report))),
         "people": figures.list_people_figures(rows),
-        "communes": communes.build_table(rows),
+        "communes": communes.build_tables(rows),
         "groups": figures.group_figures(rows),
         "has_unreviewed_text": any(each.is_taken for each in form.current.values()),
     }

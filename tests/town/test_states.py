@@ -1,0 +1,91 @@
+"""Play a French and a Belgian commune against the ledger's six states, and show that the check catches faults."""
+
+from functools import partial
+
+import pytest
+from django.db.models import Q
+
+from boucle.during.cases import enums, tally
+from boucle.foundation.core import clock
+from tests.town import doors, staff, states
+from tests.town.ledger import Ledger
+from tests.town.town_helpers import ALL_SEEDS, STEP
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("gateway")]
+HOUSEHOLDS = 7  # few, so that most of them give news twice
+
+
+def build(front, seed: int) -> Ledger:
+    """The French commune's group has a crisis too."""
+    ledger = doors.build_ledger(front, seed, "BE" if seed % 2 else "FR")
+    for resident in ledger.residents:
+        resident.size = ledger.town.rng.randint(1, 5)
+    if ledger.town.group != ledger.commune:
+        staff.start_crisis(ledger.town, ledger.town.group)
+    return ledger
+
+
+def list_steps(ledger: Ledger):
+    """Yield what happens next. Every night has two orders, and a return for a household that had left."""
+    rng = ledger.town.rng
+    evacuee, *others = ledger.residents[:HOUSEHOLDS]
+
+    def give_news():
+        resident = rng.choice([each for each in others if not each.is_sheltered])
+        channels = [states.declare, states.declare, states.phone, states.phone, states.check_in, states.go_to_hospital]
+        rng.choice(channels)(ledger, resident)
+
+    yield partial(states.declare, ledger, evacuee, "safe")
+    yield from [give_news] * 2
+    yield partial(states.give, ledger, ledger.streets[0])
+    yield partial(states.declare, ledger, evacuee, "safe")
+    yield from [give_news] * 3
+    yield partial(states.give, ledger, ledger.streets[1])
+    yield from [give_news] * 2
+    yield partial(states.end, ledger, ledger.orders[0])
+
+
+def play(ledger: Ledger) -> None:
+    start = clock.now()
+    with ledger.town.telling_its_story():
+        for number, step in enumerate(list_steps(ledger), 1):
+            with clock.freeze(start + 2 * number * STEP):
+                step()
+            with clock.freeze(start + (2 * number + 1) * STEP):
+                states.answer_questions(ledger)
+                states.check_states(ledger, states.PAGES)
+        with clock.freeze(start + (2 * number + 2) * STEP):
+            states.check_states(ledger, states.DOCUMENTS)
+            if ledger.town.group != ledger.commune:
+                states.check_group(ledger)
+
+
+@pytest.mark.parametrize("seed", [0, *(pytest.param(n, marks=pytest.mark.exhaustive) for n in range(1, ALL_SEEDS))])
+def test_the_six_states_are_the_ledgers_everywhere(front, now, seed):
+    play(build(front, seed))
+
+
+FAULTS = {
+    "those who have left are without news": lambda patch: patch.setitem(enums.STATES, "left", enums.CaseState.NO_NEWS),
+    "an unknown size is taken for one": lambda patch: patch.setattr(tally.Tally, "is_at_least", lambda *_: False),
+    "the return loses the evacuees": lambda patch: patch.setitem(tally.FLAGS, "returning", Q(pk=0)),
+}
+
+
+@pytest.mark.parametrize("fault", FAULTS)
+def test_the_ledger_catches_a_planted_fault(front, now, monkeypatch, fault):
+    ledger = build(front, 1)
+    evacuee = ledger.residents[0]
+    monkeypatch.setattr(states, "SIZE_CHANCE", 0)
+    states.give(ledger, evacuee.house.street)
+    FAULTS[fault](monkeypatch)
+    with pytest.raises(AssertionError, match="and the ledger"):
+        for number, step in enumerate([partial(states.declare, what="safe"), _end_order], 1):
+            with clock.freeze(clock.now() + number * STEP):
+                step(ledger, evacuee)
+                states.answer_questions(ledger)
+                states.check_states(ledger, states.PAGES)
+
+
+def _end_order(ledger: Ledger, _resident) -> None:
+    states.end(ledger, ledger.orders[0])
