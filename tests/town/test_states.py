@@ -68,7 +68,7 @@ def test_the_six_states_are_the_ledgers_everywhere(front, now, seed):
 FAULTS = {
     "those who have left are without news": lambda patch: patch.setitem(enums.STATES, "left", enums.CaseState.NO_NEWS),
     "an unknown size is taken for one": lambda patch: patch.setattr(tally.Tally, "is_at_least", lambda *_: False),
-    "the return loses the evacuees": lambda patch: patch.setitem(tally.FLAGS, "returning", Q(pk=0)),
+    "the return loses the evacuees": lambda patch: patch.setattr(tally, "IS_RETURNING", Q(pk=0)),
 }
 
 

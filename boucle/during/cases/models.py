@@ -17,6 +17,9 @@ COMPUTED = (
     "status status_at source place expires_at rival headcount counts evacuated unanswered tried_at visit_at "
     "is_displaced is_at_least"
 ).split()
+# What `tally` groups by, then what else it reads. With this index, it neither sorts nor loads rows.
+GROUPED = "kind status instruction is_displaced source is_at_least is_uncompared headcount evacuated counts".split()
+AGGREGATED = ("merged_into", "expires_at", "similar_to", "status_at", "zone")
 DOOR_FIELDS = ("street", "number", "door")
 RARE_LINKS = ("contact", "similar_to", "merged_into", "split_from", "continued_as", "taken_by")
 RARE: dict[str, Any] = {"null": True, "blank": True, "db_index": False}  # see the partial indexes
@@ -84,7 +87,7 @@ class Case(Addressed):
         ordering = ["id"]
         constraints = [models.UniqueConstraint(fields=["situation", "key", "territory"], name="case_once")]
         indexes = [
-            models.Index(fields=["situation", "kind", "status", "instruction", "is_displaced"], name="case_tally"),
+            models.Index(fields=["situation", *GROUPED, *AGGREGATED], name="case_tally"),
             models.Index(fields=["status"], name="case_status"),
             models.Index(fields=["expires_at"], condition=models.Q(expires_at__isnull=False), name="case_expiry"),
             models.Index(fields=["id"], condition=models.Q(is_uncompared=True), name="case_uncompared"),

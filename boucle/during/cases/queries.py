@@ -209,6 +209,12 @@ def is_open(status: str, instruction: str) -> bool:
     return is_still_inside or status in (*engine.GRAVE, CaseStatus.TO_WARN)
 
 
+def is_released(status: str, instruction: str, is_displaced: bool) -> bool:
+    """As `IS_RELEASED`, for a door."""
+    is_grave = status in (*engine.EMERGENCIES, *engine.CASUALTIES)
+    return instruction == Instruction.RETURN and not (is_displaced or is_grave)
+
+
 def select_registered(situation: Situation) -> QuerySet[Case]:
     """Select one row for each person of the register of vulnerable people who is on the list."""
     return select_all(situation).filter(IS_REGISTERED)

@@ -6,35 +6,32 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
-from django.db.models import BooleanField, Count, ExpressionWrapper, Min, Q, QuerySet, Sum
+from django.db.models import BooleanField, Count, ExpressionWrapper, F, Min, Q, QuerySet, Sum
 from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine
 from boucle.during.cases.engine import doubts
 from boucle.during.cases.enums import STATES, UNSETTLED, CaseKind, CaseState, CaseStatus, StatusSource
-from boucle.during.cases.models import Case, Listing, StatusUpdate
+from boucle.during.cases.models import GROUPED, Case, Listing, StatusUpdate
 from boucle.during.cases.queries import (
     IS_ADDRESS,
     IS_NAMED,
     IS_NOT_HOME,
     IS_REGISTERED,
-    IS_RELEASED,
     IS_RETURNING,
     is_open,
-    match_latest,
+    is_released,
     match_listed,
     select_all,
     select_held,
     select_registered,
+    with_current,
 )
 from boucle.foundation.situations.models import Situation
 
 DOOR_COLUMNS = ("status", "instruction", "is_displaced")
-GROUP_COLUMNS = ("territory", "current", "source", "is_displaced", "is_at_least", "is_uncompared")
-HEAD_COLUMNS = ("pk", "territory_id", "kind", "current", "headcount", "counts", "status_at")
-DOUBT_COLUMNS = (*HEAD_COLUMNS, "similar_to_id", "evacuated", "returning")
-IS_BY_HEAD = Q(counts__isnull=False)  # a site, or a household of which only some are in a shelter
-FLAGS = {"is_by_head": IS_BY_HEAD, "is_not_home": IS_NOT_HOME, "returning": IS_RETURNING}
+DOUBT_COLUMNS = "pk territory_id similar_to_id kind current headcount counts evacuated returning".split()
+IS_EXPIRED = ~Q(current=F("status"))
 
 
 @dataclass
@@ -51,7 +48,6 @@ class Tally:
     oldest_at: datetime | None = None  # of the good news that still counts, apart from shelters' registers
     uncompared: int = 0  # rows that wait for the worker
     uncounted: set[str] = field(default_factory=set)  # the statuses that have a household of unknown size
-    by_head: defaultdict[CaseState, list[int]] = field(default_factory=lambda: defaultdict(list))  # ids of cases
 
     @property
     def states(self) -> dict[CaseState, int]:
@@ -88,16 +84,20 @@ class Tally:
 
 
 def count_cases(situation: Situation, *conditions: Q) -> Tally:
-    """Count a crisis's list in two statements, and one more each for head counts and for possible duplicates."""
+    """Count a crisis's list in three statements, and one more if it has possible duplicates."""
+    # Rows that it holds and rows that it shares are counted apart, because an index cannot group an OR.
+    lists = [Case.objects.filter(*conditions, situation=situation)]
+    is_evacuated = Q()
+    if Listing.objects.filter(situation=situation).exists():
+        lists.append(Case.objects.filter(*conditions, listings__situation=situation).exclude(situation=situation))
+        is_evacuated = _match_evacuated_by(situation)
     tally = Tally()
-    # Addresses are many, but never expire or merge, so the index alone counts them.
-    doors = _select_doors().filter(*conditions).values_list(*DOOR_COLUMNS)
-    shared = doors.filter(listings__situation=situation).exclude(situation=situation)
-    held = doors.filter(situation=situation)
-    for row in held.annotate(count=Count("*")).union(shared.annotate(count=Count("*")), all=True):
+    for row in _unite([_group_doors(each) for each in lists]):
         _add_doors(tally, *row)
-    cases = select_all(situation).filter(IS_NAMED, *conditions, merged_into=None).order_by()
-    _add_people(cases, _match_evacuated_by(situation), tally, defaultdict(Tally))
+    for group in _unite([_group_people(with_current(each, situation), is_evacuated) for each in lists]):
+        _add_group(tally, group)
+    if tally.rows["similar"]:
+        _take_lower_reading(tally, _list_doubtful(select_all(situation).filter(*conditions)))
     return tally
 
 
@@ -108,30 +108,35 @@ def count_by_commune(crisis_ids: Collection[int], at: datetime) -> tuple[Tally, 
     """
     total = Tally()
     by_commune = defaultdict[int, Tally](Tally)
-    doors = _select_doors().filter(situation__in=crisis_ids).values_list("territory", *DOOR_COLUMNS)
-    current = doors.filter(match_latest(crisis_ids))
-    for commune_id, *row in current.annotate(count=Count("*")):
+    held = select_held(crisis_ids, at)
+    for commune_id, *row in _group_doors(held, "territory"):
         _add_doors(total, *row)
         _add_doors(by_commune[commune_id], *row)
-    _add_people(select_held(crisis_ids, at).filter(IS_NAMED, merged_into=None).order_by(), Q(), total, by_commune)
+    for group in _group_people(held, Q(), "territory"):
+        _add_group(total, group)
+        _add_group(by_commune[group["territory"]], group)
+    doubtful = _list_doubtful(held) if total.rows["similar"] else []
+    _take_lower_reading(total, doubtful)
+    for commune_id in {case.territory_id for case in doubtful}:
+        _take_lower_reading(by_commune[commune_id], [each for each in doubtful if each.territory_id == commune_id])
     return total, dict(by_commune)
 
 
 def split_by_state(case: Any) -> Counter[CaseState]:
     """Share the people of a case that has `counts` between states."""
     shares = Counter[CaseState]()
-    for status, count in _split_by_status(case).items():
+    for status, count in _split_by_status(case.headcount, case.current, case.counts).items():
         shares[STATES[status]] += count
     return shares
 
 
-def _split_by_status(case: Any) -> Counter[str]:
+def _split_by_status(headcount: int, status: str, counts: Mapping[str, int] | None) -> Counter[str]:
     """An emergency is about somebody, even at a site whose counts say that everybody has left."""
-    shares = engine.split_site(case.headcount, case.current, case.counts)
-    if case.current in engine.EMERGENCIES and shares and not shares[case.current]:
+    shares = +engine.split_site(headcount, status, counts)
+    if status in engine.EMERGENCIES and shares and not shares[status]:
         [(largest, _count)] = shares.most_common(1)
         shares[largest] -= 1
-        shares[case.current] = 1
+        shares[status] = 1
     return +shares
 
 
@@ -139,11 +144,19 @@ def _list_statuses(state: CaseState) -> list[str]:
     return [status for status, each in STATES.items() if each == state]
 
 
-def _select_doors() -> QuerySet[Case]:
-    return Case.objects.filter(IS_ADDRESS, ~IS_RELEASED).order_by()
+def _unite(parts: list[QuerySet[Any, Any]]) -> QuerySet[Any, Any]:
+    first, *others = parts
+    return first.union(*others, all=True) if others else first
+
+
+def _group_doors(rows: QuerySet[Case], *keys: str) -> QuerySet[Any, Any]:
+    """Doors are many, but never expire or merge, so few columns count them."""
+    return rows.filter(IS_ADDRESS).order_by().values_list(*keys, *DOOR_COLUMNS).annotate(count=Count("*"))
 
 
 def _add_doors(tally: Tally, status: str, instruction: str, is_displaced: bool, count: int) -> None:
+    if is_released(status, instruction, is_displaced):
+        return
     tally.rows["displaced"] += count * is_displaced
     tally.addresses += count
     tally.open_addresses += count * is_open(status, instruction)
@@ -153,53 +166,54 @@ def _add_doors(tally: Tally, status: str, instruction: str, is_displaced: bool, 
         tally.uncounted.add(status)
 
 
-def _add_people(cases: QuerySet[Case], is_evacuated: Q, total: Tally, by_commune: defaultdict[int, Tally]) -> None:
-    evacuated = Sum("evacuated", filter=is_evacuated, default=0)
-    sums = {"rows": Count("id"), "people": Sum("headcount"), "gone": evacuated, "at": Min("status_at")}
-    flagged = cases.annotate(**{name: ExpressionWrapper(each, BooleanField()) for name, each in FLAGS.items()})
-    groups = list(flagged.values(*GROUP_COLUMNS, *FLAGS).annotate(similar=Count("similar_to"), **sums))
-    for group in groups:
-        _add_group(total, group)
-        _add_group(by_commune[group["territory"]], group)
-    if any(group["is_by_head"] for group in groups):
-        for case in cases.filter(IS_BY_HEAD).values_list(*HEAD_COLUMNS, named=True):
-            _add_by_head(total, case)
-            _add_by_head(by_commune[case.territory_id], case)
-    if total.rows["similar"]:
-        doubtful = _list_doubtful(flagged)
-        _take_lower_reading(total, doubtful)
-        for commune_id in {case.territory_id for case in doubtful}:
-            _take_lower_reading(by_commune[commune_id], [each for each in doubtful if each.territory_id == commune_id])
+def _group_people(rows: QuerySet[Case], is_evacuated: Q, *keys: str) -> QuerySet[Any, Any]:
+    named = rows.filter(IS_NAMED, merged_into=None).order_by()
+    groups: QuerySet[Any, Any] = named.values(*keys, *GROUPED).annotate(
+        rows=Count("*"),
+        expired=Count("pk", filter=IS_EXPIRED),
+        returning=Count("pk", filter=IS_RETURNING),
+        not_home=Count("pk", filter=IS_NOT_HOME),
+        similar=Count("similar_to"),
+        gone=Sum("evacuated", filter=is_evacuated, default=0),
+        oldest_at=Min("status_at", filter=~IS_EXPIRED),
+    )
+    return groups
 
 
 def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
-    status = CaseStatus.LEFT if group["returning"] else group["current"]
     rows = group["rows"]
     tally.rows["named"] += rows
-    tally.rows[STATES[status]] += rows
     tally.rows["similar"] += group["similar"]
     tally.rows["displaced"] += rows * group["is_displaced"]
-    tally.rows["return"] += rows * group["is_not_home"]
+    tally.rows["return"] += group["not_home"]
     tally.uncompared += rows * group["is_uncompared"]
     tally.evacuated += group["gone"]
+    if group["oldest_at"] and _has_ageing_news(group):
+        tally.oldest_at = min(tally.oldest_at or group["oldest_at"], group["oldest_at"])
+    _add_heads(tally, group, CaseStatus.TO_WARN, group["expired"])
+    _add_heads(tally, group, CaseStatus.LEFT, group["returning"])
+    _add_heads(tally, group, group["status"], rows - group["expired"] - group["returning"])
+
+
+def _has_ageing_news(group: Mapping[str, Any]) -> bool:
+    """A shelter's register is kept up to date; other good news grows old."""
+    if group["kind"] == CaseKind.SITE and group["counts"]:
+        return bool(group["counts"]["left"])
+    return group["status"] in engine.SAFE and group["source"] != StatusSource.SHELTER
+
+
+def _add_heads(tally: Tally, group: Mapping[str, Any], status: str, rows: int) -> None:
+    if not rows:
+        return
+    tally.rows[STATES[status]] += rows
     if group["is_at_least"]:
         tally.uncounted.add(status)
-    if group["current"] in engine.SAFE and group["source"] != StatusSource.SHELTER:
-        tally.oldest_at = min(tally.oldest_at or group["at"], group["at"])
-    if group["is_by_head"]:
-        return
-    tally.people[status] += group["people"]
-    if status in engine.SAFE:
-        tally.self_declared += group["people"] * (group["source"] in engine.SELF_DECLARED)
-        tally.in_doubt += group["people"] * group["is_uncompared"]
-
-
-def _add_by_head(tally: Tally, case: Any) -> None:
-    tally.people.update(_split_by_status(case))
-    for state in split_by_state(case):
-        tally.by_head[state].append(case.pk)
-    if case.kind == CaseKind.SITE and case.counts["left"] and case.status_at:
-        tally.oldest_at = min(tally.oldest_at or case.status_at, case.status_at)
+    for share, heads in _split_by_status(group["headcount"], status, group["counts"]).items():
+        people = heads * rows
+        tally.people[share] += people
+        if share in engine.SAFE:
+            tally.in_doubt += people * group["is_uncompared"]
+            tally.self_declared += people * (group["source"] in engine.SELF_DECLARED and not group["counts"])
 
 
 def _match_evacuated_by(situation: Situation) -> Q:
@@ -208,10 +222,14 @@ def _match_evacuated_by(situation: Situation) -> Q:
     return Q(zone=None) | ~Q(pk__in=only_followed)
 
 
-def _list_doubtful(cases: QuerySet[Case]) -> list[Any]:
-    asking = cases.exclude(similar_to=None)
-    doubtful = cases.filter(Q(similar_to__isnull=False) | Q(pk__in=asking.values("similar_to")))
-    return list(doubtful.filter(is_uncompared=False).values_list(*DOUBT_COLUMNS, named=True))
+def _list_doubtful(rows: QuerySet[Case]) -> list[Any]:
+    cases = rows.filter(IS_NAMED, merged_into=None).order_by()
+    # From the small index of questions, whatever their crisis, so that the list itself is not scanned.
+    questions = Case.objects.filter(similar_to__isnull=False).order_by()
+    involved = questions.values("pk").union(questions.values("similar_to"), all=True)
+    doubtful = cases.filter(pk__in=involved, is_uncompared=False)
+    flagged = doubtful.annotate(returning=ExpressionWrapper(IS_RETURNING, BooleanField()))
+    return list(flagged.values_list(*DOUBT_COLUMNS, named=True))
 
 
 def _take_lower_reading(tally: Tally, doubtful: list[Any]) -> None:

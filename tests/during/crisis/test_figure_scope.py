@@ -80,7 +80,7 @@ def test_figures_agree_with_a_recount_over_a_closed_and_two_overlapping_crises(c
             expected = [sum(made[kind] * weight for kind, weight in weights.items()) for made in (mine, other)]
             assert [name, rows[name].value or 0, rows[name].other] == [name, *expected]
         assert (rows["tasks.open"].value, rows["tasks.open"].other) == ((1, 1) if mine else (0, 2))
-        assert key_figures.list_key_figures(room)[-1].count == 3 * mine["note"]
+        assert f"{3 * mine['note']} en centre d’accueil" in key_figures.list_key_figures(room)[-1].note
         assert f"signalements ({ScopedCount(mine['rescue'], other['rescue'])})" in load_handover(room).summary
     assert figures.ComparedFigure(rows["people.not_reached"], None).value == "non connu, et 1 d’une autre crise"
     board = client_for(crew.mayor).get(f"/room/{quiet.pk}/").text

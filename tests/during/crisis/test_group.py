@@ -214,7 +214,7 @@ def test_a_member_who_was_not_rung_costs_the_overview_no_query_of_rights(hosting
 def test_the_board_has_a_column_for_each_state(hosting):
     page = visit(hosting.group).get(reverse("crisis:group_board", args=[crisis(hosting.group).pk]))
     heads = html.fromstring(page.text).xpath("//thead//th/text()")
-    assert heads == ["Commune", *CaseState.labels, "Évacués", "En centre d’accueil"]
+    assert heads == ["Commune", *CaseState.labels, "Évacués", "Hébergés"]
 
 
 def test_the_group_cannot_take_what_was_not_escalated_to_it(hosting):

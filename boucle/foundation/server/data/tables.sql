@@ -908,10 +908,10 @@ CREATE INDEX "case_merged_into" ON "cases_case" ("merged_into_id") WHERE "merged
 CREATE INDEX "case_split_from" ON "cases_case" ("split_from_id") WHERE "split_from_id" IS NOT NULL;
 CREATE INDEX "case_continued_as" ON "cases_case" ("continued_as_id") WHERE "continued_as_id" IS NOT NULL;
 CREATE INDEX "case_taken_by" ON "cases_case" ("taken_by_id") WHERE "taken_by_id" IS NOT NULL;
-CREATE INDEX "case_tally" ON "cases_case" ("situation_id", "kind", "status", "instruction", "is_displaced");
 CREATE INDEX "cases_statusupdate_case_id_32ae2a7c" ON "cases_statusupdate" ("case_id");
 CREATE INDEX "cases_statusupdate_user_id_5a6d3208" ON "cases_statusupdate" ("user_id");
 CREATE INDEX "case_uncompared" ON "cases_case" ("id") WHERE "is_uncompared";
+CREATE INDEX "case_tally" ON "cases_case" ("situation_id", "kind", "status", "instruction", "is_displaced", "source", "is_at_least", "is_uncompared", "headcount", "evacuated", "counts", "merged_into_id", "expires_at", "similar_to_id", "status_at", "zone_id");
 CREATE INDEX "consultations_idea_consultation_id_d1fdef3b" ON "consultations_idea" ("consultation_id");
 CREATE INDEX "consultations_passage_answer_id_9251b930" ON "consultations_passage" ("answer_id");
 CREATE INDEX "consultations_projectupdate_project_id_1c65833c" ON "consultations_projectupdate" ("project_id");
@@ -1307,6 +1307,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('cases', '0002_visits
 INSERT INTO django_migrations (app, name, applied) VALUES ('cases', '0003_displaced', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('cases', '0004_stored_addresses', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('cases', '0005_stated_answers', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('cases', '0006_covering_tally', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('consultations', '0013_decisions', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('consultations', '0014_ideas_and_surveys', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('consultations', '0015_standard_field_names', CURRENT_TIMESTAMP);

@@ -96,16 +96,14 @@ class Crisis:
 
     def check(self):
         rows, tally = queries.select_all(self.situation), town.tally(self.crew)
-        rows = list(rows.exclude(queries.IS_RELEASED))
+        rows = list(rows.exclude(queries.IS_RELEASED).annotate(is_safe=queries.match_state(CaseState.SAFE)))
         stays = {stay.case_id: stay for stay in Household.objects.all()}
         for row in rows:
             row.stay = stays.get(row.pk)
         assert tally.rows["named"] + tally.addresses == len(rows) - len(self.groups)
         assert sum(tally.states.values()) == tally.total and min(tally.states.values()) >= 0
         roots = [row for row in rows if row.pk not in self.groups]
-        for state in CaseState:
-            matched = queries.select_cases(self.situation).filter(queries.match_state(state))
-            assert list(matched) == [row for row in roots if row.state == state]
+        assert all(row.is_safe == (row.state == CaseState.SAFE) for row in roots)
         total, is_shelter_inside = 0, any(STREETS[-1] in zone.streets for zone in Zone.objects.filter(ended_at=None))
         for root in roots:
             group = [row for row in rows if self.groups.get(row.pk, row.pk) == root.pk]

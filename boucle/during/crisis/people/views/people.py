@@ -79,7 +79,7 @@ def _build_page(request: HttpRequest, situation: Situation, tally: cases_tally.T
         cases = queries.rank(queries.select_cases(situation).filter(street=street))
     else:
         tab = _choose_tab(request.GET.get("show", ""), tally)
-        cases = _select_tab(situation, tab, tally)
+        cases = _select_tab(situation, tab)
     return {"tab": tab, "street": street, "page": Paginator(cases, PAGE_SIZE).get_page(request.GET.get("page"))}
 
 
@@ -91,7 +91,7 @@ def _choose_tab(asked: str, tally: cases_tally.Tally) -> str:
     return DOORS if has_only_doors else ALL
 
 
-def _select_tab(situation: Situation, tab: str, tally: cases_tally.Tally) -> QuerySet[Case]:
+def _select_tab(situation: Situation, tab: str) -> QuerySet[Case]:
     if tab == DOORS:
         return queries.rank(queries.select_cases(situation).filter(queries.IS_ADDRESS))
     if tab in WORK_TABS:
@@ -101,7 +101,8 @@ def _select_tab(situation: Situation, tab: str, tally: cases_tally.Tally) -> Que
     if tab == ALL:
         return queries.rank_by_state(people)
     state = CaseState(tab)
-    return queries.rank(people.filter(queries.match_state(state) | Q(pk__in=tally.by_head[state])))
+    partly = [each.pk for each in people.filter(counts__isnull=False) if state in cases_tally.split_by_state(each)]
+    return queries.rank(people.filter(queries.match_state(state) | Q(pk__in=partly)))
 
 
 def _list_tabs(tally: cases_tally.Tally, current: str) -> list[Tab]:
