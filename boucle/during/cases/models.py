@@ -91,6 +91,11 @@ class Case(Addressed):
             models.Index(fields=["status"], name="case_status"),
             models.Index(fields=["expires_at"], condition=models.Q(expires_at__isnull=False), name="case_expiry"),
             models.Index(fields=["id"], condition=models.Q(is_uncompared=True), name="case_uncompared"),
+            # An evacuation's open item needs its latest mark after each one.
+            *(
+                models.Index(fields=["zone", name], condition=models.Q((f"{name}__isnull", False)), name=f"case_{name}")
+                for name in ("status_at", "tried_at")
+            ),
             # Partial, because an order inserts up to 20,000 doors that have none of these.
             *(
                 models.Index(fields=[name], condition=models.Q((f"{name}__isnull", False)), name=f"case_{name}")

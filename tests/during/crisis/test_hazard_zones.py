@@ -147,4 +147,4 @@ def test_the_message_of_the_crisiss_own_hazard_comes_first_even_if_it_was_added_
             section=section, position=position, title=hazard or "Abri", text=str(position), hazard=hazard, channel="sms"
         )
     monkeypatch.setattr(initial_data, "find_hazard", lambda room: "dam")
-    assert [each.title for _key, each in key_figures.get_first_steps(crew.room).messages] == ["dam", "Abri", "Abri"]
+    assert [each.title for _key, each in initial_data.list_preset_messages(crew.room)][:3] == ["dam", "Abri", "flood"]

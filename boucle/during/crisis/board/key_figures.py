@@ -1,6 +1,6 @@
 """The dashboard's counts of people, and its suggested first steps.
 
-The suggestions are the preset messages, welfare calls and shelters that the crisis has not used yet.
+The suggestions are the welfare calls and shelters that the crisis has not used yet.
 """
 
 from dataclasses import dataclass, replace
@@ -10,14 +10,12 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.activation.board import count_roll_call
-from boucle.before.plans.entries.presets import PresetMessage
 from boucle.before.plans.models import Recipient
 from boucle.before.town.models import Refuge
 from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.enums import CaseState
-from boucle.during.crisis.alerts import initial_data
 from boucle.during.crisis.group.queries import Event
-from boucle.during.crisis.models import PublicAlert, Room
+from boucle.during.crisis.models import Room
 from boucle.during.crisis.open_items.scope import format_other_crises
 from boucle.during.crisis.people.addresses import select_evacuated_zones
 from boucle.during.crisis.people.figures import KeyFigure, build_state_figures, join_notes
@@ -27,18 +25,16 @@ from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import Campaign, RegisteredPerson
 
-MAX_PREPARED_MESSAGES = 3
 MAX_PREPARED_SHELTERS = 4
 
 
 @dataclass(frozen=True)
 class FirstSteps:
-    messages: list[tuple[str, PresetMessage]]  # empty once an alert is written
     registered_count: int  # vulnerable people to call; 0 once welfare calls begin
     refuges: list[Refuge]  # not opened yet
 
     def __bool__(self) -> bool:
-        return bool(self.messages or self.registered_count or self.refuges)
+        return bool(self.registered_count or self.refuges)
 
 
 def list_event_figures(room: Room, event: Event) -> list[KeyFigure]:
@@ -100,10 +96,7 @@ def _list_safe_refuges(room: Room) -> list[Refuge]:
 
 
 def get_first_steps(room: Room) -> FirstSteps:
-    messages = [] if PublicAlert.objects.filter(room=room).exists() else initial_data.list_preset_messages(room)
-    hazard = initial_data.find_hazard(room) if messages else ""
-    fitting = [(key, each) for key, each in messages if not hazard or each.hazard in (hazard, "")]
     has_calls = is_exercise(room) or Campaign.objects.filter(situation=room.pk).exists()
     registered = RegisteredPerson.objects.filter(territory=room.situation.territory_id)
     refuges = [] if room.situation.is_closed else _list_safe_refuges(room)[:MAX_PREPARED_SHELTERS]
-    return FirstSteps(fitting[:MAX_PREPARED_MESSAGES], 0 if has_calls else registered.count(), list(refuges))
+    return FirstSteps(0 if has_calls else registered.count(), list(refuges))

@@ -151,7 +151,7 @@ def _declare_questions() -> Kind:
 def _declare_evacuations() -> Kind:
     cases = Case.objects.filter(zone=OuterRef("pk"), continued_as=None)
     latest = {
-        name: Subquery(cases.exclude(**{name: None}).order_by(f"-{name}").values(name)[:1])
+        name: Subquery(cases.filter(**{f"{name}__isnull": False}).order_by(f"-{name}").values(name)[:1])
         for name in ("status_at", "tried_at")
     }
     return Kind(

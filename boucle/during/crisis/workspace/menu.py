@@ -13,12 +13,10 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from boucle.during.crisis.group.queries import is_group
-from boucle.during.crisis.models import Signal
-from boucle.during.crisis.signals import queue
+from boucle.during.crisis.open_items import worklist
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.core import viewer
-from boucle.foundation.core.counts import count_together
 from boucle.foundation.core.navigation import NavLink
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
@@ -223,17 +221,10 @@ def _build_entry(section: Section, situation: Situation, allowed: set[str], *, i
     entry = NavLink(section.label, url, is_current, icon=section.icon, short_label=section.short_label)
     if section is not TO_HANDLE:
         return entry
-    waiting, emergencies = _count_waiting(situation)
-    return replace(entry, count=waiting, is_urgent=emergencies > 0)
+    counts = worklist.count_tabs(worklist.select_items(situation), situation)
+    return replace(entry, count=counts.waiting, is_urgent=counts.emergencies.total > 0)
 
 
 def _build_url(page: Page, situation: Situation) -> str:
     values = {"situation": situation.pk, "territory": situation.territory.slug, "slug": situation.slug}
     return reverse(page.route, args=[values[name] for name in page.arguments])
-
-
-def _count_waiting(situation: Situation) -> tuple[int, int]:
-    """Return how many items wait for staff, and how many of them are emergencies."""
-    signals = Signal.objects.filter(queue.OPEN, queue.UNREAD | queue.URGENT, room=situation.pk)
-    counts = count_together({"waiting": signals, "emergencies": signals.filter(queue.URGENT)})
-    return counts["waiting"], counts["emergencies"]

@@ -912,6 +912,8 @@ CREATE INDEX "cases_statusupdate_case_id_32ae2a7c" ON "cases_statusupdate" ("cas
 CREATE INDEX "cases_statusupdate_user_id_5a6d3208" ON "cases_statusupdate" ("user_id");
 CREATE INDEX "case_uncompared" ON "cases_case" ("id") WHERE "is_uncompared";
 CREATE INDEX "case_tally" ON "cases_case" ("situation_id", "kind", "status", "instruction", "is_displaced", "source", "is_at_least", "is_uncompared", "headcount", "evacuated", "counts", "merged_into_id", "expires_at", "similar_to_id", "status_at", "zone_id");
+CREATE INDEX "case_status_at" ON "cases_case" ("zone_id", "status_at") WHERE "status_at" IS NOT NULL;
+CREATE INDEX "case_tried_at" ON "cases_case" ("zone_id", "tried_at") WHERE "tried_at" IS NOT NULL;
 CREATE INDEX "consultations_idea_consultation_id_d1fdef3b" ON "consultations_idea" ("consultation_id");
 CREATE INDEX "consultations_passage_answer_id_9251b930" ON "consultations_passage" ("answer_id");
 CREATE INDEX "consultations_projectupdate_project_id_1c65833c" ON "consultations_projectupdate" ("project_id");
@@ -1308,6 +1310,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('cases', '0003_displa
 INSERT INTO django_migrations (app, name, applied) VALUES ('cases', '0004_stored_addresses', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('cases', '0005_stated_answers', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('cases', '0006_covering_tally', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('cases', '0007_latest_marks', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('consultations', '0013_decisions', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('consultations', '0014_ideas_and_surveys', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('consultations', '0015_standard_field_names', CURRENT_TIMESTAMP);
