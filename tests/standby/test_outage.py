@@ -114,7 +114,7 @@ def check_merged_rows(town):
     told = select("cases.StatusUpdate", "status", {"case__callees": 1, "source": "call"})
     assert {"help", "well"} <= set(told) and select("exchange.Callee", "case__status", {"pk": 1}) != ["well"]
     assert select("watch.LogEntry", "pk", {"text__contains": "signé sur l’ordinateur de secours, devient le n°\u00a02"})
-    assert "a household may be counted twice" in town.site.read("/open-items/")
+    assert "a household may be counted twice" in town.site.read("/open-items/?tab=ongoing")
 
 
 def check_full_disk_on_the_laptop(town):

@@ -84,7 +84,8 @@ def _select_columns(rows: QuerySet[Any], kind: str, is_over: Q, date_field: str)
         "is_over": ExpressionWrapper(is_over, BooleanField()),
         "at": Coalesce("ended_at", date_field),
     }
-    return rows.order_by().annotate(**columns).values_list(*columns)
+    keys: QuerySet[Any, Any] = rows.order_by().annotate(**columns).values_list(*columns)
+    return keys
 
 
 def _describe_signal(signal: Signal, at: datetime, *, is_over: bool) -> Record:
