@@ -34,6 +34,7 @@ from boucle.foundation.accounts.rules import DENIED_MESSAGES
 from boucle.foundation.accounts.views import current_user
 from boucle.foundation.core.navigation import NavLink
 from boucle.foundation.core.params import parse_int
+from boucle.foundation.core.text import clean_line
 from boucle.foundation.live import fragments
 from boucle.foundation.situations.enums import Nature
 from boucle.foundation.situations.models import Situation
@@ -172,8 +173,8 @@ def build_real_crisis_warning(user: accounts_queries.AnyUser) -> dict[str, Any]:
 
 
 def _parse_selection(query: QueryDict) -> _Selection:
-    kind = query.get("kind", "")[:MAX_QUERY_LENGTH]
-    words = query.get("q", "").strip()[:MAX_QUERY_LENGTH]
+    kind = clean_line(query.get("kind", ""))[:MAX_QUERY_LENGTH]
+    words = clean_line(query.get("q", ""))[:MAX_QUERY_LENGTH]
     return _Selection(_parse_tab(query), kind, words, max(1, signals_pages.parse_page_number(query)))
 
 
