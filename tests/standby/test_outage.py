@@ -148,7 +148,7 @@ def check_refused_files(town):
 def settle_the_task(town):
     page = town.site.read("/standby/")
     assert "On the site" in page and "Conflicts to settle: 1." in town.site.read("/state/")
-    assert "Conflicts with the standby laptop" in town.site.read("/open-items/")
+    assert "changed on both the site and the standby laptop" in town.site.read("/open-items/")
     form = dict(re.findall(r'name="(conflict|seen)" value="(\w+)"', page))
     assert "has changed since" in town.site.read("/standby/", form | {"keep": "laptop", "seen": "older"})
     settled = town.site.read("/standby/", form | {"keep": "laptop"})
