@@ -9,6 +9,7 @@ from boucle.during.crisis.models import AlertSubscriber, LogEntry, Signal, Trans
 from boucle.during.crisis.open_items.actions import escalation
 from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.during.crisis.transfers import queries as transfers_queries
+from boucle.during.crisis.transfers.open_items import ANSWER_WITHIN
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock
 from boucle.foundation.messages.models import OutgoingEmail
@@ -156,7 +157,7 @@ def test_a_transfer_that_nobody_answers_is_reminded_and_can_be_taken_back(night)
     url = f"/rooms/pass-on/signal/{signal.pk}/"
     assert night.secretaries[villevieille].get(url).status_code == 403
     staff.pass_on(night, salinelles, signal, lecques)
-    with clock.freeze(clock.now() + transfers_queries.ANSWER_WITHIN):
+    with clock.freeze(clock.now() + ANSWER_WITHIN):
         escalation.escalate_items()
     assert lecques in {email.user.scopes.get().territory for email in OutgoingEmail.objects.exclude(user=None)}
     night.secretaries[salinelles].press(url, to="keep")

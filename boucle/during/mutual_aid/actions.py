@@ -62,7 +62,7 @@ def flag_need_as_urgent(*, need: Need, text: str, is_declared: bool = False) -> 
         danger_declared_at=clock.now() if is_declared else locked.danger_declared_at,
     )
     if not was_urgent:
-        summary = _("Possible danger in request for help %(reference)s.") % {"reference": row.reference}
+        summary = _("Emergency in request for help %(reference)s.") % {"reference": row.reference}
         _emit_danger_reported(row.territory, row.situation, summary)
 
 

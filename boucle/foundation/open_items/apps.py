@@ -1,6 +1,6 @@
 from django.apps import AppConfig
 from django.db.backends.signals import connection_created
-from django.db.models.signals import pre_migrate
+from django.db.models.signals import post_migrate, pre_migrate
 
 
 class OpenItemsConfig(AppConfig):
@@ -14,3 +14,4 @@ class OpenItemsConfig(AppConfig):
         connection_created.connect(commits.watch_connection)
         events.reading.connect(store.settle_leftovers)
         pre_migrate.connect(triggers.drop_before_migrations, sender=self)
+        post_migrate.connect(store.finish_upgrade, sender=self)

@@ -17,7 +17,6 @@ from django.utils.functional import SimpleLazyObject
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import django_internals, progress
-from boucle.foundation.open_items.actions import store as open_items_store
 
 # Output of the SQLite migrations, which take most of a minute. Regenerate with `python -m tests.tables`.
 SCHEMA_SCRIPT = Path(__file__).resolve().parent / "data" / "tables.sql"
@@ -133,7 +132,6 @@ def migrate(*, only: Collection[Migration] | None = None, on_progress: progress.
     if only is None:
         ContentType.objects.clear_cache()
         emit_post_migrate_signal(verbosity=0, interactive=False, db=connection.alias, on_progress=on_progress)
-        open_items_store.rebuild()
 
 
 @contextmanager

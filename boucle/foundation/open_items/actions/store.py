@@ -50,6 +50,12 @@ def rebuild() -> None:
         _apply(queries.compare(batch))
 
 
+def finish_upgrade(*, on_progress: object = None, **kwargs: Any) -> None:
+    """`schema.migrate` passes `on_progress` once every table is current."""
+    if on_progress is not None:
+        rebuild()
+
+
 def reconcile() -> int:
     """Correct and log the items that differ from their records. The write lock is taken only if some seem to."""
     if triggers.install():

@@ -36,7 +36,7 @@ def drop_before_migrations(*, plan: list[Any], **kwargs: Any) -> None:
         drop()
 
 
-def drop() -> None:
+def drop(**kwargs: Any) -> None:
     template = "DROP TRIGGER {}" if connection.vendor == "sqlite" else "DROP FUNCTION {} CASCADE"
     _execute([template.format(name) for name in list_installed()])
     vars(connection).pop("has_item_triggers", None)

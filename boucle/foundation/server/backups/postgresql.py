@@ -9,8 +9,7 @@ from django.db import DataError, connection, transaction
 from django.utils.translation import gettext as _
 
 from boucle.foundation.core import progress
-from boucle.foundation.open_items.actions import triggers
-from boucle.foundation.server import schema
+from boucle.foundation.server import events, schema
 from boucle.foundation.server.backups import atomic_migrate, tables
 from boucle.foundation.server.backups.archive import DATABASE_FILE, BackupError
 
@@ -55,7 +54,7 @@ def replace_database(folder: Path, manifest: dict[str, Any], on_progress: progre
         if not tables.is_current_version(tables.get_applied_migrations()):
             _drop_tables()
             atomic_migrate.migrate_in_transaction(on_progress)
-        triggers.drop()  # the restore ends by rebuilding the open items
+        events.replacing.send(sender=None)
         names = tables.list_content_tables()
         with connection.cursor() as cursor:
             cursor.execute(f"TRUNCATE {_quote_names(names)} CASCADE")
