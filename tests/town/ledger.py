@@ -30,6 +30,7 @@ class Resident:
     has_given_size: bool = False
     state: str = ""  # according to the latest news; empty until they are listed
     is_sheltered: bool = False
+    is_checked_in_last: bool = False  # their latest news is the shelter's register
 
 
 @dataclass

@@ -47,7 +47,8 @@ def check_in(ledger: Ledger, resident: Resident) -> None:
     ledger.town.note(f"{resident.name} check in.")
     page = ledger.secretary.press(_url(ledger, "shelter", shelter.pk), form_key=uuid4(), **who)
     assert page.status_code == 200, checks.read_text(page)
-    resident.state, resident.is_sheltered = SAFE, True
+    resident.state = SAFE
+    resident.is_sheltered = resident.is_checked_in_last = True
 
 
 def go_to_hospital(ledger: Ledger, resident: Resident) -> None:
@@ -57,10 +58,10 @@ def go_to_hospital(ledger: Ledger, resident: Resident) -> None:
 
 
 def give(ledger: Ledger, street: str) -> None:
-    """Good news from before an order to leave no longer counts, unless they are in a shelter's register."""
+    """Good news from before an order to leave no longer counts, unless it is a shelter's register."""
     order = doors.give(ledger, (street, ""))
     for each in ledger.residents:
-        if order.holds(each.house) and each.state == SAFE and not each.is_sheltered:
+        if order.holds(each.house) and each.state == SAFE and not each.is_checked_in_last:
             each.state = NO_NEWS
 
 
@@ -147,3 +148,4 @@ def _record(ledger: Ledger, resident: Resident) -> None:
     [row] = [each for each in _list_rows(ledger, "all") if resident.name in each.text_content()]
     page = ledger.secretary.get(row.xpath("string(.//a/@href)"))
     ledger.secretary.submit(page, "note", status=CHOICES[resident.state])
+    resident.is_checked_in_last = False
