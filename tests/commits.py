@@ -1,7 +1,7 @@
 """A test's transaction never commits, so the open items are settled before each request, as a commit would have."""
 
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from typing import Any
 from unittest import mock
 
@@ -11,10 +11,9 @@ from django.test import Client
 from boucle.foundation.open_items.actions import store
 
 
-def settle_uncounted() -> None:
-    """Its statements belong to the earlier writes: `test_item_table.py` counts them."""
-    with mock.patch.multiple(connections["default"], execute_wrappers=[], force_debug_cursor=False):
-        store.settle_leftovers()
+def uncounted() -> AbstractContextManager[Any]:
+    """Leave statements out of a test's counts. `test_item_table.py` counts those that a commit runs."""
+    return mock.patch.multiple(connections["default"], execute_wrappers=[], force_debug_cursor=False)
 
 
 @contextmanager
@@ -23,7 +22,8 @@ def settling_client() -> Iterator[None]:
 
     def request(client: Client, **options: Any) -> Any:
         if connection.in_atomic_block and not connection.needs_rollback and not _is_blocked():
-            settle_uncounted()
+            with uncounted():
+                store.settle_leftovers()
         return send(client, **options)
 
     with mock.patch.object(Client, "request", request):
@@ -32,4 +32,4 @@ def settling_client() -> Iterator[None]:
 
 def _is_blocked() -> bool:
     """A scene's transaction may stay open during a test that has no access to the database."""
-    return connection.ensure_connection.__name__ != "ensure_connection"
+    return connection.ensure_connection.__name__ == "_blocking_wrapper"

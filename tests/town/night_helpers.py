@@ -1,7 +1,7 @@
 """Helpers that `test_night.py` shares with other tests."""
 
 from boucle.during.crisis.people.actions import mentions
-from tests.town import headcounts
+from tests.town import headcounts, items
 from tests.town.night import Night
 
 
@@ -12,3 +12,4 @@ def settle(night: Night, actor=None) -> None:
         headcounts.check_found(night, actor)
     headcounts.check_safe(night)
     headcounts.check_counted_once(night)
+    items.check_stored()

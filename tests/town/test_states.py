@@ -7,7 +7,7 @@ from django.db.models import Q
 
 from boucle.during.cases import enums, tally
 from boucle.foundation.core import clock
-from tests.town import doors, staff, states
+from tests.town import doors, items, staff, states
 from tests.town.ledger import Ledger
 from tests.town.town_helpers import ALL_SEEDS, STEP
 
@@ -51,9 +51,12 @@ def play(ledger: Ledger) -> None:
         for number, step in enumerate(list_steps(ledger), 1):
             with clock.freeze(start + 2 * number * STEP):
                 step()
+                items.check_stored()
             with clock.freeze(start + (2 * number + 1) * STEP):
                 states.answer_questions(ledger)
                 states.check_states(ledger, states.PAGES)
+                items.check_stored()
+                items.check_awaiting(ledger)
         with clock.freeze(start + (2 * number + 2) * STEP):
             states.check_states(ledger, states.DOCUMENTS)
             if ledger.town.group != ledger.commune:

@@ -9,10 +9,11 @@ from django.db.models import F
 from boucle.during.crisis.signals import routing
 from boucle.foundation.core import clock
 from boucle.foundation.core.page_cache import middleware
+from boucle.foundation.open_items import registry
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories import actions as territories_actions
 from boucle.foundation.territories.models import Territory
-from tests.town import checks, residents, staff, world
+from tests.town import checks, items, residents, staff, world
 from tests.town.town_helpers import ALL_SEEDS, QUICK_SEEDS, STEP
 
 STEPS = 20
@@ -29,6 +30,7 @@ def play(town: world.Town, steps: int = STEPS) -> None:
                 else:
                     residents.act(town)
                 checks.check_calls_reach_their_commune(town, town.calls[-1:])
+                items.check_stored()
         checks.check_calls_reach_their_commune(town, town.calls)
 
 
@@ -65,3 +67,21 @@ def test_the_fourth_check_fails_if_a_change_does_not_reach_the_communes_inside(t
     staff.send_alert(town, town.group, event="storm", steps="Restez chez vous.")
     with pytest.raises(AssertionError, match="lecques/alerts/ is not the same without caches"):
         checks.check_pages_match_their_uncached_version(town)
+
+
+WRITES = {"signal": residents.report, "need": residents.ask_for_help, "party": residents.ask_for_transport}
+
+
+@pytest.mark.parametrize("kind", WRITES)
+def test_the_fifth_check_fails_if_one_kind_of_item_is_not_written(town, monkeypatch, kind):
+    household = town.households[0]
+    staff.start_crisis(town, household.commune)
+    items.check_stored()
+    watchers = registry.get_watchers().items()
+    others = {name: [each for each in kinds if each[0].name != kind] for name, kinds in watchers}
+    monkeypatch.setattr(registry, "get_watchers", lambda: others)
+    WRITES[kind](town, household)
+    with pytest.raises(AssertionError, match="does not find"):
+        checks.check_calls_reach_their_commune(town, town.calls)
+    with pytest.raises(AssertionError, match=f"A rebuild would change .*'{kind}:"):
+        items.check_stored()

@@ -1,7 +1,6 @@
-"""Run several COUNT or EXISTS queries in one SQL statement. Staff pages use this for their menus and open items."""
+"""Run several COUNT or EXISTS queries in one SQL statement. Staff pages use this for their menus."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from itertools import compress
 from typing import Any
 
 from django.core.exceptions import EmptyResultSet
@@ -25,12 +24,6 @@ def exist_together(querysets: Sequence[QuerySet[Any]]) -> list[bool]:
     return list(map(bool, _select_each((EXISTS, rows.query.exists()) for rows in querysets)))
 
 
-def list_filled_tables(tables: Iterable[str]) -> set[str]:
-    names = sorted(set(tables))
-    tests = [EXISTS.format(f"SELECT 1 FROM {connection.ops.quote_name(name)}") for name in names]
-    return set(compress(names, _select_columns(tests, [])))
-
-
 def _select_each(parts: Iterable[tuple[str, Query]]) -> Sequence[int]:
     columns: list[str] = []
     params: list[Any] = []
@@ -42,10 +35,6 @@ def _select_each(parts: Iterable[tuple[str, Query]]) -> Sequence[int]:
         else:
             columns.append(template.format(sql))  # safe: the ORM generated this SQL
             params += values
-    return _select_columns(columns, params)
-
-
-def _select_columns(columns: list[str], params: list[Any]) -> list[int]:
     if not columns:
         return []
     with connection.cursor() as cursor:

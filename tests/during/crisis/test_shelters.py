@@ -231,14 +231,15 @@ def test_a_report_leads_with_people_and_says_what_it_does_not_know(crew, mayor):
     unknown = read(report)[0]
     assert read(report) == [unknown] * 8 and report.figures[0]["value"] is None
     arrive(mayor, open_typed(mayor, crew.room), needs="couches")
-    expected = ["3 ou plus", "0", "0", "0", "0", "3", unknown, unknown, "1"]  # the zeros: casualties, unaccounted
+    listed_by_state = ["3", "0", "0", "0", "0", "0", "3"]
+    expected = ["3 ou plus", *listed_by_state, "0", "0", "0", "3", unknown, unknown, "1"]  # the zeros: casualties
     assert read(drafts.refresh_figures(report=report, user=crew.mayor)) == expected
     drafts.update_draft(report=report, user=crew.mayor, draft=drafts.ReportDraft(evacuated=40))
     report = drafts.refresh_figures(report=report, user=crew.mayor)
     report.number, report.signed_by, report.signed_at = 1, crew.press, clock.now()
     assert emails._build_email_context(report)["people"][0]["value"] == "40" and pdf.export_pdf(report)
     assert "observationText>Personnes évacuées : 40" in edxl.export_xml(report).decode()
-    report.figures = report.figures[9:]  # as signed before these figures existed
+    report.figures = report.figures[len(expected) :]  # as signed before these figures existed
     assert not read(report) and "Personnes évacuées" not in edxl.export_xml(report).decode() and pdf.export_pdf(report)
 
 

@@ -105,7 +105,7 @@ def test_emergencies_and_possible_spam_are_never_matched_automatically(place: Te
     periodic.match_new_needs()
     periodic.process_matches()
     assert not Match.objects.exists()
-    assert [item.status for item in mutual_aid_factories.items("need")] == ["danger possible", "à vérifier"]
+    assert [item.status for item in mutual_aid_factories.items("need")] == ["non lu", "à vérifier"]
     for need in Need.objects.all():
         with pytest.raises(NotAllowedError, match="d’abord lire"):
             workflow.propose_match(need=need, offer=helper, user=None)

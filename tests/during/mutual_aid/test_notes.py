@@ -75,7 +75,7 @@ def test_an_unverified_stranger_is_matched_automatically_only_after_a_dispatcher
     ("number", "text", "status"),
     [
         ("+33639980071", "Désolée je ne pourrai pas venir demain", "SMS non lu"),
-        ("+33639980072", "M. Roux ne répond plus, je le vois au sol par la fenêtre", "danger possible"),
+        ("+33639980072", "M. Roux ne répond plus, je le vois au sol par la fenêtre", "non lu"),
     ],
 )
 def test_an_sms_from_either_neighbour_comes_back_on_their_request(gateway, client, number, text, status):

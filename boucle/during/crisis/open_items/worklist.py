@@ -6,7 +6,6 @@ from typing import Any
 
 from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
-from django.utils.translation import ngettext
 
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.models import Case
@@ -149,7 +148,4 @@ def _add_households(rows: list[RankedItem]) -> list[RankedItem]:
 def _add_household(row: RankedItem, case: Case | None) -> RankedItem:
     if case is None or row.item.person or case.situation.territory_id != row.item.territory_id:
         return row
-    is_counted = case.headcount > 1 and not case.is_at_least
-    size = ngettext("%(count)d person", "%(count)d people", case.headcount) % {"count": case.headcount}
-    who = f"{case.name}, {size}" if is_counted else case.name
-    return replace(row, item=replace(row.item, person=build_person(case, f"{who} · {row.item.title}")))
+    return replace(row, item=replace(row.item, person=build_person(case, row.item.title)))

@@ -6,7 +6,7 @@ from typing import Any
 from django.db.models import Count, Exists, OuterRef, Q, Subquery
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_lazy
+from django.utils.translation import gettext_lazy, ngettext
 
 from boucle.during.cases import engine, queries
 from boucle.during.cases.enums import MESSAGE, MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
@@ -103,23 +103,28 @@ def _describe_case(case: Case) -> Words:
     need = case.get_status_display()
     public_part = case.full_address if case.kind == CaseKind.ADDRESS else case.street
     is_named = case.kind not in (CaseKind.SITE, CaseKind.ADDRESS)
+    is_labelled = case.status == CaseStatus.HELP or (case.status == CaseStatus.TRANSPORT and bool(case.instruction))
+    detail = "" if is_labelled and case.name else need
     return Words(
         title=_join_title(need, "" if is_named else case.name, public_part),
-        person=build_person(case, _join_title(need, case.name, case.full_address or case.street)) if is_named else None,
+        person=build_person(case, case.full_address or case.street, detail) if is_named else None,
         status=str(NEXT_STEPS.get(case.status, "")),
         url=reverse("crisis:party", args=[case.situation_id, case.pk]),
         owner=str(case.taken_by or ""),
     )
 
 
-def build_person(case: Case, title: str) -> Person:
+def build_person(case: Case, *details: str) -> Person:
     country = case.situation.territory.country
     numbers = ", ".join(phones.format_for_display(each, country) for each in case.phones.splitlines())
-    return Person(title=title, phone=numbers, record=case)
+    size = ngettext("%(count)d person", "%(count)d people", case.headcount) % {"count": case.headcount}
+    is_counted = case.headcount > 1 and not case.is_at_least
+    who = ", ".join(filter(None, [case.name, size if is_counted else ""]))
+    return Person(title=_join_title(who, *details), phone=numbers, record=case)
 
 
-def _join_title(need: str, *details: str) -> str:
-    return " · ".join(filter(None, [need, *details]))
+def _join_title(*parts: str) -> str:
+    return " · ".join(filter(None, parts))
 
 
 def _declare_questions() -> Kind:

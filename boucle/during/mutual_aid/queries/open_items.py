@@ -111,7 +111,7 @@ def _format_warning_status(need: Any) -> str:
 
 def _format_need_status(need: Need) -> str:
     if need.is_urgent and not need.is_open:
-        return _("withdrawn by its author, to check")
+        return pgettext("need", "withdrawn by its author, to check")
     if need.is_urgent:
         return _("unread") if need.attention_at else str(Stage(need.stage).label)
     if need.is_late:
