@@ -76,7 +76,7 @@ def test_each_approver_is_emailed_once_and_the_draft_is_an_open_item(crew: Crew)
     assert sorted(email.to[0] for email in mail.outbox) == sorted([crew.checker.email, crew.mayor.email])
     [item] = list_items()
     assert item.url in mail.outbox[0].body
-    assert item.is_urgent and item.unattended_since == alert.written_at + timedelta(minutes=5)
+    assert item.is_urgent and item.due_at == alert.written_at + timedelta(minutes=5)
     publication.approve_alert(alert=alert, user=crew.mayor)
     assert list_items() == []
 

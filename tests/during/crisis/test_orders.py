@@ -130,7 +130,7 @@ def test_the_briefing_gives_what_is_in_force_and_the_people(crew, mayor):
     issue(mayor, crew.room, subject="quai Bas")
     url = f"/room/{crew.room.pk}/handover/"
     page = read_main(mayor.get(url))
-    assert page.get("region", "Briefing").get("link", "3 ou plus")
+    assert "En sécurité 3" in page.text
     for text in (page.get("region", "Briefing").text, read_pdf(mayor.get(f"{url}?pdf"))[0]):
         assert all(each in text for each in (STREETS, "Prenez vos papiers", "quai Bas", "Gymnase"))
 

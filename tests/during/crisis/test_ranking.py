@@ -66,8 +66,8 @@ def test_the_tab_bar_holds_the_four_pages_used_most(client, crew):
     page = read_page(client.get(reverse("crisis:board", args=[crew.room.pk])))
     assert page.get("region", "Menu principal").names("link") == [
         "Synthèse",
-        "Signalements",
-        "Actions",
+        "À traiter",
+        "Personnes",
         "Carte",
         "Plus",
     ]

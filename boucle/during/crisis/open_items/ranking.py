@@ -30,6 +30,7 @@ class RankedItem:
     rank: int  # its own, or its household's
     escalation: Escalation | None
     is_elsewhere: bool  # it belongs to another crisis than the one that lists it
+    is_to_rescue: bool = False  # its household, as its state says. Set by `worklist.add_households`.
     person: Person | None = None  # set by `readings.name_people`
 
     @property
@@ -63,7 +64,7 @@ class RankedItem:
     @property
     def label(self) -> str:
         if self.rank == Rank.DANGER:
-            return pgettext("rank", "To rescue") if self.stored.case_id else _("Danger reported")
+            return pgettext("rank", "To rescue") if self.is_to_rescue or self.kind == "party" else _("Danger reported")
         if self.rank == Rank.URGENT:
             return _("Urgent") if self.item.is_urgent else _("Check for danger")
         labels: dict[int, str] = {

@@ -7,7 +7,7 @@ from typing import Any
 from django.db.models import Count, Q, QuerySet
 from django.urls import reverse
 
-from boucle.during.cases import queries as cases_queries
+from boucle.during.cases.enums import CaseState
 from boucle.during.cases.models import Case
 from boucle.during.crisis.open_items import ranking
 from boucle.during.crisis.open_items.ranking import RankedItem
@@ -90,7 +90,14 @@ def list_rows(
     """Pass `user` for a list outside any crisis, which may hold what their group keeps for their commune."""
     stored = list(items.filter(_match_tab(tab)).order_by("list_rank", *ORDER)[offset : offset + limit])
     rows = ranking.load_rows(stored, situation.pk if situation else None, by_household=True)
-    return lead_to_readable_page(_add_households(rows), user)
+    return lead_to_readable_page(add_households(rows), user)
+
+
+def add_households(rows: list[RankedItem]) -> list[RankedItem]:
+    """Say whom a message, a request or a task is about, if the territory that holds it also holds their case."""
+    ids = [row.stored.case_id for row in rows if row.stored.case_id and row.kind != "party"]
+    cases = Case.objects.select_related("situation__territory").in_bulk(ids)
+    return [_add_household(row, cases.get(row.stored.case_id)) for row in rows]
 
 
 def lead_to_readable_page(rows: list[RankedItem], user: accounts_queries.AnyUser | None) -> list[RankedItem]:
@@ -137,15 +144,11 @@ def _match_tab(tab: Tab) -> Q:
     return conditions[tab] & Q(is_lead=True)
 
 
-def _add_households(rows: list[RankedItem]) -> list[RankedItem]:
-    """Say whom a message, a request or a task is about, if the territory that holds it also holds their case."""
-    ids = [row.stored.case_id for row in rows if row.stored.case_id and row.kind != "party" and not row.item.person]
-    named = Case.objects.filter(cases_queries.IS_NAMED).exclude(name="").select_related("situation__territory")
-    cases = named.in_bulk(ids)
-    return [_add_household(row, cases.get(row.stored.case_id)) for row in rows]
-
-
 def _add_household(row: RankedItem, case: Case | None) -> RankedItem:
-    if case is None or row.item.person or case.situation.territory_id != row.item.territory_id:
+    if case is None:
+        return row
+    row = replace(row, is_to_rescue=case.state == CaseState.RESCUE)
+    is_readable = case.situation.territory_id == row.item.territory_id
+    if row.item.person or row.kind == "party" or not (case.name and is_readable):
         return row
     return replace(row, item=replace(row.item, person=build_person(case, row.item.title)))

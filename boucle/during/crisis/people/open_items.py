@@ -52,6 +52,7 @@ def _declare_cases() -> Kind:
             "situation status source instruction status_at taken_until",
             territory="situation__territory",
             commune="territory",
+            first_at=_select_start_of_status(),
             entered_by=Subquery(latest.values("user")[:1]),
             may_wait=Exists(latest.filter(may_wait=True)),
             is_shared=Exists(Listing.objects.filter(case=OuterRef("pk"))),
@@ -69,10 +70,24 @@ def _declare_cases() -> Kind:
     )
 
 
+def _select_start_of_status() -> Subquery:
+    """Select when the case got its status. Saying it again, even from another row, does not shorten the wait."""
+    root = OuterRef(OuterRef("pk"))
+    group = Case.objects.filter(Q(pk=root) | Q(merged_into=root))
+    same_group = Case.objects.filter(Q(pk=OuterRef(root)) | Q(merged_into=OuterRef(root)))
+    later = StatusUpdate.objects.filter(
+        case__in=same_group, at__gt=OuterRef("at"), at__lt=OuterRef(OuterRef("status_at"))
+    )
+    was_interrupted = Exists(later.exclude(status="").exclude(status=OuterRef("status")))
+    unbroken = StatusUpdate.objects.filter(~was_interrupted, case__in=group, status=OuterRef("status"))
+    return Subquery(unbroken.order_by("at").values("at")[:1])
+
+
 def _build_case(case: Any) -> Facts:
     may_wait = case.status == CaseStatus.TRANSPORT and case.may_wait and not case.instruction
     is_urgent = case.status in engine.EMERGENCIES and not may_wait
     is_due_at_once = is_urgent and not case.taken_until
+    since = case.first_at or case.status_at
     delay = REFUSAL_DELAY if case.status == CaseStatus.REFUSES else LIFT_DELAY
     due_at = case.status_at if is_due_at_once else case.taken_until or case.status_at + delay
     return Facts(
@@ -82,9 +97,9 @@ def _build_case(case: Any) -> Facts:
         case_id=case.pk,
         part=Part.ECHO if case.source in ECHOES else Part.STATUS,
         tab=Tab.ONGOING if case.taken_until else Tab.WAITING,
-        since=case.status_at,
+        since=since,
         due_at=None if is_due_at_once else due_at,
-        attend_at=[due_at],
+        attend_at=[since, due_at] if is_due_at_once else [due_at],
         is_urgent=is_urgent,
         urgent_rank=rank_status(case.status, case.source),
         is_shared=case.is_shared,

@@ -20,9 +20,10 @@ from boucle.during.crisis.people.actions import access, calls, new_cases, orders
 from boucle.during.crisis.people.forms import CountsForm, StatusForm
 from boucle.during.crisis.people.views.calls import redirect_to_next_call
 from boucle.during.crisis.shelters.queries import list_available
+from boucle.during.crisis.signals.actions import outcomes
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import phones
-from boucle.foundation.core.params import get_post_int
+from boucle.foundation.core.params import get_post_int, get_seen
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.lifecycle.views import form_actions
 
@@ -40,7 +41,8 @@ def case_detail(request: HttpRequest, number: int, pk: int) -> HttpResponseBase:
     counts = CountsForm(data if has_counts else None, initial={"expected": case.headcount, **display.Row(case).counts})
     if form.is_valid():
         report = form.build_report(user=ctx.user)
-        return _redirect_after(request, ctx, reports.record(case=case, report=report), report.status)
+        saved = outcomes.record_from_page(case=case, report=report, last_read=get_seen(request, "last_message") or 0)
+        return _redirect_after(request, ctx, saved, report.status)
     if counts.is_valid():
         values = {name: counts.cleaned_data.pop(name) for name in ("left", "arrived", "missing")}
         saved = reports.record_counts(site=case, counts=values, user=ctx.user, **counts.cleaned_data)
@@ -94,6 +96,7 @@ def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
     merged = list(queries.with_current(case.merged.all(), ctx.room.situation))
     similar = list(cases.filter(Q(similar_to=case) | Q(pk=case.similar_to_id or 0), merged_into=None))
     access.log_access(situation=ctx.room.situation, cases=[case, *merged, *similar], user=ctx.user)
+    last_message = max((each.message_id for each in events), default=0)
     usual, rare = display.list_outcomes(case)
     return {
         "case": case,
@@ -106,7 +109,8 @@ def _build_context(ctx: RoomContext, case: Case) -> dict[str, Any]:
         "similar": list(map(display.Row, similar)),
         "requests": channels.list_similar_requests(case),
         "events": events,
-        "read": f"?read={max((each.message_id for each in events), default=0)}",
+        "read": f"?read={last_message}",
+        "last_message": last_message,
         "work": work.load_work(case),
         "map": maps.build_home_map(case),
         **channels.describe_calls(case),

@@ -67,6 +67,18 @@ def end_with_news(
 
 
 @transaction.atomic
+def record_from_page(*, case: Case, report: Report, last_read: int) -> Case:
+    """Record news from a case's page. Accounting for it also reads the messages up to `last_read`, which it showed."""
+    if report.status in SETTLED and report.seen_at == case.status_at:
+        shown = Message.objects.filter(cases_queries.match_group(case, "case__"), is_unread=True, pk__lte=last_read)
+        for message in shown.select_related("signal__room").defer("photo").order_by("room_id", "pk"):
+            actions.lock_room(message.signal.room)
+            message.signal.refresh_from_db()
+            attention.mark_understood(message)
+    return reports.record(case=case, report=report)
+
+
+@transaction.atomic
 def disown(*, signal: Signal, user: User, case_id: int | None) -> None:
     """Record that a signal is not about this case, but about somebody who is not identified yet.
 
