@@ -102,7 +102,7 @@ def test_a_full_shelter_refuses_nobody_and_its_fiche_follows(crew, mayor):
     assert territory.revision > revision and list_public_shelters(territory)[0].free_places == 1
     assert "Ne refusez personne" in arrive(mayor, url, "Diallo", form_key=key, follow=True).text
     assert occupancies() == [6] and "complet" in Shelter.objects.get().fiche.title
-    assert read_main(mayor.get(f"/room/{crew.room.pk}/")).get("link", "6 / 4")
+    assert read_main(mayor.get(f"/room/{crew.room.pk}/")).get("link", "6 en centre d’accueil")
     mayor.post(url, {"do": "leave", "household": Household.objects.first().pk})
     assert "ouvert" in Shelter.objects.get().fiche.title
     assert not crew.room.entries.filter(text__regex="Martin|Diallo").exists()

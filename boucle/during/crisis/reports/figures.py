@@ -285,7 +285,7 @@ def _build_commune_figures(room: Room, event: group_queries.Event) -> Iterator[F
 def _build_own_figures(room: Room) -> Iterator[Figure]:
     counts = people.count_people(room)
     shelters = reverse("crisis:shelters", args=[room.pk])
-    items = f"{reverse('crisis:open_items')}?situation={room.pk}"
+    items = reverse("crisis:signals", args=[room.pk])
     calls = reverse("crisis:people", args=[room.pk])
     yield from _build_tally_figures(room)
     yield _build_figure(
@@ -309,7 +309,7 @@ def _build_own_figures(room: Room) -> Iterator[Figure]:
 def build_open_item_figures(room: Room) -> Iterator[Figure]:
     """Yield the counts of open emergencies, requests for help and welfare calls, as the dashboard counts them."""
     groups = {group.kind: group for group in list_open_items(situation=room.situation, limit=0)}
-    page = f"{reverse('crisis:open_items')}?situation={room.pk}"
+    page = reverse("crisis:signals", args=[room.pk])
     urgent = count_emergencies(group for kind, group in groups.items() if kind not in RESPONSES)
     label = _("Urgent reports and requests (one person may have several)")
     yield _build_figure("open.urgent", label, urgent.own, page, other=urgent.other)
@@ -320,7 +320,7 @@ def build_open_item_figures(room: Room) -> Iterator[Figure]:
     calls = _("Calls left to make in the welfare campaigns started")
     for kind, label in (("welfare_call", calls), ("need", _("Open mutual aid requests"))):
         count = groups[kind].scoped if kind in groups else ScopedCount()
-        yield _build_figure(f"open.{kind}", label, count.own, f"{page}&kind={kind}", other=count.other)
+        yield _build_figure(f"open.{kind}", label, count.own, f"{page}?kind={kind}", other=count.other)
 
 
 def _build_log_figures(room: Room, since: datetime, now: datetime) -> Iterator[Figure]:

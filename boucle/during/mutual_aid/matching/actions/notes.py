@@ -38,9 +38,8 @@ def send_note(
     grade = detector.grade_text(cleaned)
     if declares_danger or grade == Grade.DANGER:
         alarm = cleaned or _("Somebody is in danger (no details given).")
-        flag_need_as_urgent(
-            need=match.need, text=prefix_with_author_role(alarm, is_helper=is_helper), is_declared=declares_danger
-        )
+        alarm = prefix_with_author_role(alarm, is_helper=is_helper)
+        flag_need_as_urgent(need=match.need, text=alarm, is_declared=declares_danger)
     if is_helper and match.agreed_at and scams.is_suspicious(core_text.fold(cleaned[:MAX_NOTE_LENGTH])):
         reports.report_suspicious_note(match=match, text=cleaned[:MAX_NOTE_LENGTH])
         raise NotAllowedError(
