@@ -127,6 +127,13 @@ class Answers:
         return " ".join(sentences)
 
 
+def find_callback(note: str) -> str:
+    """Return the number to call back that `Answers.build_report` put at the end of a note, if any."""
+    label = site_gettext("Number to call back: %(phone)s").partition("%")[0]
+    _before, found, phone = note.rpartition(label)
+    return phone if found else ""
+
+
 def split_message(words: str) -> dict[str, str]:
     """The reverse of `Answers.write_message`: return the form's `text`, and any `name` and `size`."""
     labels = {

@@ -39,6 +39,7 @@ MAX_ADDRESS_LENGTH = 150  # leaves room for the commune
 MAX_QUOTED_LENGTH = 200
 NOT_ANSWERS = ("key", "stamp", "proof", "photo", "seen_at", "offered", "log", "lat", "lon")
 OWN, OTHER, FIELD = "own", "other", "field"
+NO_CALL_FOR_HELP = (What.UNHEARD, What.STAYING, What.SAFE)
 
 RESIDENT_ANSWERS = {
     What.DANGER: gettext_lazy("Somebody is in danger"),
@@ -112,9 +113,12 @@ class NewsForm(HelpPlaceForm, NeedDetailsForm):
         return data
 
     def _can_be_corrected(self) -> bool:
-        """Only an errand waits for a correction, and only while its author is at the form."""
-        is_errand = self.cleaned_data.get("what") == What.NEED and not clock.backdated_to.get()
-        return is_errand and not detector.may_be_in_danger(self.cleaned_data.get("text", ""))
+        """Only an errand waits for a correction."""
+        return self.cleaned_data.get("what") == What.NEED and self._may_wait()
+
+    def _may_wait(self) -> bool:
+        """A form waits only while its author is at it, and never if its words may describe a danger."""
+        return not clock.backdated_to.get() and not detector.may_be_in_danger(self.cleaned_data.get("text", ""))
 
     def _check_errand(self) -> None:
         self._drop_errors(only=("photo", "lat", "lon", "point", "key"))
@@ -253,3 +257,10 @@ class CallForm(NewsForm, PickForm):
         self.fields["address"].widget.attrs["autofocus"] = True
         for name in ("name", "size", "phone", "email", "whereabouts", "caller_name"):
             self.fields[name].widget.attrs["autocomplete"] = "off"
+
+    def clean(self) -> dict[str, Any]:
+        data = super().clean()
+        has_unowned_phone = data.get("is_news") and data.get("phone") and not data.get("caller")
+        if has_unowned_phone and data.get("what") in NO_CALL_FOR_HELP and self._may_wait():
+            self.add_error("caller", _("Say who is calling, so that we know whose number this is."))
+        return data
