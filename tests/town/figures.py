@@ -9,7 +9,7 @@ from pypdf import PdfReader
 
 from tests.town.ledger import STATES
 
-FIGURE = r"(?:au moins )?\d+"
+FIGURE = r"(?:au moins |environ )?\d+"
 
 
 def read_overview(secretary, crisis) -> dict[str, str]:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
-from django.db.models import BooleanField, Count, ExpressionWrapper, F, Min, Q, QuerySet, Sum
+from django.db.models import BooleanField, Count, Exists, ExpressionWrapper, F, Min, OuterRef, Q, QuerySet, Sum
 from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine
@@ -18,6 +18,7 @@ from boucle.during.cases.queries import (
     IS_NAMED,
     IS_NOT_HOME,
     IS_REGISTERED,
+    IS_RELEASED,
     IS_RETURNING,
     is_open,
     is_released,
@@ -48,6 +49,9 @@ class Tally:
     oldest_at: datetime | None = None  # of the good news that still counts, apart from shelters' registers
     uncompared: int = 0  # rows that wait for the worker
     uncounted: set[str] = field(default_factory=set)  # the statuses that have a household of unknown size
+    shared: int = 0  # people whom another open crisis counts too
+    uncompared_people: Counter[str] = field(default_factory=Counter)  # by status
+    lookalikes: list[list[doubts.Entry]] = field(default_factory=list, compare=False)  # whose question waits
 
     @property
     def states(self) -> dict[CaseState, int]:
@@ -73,6 +77,22 @@ class Tally:
     def has_list(self) -> bool:
         return bool(self.rows["named"] or self.addresses)
 
+    @property
+    def repeated(self) -> int:
+        """How many people of the total may be counted twice."""
+        return self.count_repeated(*STATES)
+
+    def count_state_repeated(self, state: CaseState) -> int:
+        """The safe are never counted twice: those in doubt have gone to "no news"."""
+        if state == CaseState.SAFE:
+            return 0
+        moved = self.in_doubt if state == CaseState.NO_NEWS else 0
+        return min(self.count_repeated(*_list_statuses(state)) + moved, max(self.repeated, moved))
+
+    def count_repeated(self, *statuses: str) -> int:
+        uncompared = sum(self.uncompared_people[status] for status in statuses)
+        return uncompared + sum(doubts.count_repeated(group, statuses) for group in self.lookalikes)
+
     def is_state_at_least(self, state: CaseState) -> bool:
         return self.states[state] > 0 and self.is_at_least(*_list_statuses(state))
 
@@ -88,10 +108,11 @@ def count_cases(situation: Situation, *conditions: Q) -> Tally:
     # Rows that it holds and rows that it shares are counted apart, because an index cannot group an OR.
     lists = [Case.objects.filter(*conditions, situation=situation)]
     is_evacuated = Q()
-    if Listing.objects.filter(situation=situation).exists():
+    listed_count, shared = _count_shared(situation, conditions)
+    if listed_count:
         lists.append(Case.objects.filter(*conditions, listings__situation=situation).exclude(situation=situation))
         is_evacuated = _match_evacuated_by(situation)
-    tally = Tally()
+    tally = Tally(shared=shared)
     for row in _unite([_group_doors(each) for each in lists]):
         _add_doors(tally, *row)
     for group in _unite([_group_people(with_current(each, situation), is_evacuated) for each in lists]):
@@ -99,6 +120,18 @@ def count_cases(situation: Situation, *conditions: Q) -> Tally:
     if tally.rows["similar"]:
         _take_lower_reading(tally, _list_doubtful(select_all(situation).filter(*conditions)))
     return tally
+
+
+def _count_shared(situation: Situation, conditions: tuple[Q, ...]) -> tuple[int, int]:
+    """Return (the rows that have a listing in this crisis, their people whom another open crisis lists)."""
+    others = Listing.objects.filter(case=OuterRef("pk"), situation__closed_at=None).exclude(situation=situation)
+    is_shared = Q(Exists(others))
+    counts = Case.objects.filter(*conditions, listings__situation=situation).aggregate(
+        rows=Count("pk"),
+        named=Sum("headcount", filter=IS_NAMED & Q(merged_into=None) & is_shared, default=0),
+        doors=Count("pk", filter=IS_ADDRESS & Q(status__in=engine.GRAVITY) & ~IS_RELEASED & is_shared),
+    )
+    return counts["rows"], counts["named"] + counts["doors"]
 
 
 def count_by_commune(crisis_ids: Collection[int], at: datetime) -> tuple[Tally, dict[int, Tally]]:
@@ -211,6 +244,7 @@ def _add_heads(tally: Tally, group: Mapping[str, Any], status: str, rows: int) -
     for share, heads in _split_by_status(group["headcount"], status, group["counts"]).items():
         people = heads * rows
         tally.people[share] += people
+        tally.uncompared_people[share] += people * group["is_uncompared"]
         if share in engine.SAFE:
             tally.in_doubt += people * group["is_uncompared"]
             tally.self_declared += people * (group["source"] in engine.SELF_DECLARED and not group["counts"])
@@ -235,6 +269,7 @@ def _list_doubtful(rows: QuerySet[Case]) -> list[Any]:
 def _take_lower_reading(tally: Tally, doubtful: list[Any]) -> None:
     """Until somebody answers, count possible duplicates as the same people wherever that gives the lower figure."""
     entries = list(map(_describe_doubt, doubtful))
+    tally.lookalikes = doubts.group_lookalikes(entries)
     tally.in_doubt += doubts.count_doubtfully_safe(entries)
     tally.evacuated -= min(tally.evacuated, doubts.count_evacuated_twice(entries))
 
@@ -243,7 +278,8 @@ def _describe_doubt(case: Any) -> doubts.Entry:
     safe = case.headcount if case.returning else split_by_state(case)[CaseState.SAFE]
     is_site = case.kind == CaseKind.SITE
     is_grave = case.current in engine.GRAVITY
-    return doubts.Entry(case.pk, case.similar_to_id, is_site, is_grave, safe, case.evacuated)
+    people = _split_by_status(case.headcount, CaseStatus.LEFT if case.returning else case.current, case.counts)
+    return doubts.Entry(case.pk, case.similar_to_id, is_site, is_grave, safe, case.evacuated, people)
 
 
 def count_registered(situation: Situation) -> tuple[int, int, datetime | None]:

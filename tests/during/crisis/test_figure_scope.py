@@ -70,7 +70,6 @@ def test_figures_agree_with_a_recount_over_a_closed_and_two_overlapping_crises(c
         rows = {each.name: each for each in figures.compute_figures(room, crew.mayor, clock.now(), clock.now())}
         for name, weights in {
             "people.unmet": {"rescue": 1, "need": 1, "note": 1},
-            "people.sheltered": {"note": 3},
             "people.not_reached": {"call": 1},
             "open.welfare_call": {"call": 1},
             "open.urgent": {"rescue": 1},
@@ -79,8 +78,10 @@ def test_figures_agree_with_a_recount_over_a_closed_and_two_overlapping_crises(c
         }.items():
             expected = [sum(made[kind] * weight for kind, weight in weights.items()) for made in (mine, other)]
             assert [name, rows[name].value or 0, rows[name].other] == [name, *expected]
+        sheltered = [rows[f"people.{name}"].value or 0 for name in ("sheltered", "sheltered_elsewhere")]
+        assert sheltered == [3 * mine["note"], 3 * other["note"]]
         assert (rows["tasks.open"].value, rows["tasks.open"].other) == ((1, 1) if mine else (0, 2))
-        assert f"{3 * mine['note']} en centre d’accueil" in key_figures.list_key_figures(room)[-1].note
+        assert f"{3 * mine['note']} en centre d’accueil" in key_figures.describe_people(room, None)["figures"][-1].note
         assert f"signalements ({ScopedCount(mine['rescue'], other['rescue'])})" in load_handover(room).summary
     assert figures.ComparedFigure(rows["people.not_reached"], None).value == "non connu, et 1 d’une autre crise"
     board = client_for(crew.mayor).get(f"/room/{quiet.pk}/").text

@@ -94,6 +94,8 @@ def link(*, case: Case, other: Case, is_part: bool = False) -> Case:
     kept, *rest = sorted(roots, key=rank_as_root)
     for merged in rest:
         events.linking.send(Case, kept=kept, merged=merged, is_part=is_part)
+        sharing.withdraw_guess(row=merged, known=kept)
+        sharing.withdraw_guess(row=kept, known=merged)
         absorb(kept, merged)
     Case.objects.filter(Q(similar_to=kept) | Q(similar_to__merged_into=kept), pk=kept.pk).update(similar_to=None)
     _ask_next_question(kept.pk)

@@ -6,6 +6,7 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Q
 
+from boucle.during.cases import queries
 from boucle.during.cases.actions import closing, status
 from boucle.during.cases.enums import MUST_BE_FOUND
 from boucle.during.cases.models import Case, Listing
@@ -45,6 +46,20 @@ def share_if_granted(*, situation: Situation, case: Case) -> bool:
     if is_granted:
         share(situation=situation, case_ids=[case.root_id])
     return is_granted
+
+
+def withdraw_guess(*, row: Case, known: Case) -> None:
+    """A resident's news without an address went to crises by guess. It follows the case that an order holds."""
+    is_guess = row.origin == "self" and not (row.address or row.instruction) and row.lat is None
+    if not (is_guess and known.instruction) or known.situation.is_closed or row.merged.exists():
+        return
+    rivals = queries.select_crises(row).filter(territory=known.situation.territory_id, closed_at=None)
+    guessed = list(rivals.exclude(pk__in=queries.select_crises(known)).values_list("pk", flat=True))
+    if row.situation_id in guessed:
+        closing.hand_over(Case.objects.filter(pk=row.pk), known.situation_id)
+        row.refresh_from_db(fields=["situation"])
+    row.listings.filter(situation__in=guessed).exclude(situation=row.situation_id).delete()
+    status.announce(*guessed)
 
 
 @transaction.atomic

@@ -4,6 +4,7 @@ The suggestions are the welfare calls and shelters that the crisis has not used 
 """
 
 from dataclasses import dataclass, replace
+from typing import Any
 
 from django.db.models import Q
 from django.urls import reverse
@@ -16,9 +17,8 @@ from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.enums import CaseState
 from boucle.during.crisis.group.queries import Event
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.open_items.scope import format_other_crises
 from boucle.during.crisis.people.addresses import select_evacuated_zones
-from boucle.during.crisis.people.figures import KeyFigure, build_state_figures, join_notes
+from boucle.during.crisis.people.figures import KeyFigure, build_state_figures, describe_doubt, join_notes
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.reports import people
 from boucle.during.crisis.shelters import queries as shelters_queries
@@ -37,6 +37,14 @@ class FirstSteps:
         return bool(self.registered_count or self.refuges)
 
 
+def describe_people(room: Room, event: Event | None) -> dict[str, Any]:
+    """Return the overview's `figures`, and their `doubt`."""
+    if event:
+        return {"figures": list_event_figures(room, event), "doubt": event.total.doubt}
+    tally = cases_tally.count_cases(room.situation)
+    return {"figures": list_key_figures(room, tally), "doubt": describe_doubt(tally)}
+
+
 def list_event_figures(room: Room, event: Event) -> list[KeyFigure]:
     """Return the totals of a group and of its communes' rooms."""
     url = reverse("crisis:group_board", args=[room.pk])
@@ -46,9 +54,8 @@ def list_event_figures(room: Room, event: Event) -> list[KeyFigure]:
     return [replace(each, url=url, note=join_notes(_("All communes"), each.note)) for each in figures]
 
 
-def list_key_figures(room: Room) -> list[KeyFigure]:
+def list_key_figures(room: Room, tally: cases_tally.Tally) -> list[KeyFigure]:
     """Return how people are or, until somebody is listed, how ready the team and the shelters are."""
-    tally = cases_tally.count_cases(room.situation)
     shelters = _list_shelter_figures(room)
     figures = _list_state_figures(tally, reverse("crisis:people", args=[room.pk]), shelters)
     return figures or [*_list_team_figures(room), *shelters]
@@ -83,7 +90,7 @@ def _list_shelter_figures(room: Room) -> list[KeyFigure]:
     if len(shelters) == 1:
         url = reverse("crisis:shelter", args=[shelters[0].room_id, shelters[0].pk])
     total = sum(capacities) if capacities and all(capacities) else None
-    note = f"+ {format_other_crises(present.other)}" if present.other else ""
+    note = _("+ %(count)d in another crisis’s shelters") % {"count": present.other} if present.other else ""
     return [KeyFigure(present.own, total, _("people checked in at shelters"), url, note)] if shelters else []
 
 

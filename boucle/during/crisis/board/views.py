@@ -84,7 +84,7 @@ def _render_live(ctx: RoomContext) -> _Live:
         "rows": readings.name_people(rows, ctx.user),
         "counts": counts,
         "event": event,
-        "figures": key_figures.list_event_figures(room, event) if event else key_figures.list_key_figures(room),
+        **key_figures.describe_people(room, event),
     }
     log = render_to_string("crisis/board/state.html", {"lines": list(overview.list_latest_entries(room))})
     return _Live(render_to_string("crisis/board/work.html", context), log, counts, rows)

@@ -33,7 +33,7 @@ REPORT_COLUMNS |= PLACE_COLUMNS
 
 class Cell(NamedTuple):
     value: int | None  # None: nothing was recorded
-    is_at_least: bool = False
+    qualifier: Any = ""  # see `figures.qualify`
 
 
 @dataclass
@@ -94,8 +94,8 @@ class Counts:
     def get_cell(self, column: str) -> Cell:
         if column in STATE_COLUMNS:
             state = CaseState(column)
-            return Cell(self._if_listed(self.tally.states[state]), self.tally.is_state_at_least(state))
-        return Cell(getattr(self, column), self.tally.is_at_least(column))
+            return Cell(self._if_listed(self.tally.states[state]), figures.qualify_state(self.tally, state))
+        return Cell(getattr(self, column), figures.qualify_status(self.tally, column))
 
     def _if_listed(self, count: int) -> int | None:
         return count if self.has_list else None

@@ -18,7 +18,7 @@ ORIGINS = {
     "register": gettext_lazy("in the register"),
     "subscriber": gettext_lazy("alert subscriber"),
     "stay": gettext_lazy("shelter’s register"),
-    "self": gettext_lazy("their own form"),
+    "self": gettext_lazy("public form"),
 }
 EVACUATION_OUTCOMES = ("warned", "left", "arrived", "transport", "refuses", "help", UNANSWERED)
 CHECK_OUTCOMES = ("well", "left", "missing", "help", UNANSWERED)

@@ -6,7 +6,7 @@ from typing import Any
 
 from django.utils.timesince import timesince
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
+from django.utils.translation import gettext_lazy, ngettext, pgettext_lazy
 
 from boucle.during.cases.enums import CaseState, CaseStatus
 from boucle.during.cases.tally import Tally
@@ -22,11 +22,11 @@ class KeyFigure:
     url: str
     note: str = ""
     tone: str = ""
-    is_at_least: bool = False
+    qualifier: Any = ""  # see `qualify`
 
     @property
     def value(self) -> str:
-        return format_count(self.count, is_at_least=self.is_at_least)
+        return format_count(self.count, self.qualifier)
 
 
 def build_state_figures(tally: Tally, url: str) -> dict[CaseState, KeyFigure]:
@@ -40,24 +40,43 @@ def build_state_figures(tally: Tally, url: str) -> dict[CaseState, KeyFigure]:
             total=None,
             label=state.label,
             url=f"{url}?show={state}",
-            note=join_notes(*notes.get(state, ())),
+            note=join_notes(_format_repeated(tally.count_state_repeated(state)), *notes.get(state, ())),
             tone=TONES[state] if count else "",
-            is_at_least=tally.is_state_at_least(state),
+            qualifier=qualify_state(tally, state),
         )
         for state, count in tally.states.items()
     }
 
 
-def format_count(count: int, *, is_at_least: bool) -> str:
-    return _("at least %(count)d") % {"count": count} if is_at_least else str(count)
+def qualify(*, is_at_least: bool, repeated: int) -> Any:
+    """Return the lazy word for how sure a figure is. One that may count somebody twice is no minimum."""
+    if repeated:
+        return pgettext_lazy("figure", "about")
+    return gettext_lazy("at least") if is_at_least else ""
+
+
+def qualify_state(tally: Tally, state: CaseState) -> Any:
+    return qualify(is_at_least=tally.is_state_at_least(state), repeated=tally.count_state_repeated(state))
+
+
+def qualify_status(tally: Tally, status: str) -> Any:
+    return qualify(is_at_least=tally.is_at_least(status), repeated=tally.count_repeated(status))
+
+
+def qualify_total(tally: Tally) -> Any:
+    return qualify(is_at_least=bool(tally.uncounted), repeated=tally.repeated)
+
+
+def format_count(count: int, qualifier: Any) -> str:
+    return f"{qualifier} {count}".strip()
 
 
 def format_state(tally: Tally, state: CaseState) -> str:
-    return format_count(tally.states[state], is_at_least=tally.is_state_at_least(state))
+    return format_count(tally.states[state], qualify_state(tally, state))
 
 
 def format_total(tally: Tally) -> str:
-    return format_count(tally.total, is_at_least=bool(tally.uncounted))
+    return format_count(tally.total, qualify_total(tally))
 
 
 def describe_states(tally: Tally, states: tuple[CaseState, ...]) -> str:
@@ -76,8 +95,12 @@ def describe_safe(tally: Tally) -> str:
 
 
 def describe_doubt(tally: Tally) -> str:
-    return _fill(
-        _("Said to be safe, but perhaps listed twice, and so counted as without news: %(count)d"), tally.in_doubt
+    """Say who may be counted twice, on this list or with another crisis's."""
+    unsure = _("Said to be safe, but perhaps listed twice, and so counted as without news: %(count)d")
+    return join_notes(
+        _fill(_("People perhaps counted twice: %(count)d"), tally.repeated),
+        _fill(unsure, tally.in_doubt),
+        _fill(_("People also counted in another crisis: %(count)d"), tally.shared),
     )
 
 
@@ -96,12 +119,15 @@ def _list_notes(tally: Tally) -> dict[CaseState, list[str]]:
         ],
         CaseState.TRANSPORT: [_format_rows(tally.rows[CaseState.TRANSPORT])],
         CaseState.NO_NEWS: [
-            _fill(_("%(count)d of them perhaps listed twice"), tally.in_doubt),
             _fill(ngettext("and %(count)d door to check", "and %(count)d doors to check", doors), doors),
         ],
         CaseState.CASUALTY: [_fill(ngettext("%(count)d of them dead", "%(count)d of them dead", deceased), deceased)],
         CaseState.SAFE: [_("out of %(total)s") % {"total": format_total(tally)}] if tally.total else [],
     }
+
+
+def _format_repeated(count: int) -> str:
+    return _fill(_("%(count)d of them perhaps listed twice"), count)
 
 
 def _format_rows(count: int) -> str:

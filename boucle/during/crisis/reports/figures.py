@@ -25,6 +25,7 @@ from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.models import Room, SituationReport
 from boucle.during.crisis.open_items.queries import RESPONSES, count_emergencies, count_open, list_open_items
 from boucle.during.crisis.open_items.scope import ScopedCount, join_counts
+from boucle.during.crisis.people.figures import qualify_state, qualify_status, qualify_total
 from boucle.during.crisis.reports import engine, people
 from boucle.during.crisis.signals import queue
 from boucle.foundation.accounts.models import User
@@ -185,24 +186,24 @@ def build_evacuated_figure(room: Room, declared: int | None) -> Figure:
     return _build_figure("people.evacuated", _("People evacuated"), count, page, _("or more"))
 
 
-def _mark_minimum(is_at_least: bool) -> Any:
-    return _("at least") if is_at_least else ""
-
-
 def _list_state_cells(tally: cases_tally.Tally) -> dict[str, tuple[Any, group_queries.Cell]]:
     """Return, by name, the label and the count of the listed people, and of the six states that add up to them."""
     if not tally.total:
         return {}
     cells: dict[str, tuple[Any, group_queries.Cell]] = {
-        "listed": (_("People listed"), group_queries.Cell(tally.total, bool(tally.uncounted)))
+        "listed": (_("People listed"), group_queries.Cell(tally.total, qualify_total(tally)))
     }
     for state, count in tally.states.items():
-        cells[state.value] = (state.label, group_queries.Cell(count, tally.is_state_at_least(state)))
+        cells[state.value] = (state.label, group_queries.Cell(count, qualify_state(tally, state)))
     if tally.in_doubt:
         cells["in_doubt"] = (
             _("Of those without news, perhaps safe and listed twice"),
             group_queries.Cell(tally.in_doubt),
         )
+    if tally.repeated:
+        cells["repeated"] = (_("Of those listed, perhaps counted twice"), group_queries.Cell(tally.repeated))
+    if tally.shared:
+        cells["shared"] = (_("Of those listed, also counted in another crisis"), group_queries.Cell(tally.shared))
     return cells
 
 
@@ -212,7 +213,7 @@ def _build_tally_figures(room: Room) -> Iterator[Figure]:
     page = reverse("crisis:people", args=[room.pk])
     for name, (label, cell) in _list_state_cells(tally).items():
         address = f"{page}?show={name}" if name in CaseState.values else page
-        yield _build_figure(f"people.{name}", label, cell.value, address, _mark_minimum(cell.is_at_least))
+        yield _build_figure(f"people.{name}", label, cell.value, address, cell.qualifier)
     for name, label in CASUALTY_LABELS.items():
         address = f"{page}?show={STATES[name]}"
         yield _build_figure(
@@ -220,7 +221,7 @@ def _build_tally_figures(room: Room) -> Iterator[Figure]:
             label,
             tally.count(name) if tally.has_list else None,
             address,
-            _mark_minimum(tally.is_at_least(name)),
+            qualify_status(tally, name),
         )
     if tally.addresses:
         yield _build_figure("people.addresses", _("Doors to check"), tally.open_addresses, page)
@@ -256,10 +257,10 @@ def _build_event_figures(room: Room, event: group_queries.Event) -> Iterator[Fig
     }
     cells = _list_state_cells(total.tally)
     for name, (label, value) in values.items():
-        cells[name] = (label, group_queries.Cell(value, total.tally.is_at_least(name)))
+        cells[name] = (label, group_queries.Cell(value, qualify_status(total.tally, name)))
     for name, (label, cell) in cells.items():
         scoped = format_lazy(_("{label}, all communes"), label=label)
-        yield _build_figure(f"people.{name}", scoped, cell.value, page, _mark_minimum(cell.is_at_least))
+        yield _build_figure(f"people.{name}", scoped, cell.value, page, cell.qualifier)
     if event.doubts:
         yield _build_figure("people.doubts", _("Possible duplicates, not settled yet"), event.doubts, page)
 
@@ -277,7 +278,7 @@ def _build_commune_figures(room: Room, event: group_queries.Event) -> Iterator[F
             label = _("Commune not known")
         for column in group_queries.REPORT_COLUMNS:
             cell = row.get_cell(column)
-            yield _build_figure(f"{COMMUNES}.{code}.{column}", label, cell.value, page, _mark_minimum(cell.is_at_least))
+            yield _build_figure(f"{COMMUNES}.{code}.{column}", label, cell.value, page, cell.qualifier)
     for place in [*(row.place for row in event.communes if not row.has_news), *event.silent]:
         yield _build_figure(f"{COMMUNES}.{place.code}.silent", place.name, None, page)
 
@@ -288,9 +289,10 @@ def _build_own_figures(room: Room) -> Iterator[Figure]:
     items = reverse("crisis:signals", args=[room.pk])
     calls = reverse("crisis:people", args=[room.pk])
     yield from _build_tally_figures(room)
-    yield _build_figure(
-        "people.sheltered", _("People in shelters"), counts.sheltered, shelters, other=counts.other_sheltered
-    )
+    yield _build_figure("people.sheltered", _("People in shelters"), counts.sheltered, shelters)
+    if counts.other_sheltered:  # whichever crisis evacuated them
+        label = _("People in another crisis’s shelters")
+        yield _build_figure("people.sheltered_elsewhere", label, counts.other_sheltered, shelters)
     yield _build_figure("people.reached", _("Vulnerable people reached and safe"), counts.reached, calls)
     label = _("Vulnerable people not reached or not yet safe")
     yield _build_figure("people.not_reached", label, counts.not_reached, calls, other=counts.other_not_reached)

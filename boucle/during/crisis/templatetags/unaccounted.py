@@ -20,4 +20,5 @@ def unaccounted(context: template.Context, situation: Situation, zone: Zone | No
     found = access.load_and_log_unaccounted(situation=situation, user=request.user, zone=zone, limit=MAX_ROWS)
     states = {} if zone else figures.build_state_figures(found.tally, reverse("crisis:people", args=[situation.pk]))
     room = Room(pk=situation.pk)
-    return {"found": found, "figures": list(states.values()), "room": room, "zone": zone, "request": request}
+    shown = {"figures": list(states.values()), "doubt": figures.describe_doubt(found.tally)}
+    return {"found": found, **shown, "room": room, "zone": zone, "request": request}

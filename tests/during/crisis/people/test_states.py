@@ -86,7 +86,7 @@ def test_the_overviews_figures_add_up_in_six_statements_at_most(crew, mayor, eva
     mayor.post(url(find(crew, "Camping")), {"expected": 240, "left": 230, "arrived": 0, "missing": 0})
     check_in(crew, "FERAUD Aime", size=2)
     with CaptureQueriesContext(connection) as statements:
-        figures = key_figures.list_key_figures(crew.room)
+        figures = key_figures.describe_people(crew.room, None)["figures"]
     assert len(statements) <= 6 and sum(each.count for each in figures) == 306
 
 

@@ -97,7 +97,18 @@ class ResidentDesk:
         place = answers.place
         if answers.is_only_a_case and (evacuating := addresses.find_evacuating_situation(place, answers.location)):
             return routing.Route(place, evacuating)
-        return routing.find_route(place, _build_content(answers), self.running, self.chosen)
+        route = routing.find_route(place, _build_content(answers), self.running, self.chosen)
+        return self._follow_order(route, answers) if answers.lists_people else route
+
+    def _follow_order(self, route: routing.Route, answers: Answers) -> routing.Route:
+        """Of several crises of one territory, a danger goes to the one whose order holds its address."""
+        routed = route.situation
+        if routed is None:
+            return route
+        rivals = [each for each in self.running if each.territory_id == routed.territory_id and each != routed]
+        candidates = [routed, *(each for each in rivals if each.nature == Nature.REAL)] if rivals else []
+        holders = (each for each in candidates if addresses.EvacuatedZones(each).find(answers.location))
+        return routing.Route(route.place, next(holders, routed))
 
     @site_language()
     def _save_without_room(self, answers: Answers) -> Saved:
