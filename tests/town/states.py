@@ -66,11 +66,8 @@ def give(ledger: Ledger, street: str) -> None:
 
 
 def end(ledger: Ledger, order: Order) -> None:
-    """The return makes nobody safe, and loses nobody who was. Those who stayed through it are to be heard of again."""
+    """The return changes nobody's state."""
     doors.end(ledger, order)
-    for each in ledger.residents:
-        if order.holds(each.house) and each.state == STAYS:
-            each.state = NO_NEWS
 
 
 def answer_questions(ledger: Ledger) -> None:

@@ -69,6 +69,10 @@ class StatusSource(models.TextChoices):
     ROUND = "round", pgettext_lazy("status source", "new round")
 
 
+# Of the status of somebody who is to be told of the return: see `engine.standing.keep_own_word`.
+TO_TELL_SOURCES = (StatusSource.ORDER, StatusSource.SELF, StatusSource.SMS)
+
+
 class Instruction(models.TextChoices):
     """What the order in force asks of the people at an address."""
 

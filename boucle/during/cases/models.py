@@ -5,7 +5,16 @@ from typing import Any
 from django.conf import settings
 from django.db import models
 
-from boucle.during.cases.enums import LIFTED, STATES, CaseKind, CaseState, CaseStatus, Instruction, StatusSource
+from boucle.during.cases.enums import (
+    LIFTED,
+    STATES,
+    TO_TELL_SOURCES,
+    CaseKind,
+    CaseState,
+    CaseStatus,
+    Instruction,
+    StatusSource,
+)
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
@@ -114,8 +123,9 @@ class Case(Addressed):
     @property
     def is_returning(self) -> bool:
         """They had all left, and their status only says whether they were told that they may go home."""
-        have_left = self.counts is None and self.evacuated >= max(self.headcount, 1)
-        is_to_tell = self.status == CaseStatus.TO_WARN and self.source == StatusSource.ORDER
+        is_short = self.counts is not None and self.counts["left"] < self.headcount
+        have_left = not is_short and self.evacuated >= max(self.headcount, 1)
+        is_to_tell = self.status == CaseStatus.TO_WARN and self.source in TO_TELL_SOURCES
         is_told = self._current_status == CaseStatus.WARNED
         return self.instruction == Instruction.RETURN and have_left and (is_to_tell or is_told)
 

@@ -5,8 +5,9 @@ from datetime import datetime
 from typing import Any
 
 from django.db.models import Case as Switch
-from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Value, When
-from django.db.models.functions import Coalesce
+from django.db.models import Count, Exists, F, IntegerField, OuterRef, Q, QuerySet, Sum, Value, When
+from django.db.models.fields.json import KT
+from django.db.models.functions import Cast, Coalesce
 
 from boucle.during.cases import engine
 from boucle.during.cases.engine import matching, visits
@@ -14,6 +15,7 @@ from boucle.during.cases.enums import (
     LIFTED,
     MUST_BE_FOUND,
     STATES,
+    TO_TELL_SOURCES,
     CaseKind,
     CaseState,
     CaseStatus,
@@ -46,12 +48,18 @@ IS_RELEASED = (
 # They had all left when a round asked for news again, or when their shelter was evacuated in its turn.
 HAS_LEFT = Q(status=CaseStatus.TO_WARN, evacuated__gt=0, evacuated__gte=F("headcount"))
 IS_NOT_OUT = Q(status__in=(*engine.GRAVE, CaseStatus.TO_WARN, CaseStatus.WARNED)) & ~HAS_LEFT
-IS_AWAY = IS_NAMED & Q(instruction__in=LIFTED, is_displaced=False) & ~Q(IS_NOT_OUT, instruction=Instruction.CHECK)
-IS_NOT_HOME = IS_AWAY & ~Q(current__in=(CaseStatus.WELL, *engine.CASUALTIES))
+IS_STILL_SOUGHT = Q(IS_NOT_OUT, instruction=Instruction.CHECK)  # some of them, at least
+IS_AWAY = IS_NAMED & Q(instruction__in=LIFTED, is_displaced=False) & (~IS_STILL_SOUGHT | Q(evacuated__gt=0))
+# An evacuee's own "I am safe" does not say where they are.
+IS_HOME = Q(current=CaseStatus.WELL) & ~Q(source__in=engine.SELF_DECLARED, evacuated__gt=0)
+IS_NOT_HOME = IS_AWAY & ~IS_HOME & ~Q(current__in=engine.CASUALTIES)
 # See `Case.is_returning`.
-IS_RETURNING = Q(
-    instruction=Instruction.RETURN, counts__isnull=True, evacuated__gt=0, evacuated__gte=F("headcount")
-) & (Q(status=CaseStatus.TO_WARN, source=StatusSource.ORDER) | Q(current=CaseStatus.WARNED))
+IS_TO_TELL = Q(status=CaseStatus.TO_WARN, source__in=TO_TELL_SOURCES)
+IS_RETURNING = (
+    Q(instruction=Instruction.RETURN, evacuated__gt=0, evacuated__gte=F("headcount"))
+    & (Q(counts__isnull=True) | Q(headcount__lte=Cast(KT("counts__left"), IntegerField())))
+    & (IS_TO_TELL | Q(current=CaseStatus.WARNED))
+)
 
 
 def match_state(*states: CaseState) -> Q:
@@ -174,6 +182,14 @@ def select_people(situation: Situation) -> QuerySet[Case]:
     listed = Case.objects.filter(match_listed(situation)).order_by().values("pk")
     counted = listed.filter(IS_NAMED).union(listed.filter(IS_ADDRESS, status__in=engine.GRAVITY), all=True)
     return with_current(Case.objects.filter(pk__in=counted, merged_into=None), situation).exclude(IS_RELEASED)
+
+
+def count_not_home(situation: Situation) -> tuple[int, bool]:
+    """Return how many people left and are not known to be home again, and whether that is only a minimum."""
+    heads = Switch(When(IS_STILL_SOUGHT, then=F("evacuated")), default=F("headcount"))
+    away = select_cases(situation).filter(IS_NOT_HOME)
+    counts = away.aggregate(people=Sum(heads, default=0), uncounted=Count("pk", filter=Q(is_at_least=True)))
+    return counts["people"], counts["uncounted"] > 0
 
 
 def select_unplaced(situation: Situation) -> QuerySet[Case]:

@@ -27,6 +27,7 @@ ORDER_PRECEDENCE = ("", Instruction.RETURN, Instruction.CHECK, Instruction.LEAVE
 ORDER_FIELDS = ("zone_id", "instruction", "is_unlocated", *DOOR_FIELDS)
 BORROWED = ("zone", *ORDER_FIELDS, "phones", "address", *stored.COLUMNS, "is_fragile")
 MAX_LENT_PHONES = 20
+HEADS = ("evacuated", "headcount")
 
 
 def propose_links(situation: Situation, cases: Sequence[Case]) -> None:
@@ -40,7 +41,14 @@ def propose_links(situation: Situation, cases: Sequence[Case]) -> None:
         return
     entries = [
         lookalikes.Entry(
-            case.pk, case.root_id, case.origin, case.name, case.phones, case.address, house=case.location.house_key
+            case.pk,
+            case.root_id,
+            case.origin,
+            case.name,
+            case.phones,
+            case.address,
+            house=case.location.house_key,
+            is_parted=_is_parted(case.key, case.evacuated, case.headcount),
         )
         for case in described
     ]
@@ -57,12 +65,24 @@ def _iter_listed(situation: Situation, wanted: list[lookalikes.Entry]) -> Iterat
     named = queries.select_compared(situation).filter(queries.IS_NAMED, continued_as=None).order_by()
     columns = ("pk", "merged_into", "key", "kind", "name", "name_key", "phones", "address", "address_parts__house")
     sieve = lookalikes.Sieve(wanted) if len(wanted) <= MAX_SIFTED else None
-    for pk, root_id, key, kind, name, name_key, phones, address, house in named.values_list(*columns):
+    for pk, root_id, key, kind, name, name_key, phones, address, house, *heads in named.values_list(*columns, *HEADS):
         is_site = kind == CaseKind.SITE
         if is_site or sieve is None or sieve.may_resemble(name_key, phones, house):
             yield lookalikes.Entry(
-                pk, root_id or pk, key.partition(":")[0], name, phones, address, is_site, house or ""
+                pk,
+                root_id or pk,
+                key.partition(":")[0],
+                name,
+                phones,
+                address,
+                is_site,
+                house or "",
+                _is_parted(key, *heads),
             )
+
+
+def _is_parted(key: str, evacuated: int, headcount: int) -> bool:
+    return key.startswith("stay:") and 0 < evacuated < headcount
 
 
 def _show_to_those_who_search(cases: list[Case]) -> None:

@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases import events, queries
 from boucle.during.cases.actions import links, listing, reports, sharing, status
-from boucle.during.cases.enums import CaseKind, StatusSource
+from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
@@ -87,4 +87,7 @@ def _keep_standing(before: Case, part: Case) -> Case:
         return now
     source = StatusSource.STAFF if before.source in ("", StatusSource.SHELTER) else before.source
     known = {"status": before.status, "place": before.place, "at": before.status_at, "seen_at": now.status_at}
+    if before.is_returning and before.status == CaseStatus.TO_WARN:  # it is the return's doing, whoever spoke last
+        source = StatusSource.ORDER
+        known["at"] = before.since or before.status_at
     return status.add_updates([StatusUpdate(case=now, source=source, **known)])[0]

@@ -24,6 +24,7 @@ class Entry:
     address: str
     is_site: bool = False
     house: str = ""  # see `Address.house_key`
+    is_parted: bool = False  # a shelter has only some of them
 
     @cached_property
     def spelt(self) -> Name:
@@ -75,11 +76,18 @@ def score(entry: Entry, other: Entry) -> int:
     if not entry.numbers.isdisjoint(other.numbers):
         points += PHONE_POINTS
     if not entry.house or entry.house != other.house:
-        return points
+        return points or int(may_be_left_behind(entry, other) or may_be_left_behind(other, entry))
     if points:
         return points + HOUSE_POINTS
     has_news = entry.origin not in LISTS or other.origin not in LISTS
     return int(not are_named or (has_news and entry.spelt.may_be_relative(other.spelt)))
+
+
+def may_be_left_behind(entry: Entry, arrival: Entry) -> bool:
+    """News of a relative may be of those whom a shelter still awaits, unless each gave a different house."""
+    if not arrival.is_parted or entry.origin in LISTS or (entry.house and arrival.house):
+        return False
+    return entry.spelt.may_be_relative(arrival.spelt)
 
 
 def comes_from(entry: Entry, site: Entry) -> bool:

@@ -48,6 +48,10 @@ class Facts:
         return sum(stay.size for stay in self.stays)
 
     @property
+    def present(self) -> int:
+        return sum(stay.size for stay in self.stays if stay.is_present)
+
+    @property
     def is_counted_by_head(self) -> bool:
         """A site, or a household of which only some have reached a shelter."""
         return self.is_site or 0 < self.sheltered < count_heads(self)
@@ -73,9 +77,11 @@ class Standing:
 
 def compute_standing(facts: Facts, updates: Sequence[Update], now: datetime) -> Standing:
     """Apply each rule in turn. `updates` are in the order in which they happened."""
-    state = history.resolve(list_own_updates(facts, updates), find_last_question(facts))
+    own = list_own_updates(facts, updates)
+    state = history.resolve(own, find_last_question(facts))
     standing = _start_from(state, facts)
-    standing = keep_last_place(standing, facts, updates)
+    standing = keep_last_place(standing, facts, own)
+    standing = forget_place_after_check_out(standing, facts, updates)
     standing = treat_well_as_warned(standing, facts)
     standing = preserve_departures(standing, facts)
     standing = add_sheltered_by_head(standing, facts, now)
@@ -83,6 +89,7 @@ def compute_standing(facts: Facts, updates: Sequence[Update], now: datetime) -> 
         standing = let_good_news_expire(standing, facts)
     standing = count_evacuated(standing, facts)
     standing = ask_for_visit(standing, facts, state)
+    standing = keep_own_word(standing, facts, own)
     standing = replace(standing, is_displaced=is_displaced(updates))
     return distrust_unsafe_shelter(standing, facts)
 
@@ -138,6 +145,40 @@ def keep_last_place(standing: Standing, facts: Facts, updates: Sequence[Update])
     return replace(standing, place=places[-1] if places else "")
 
 
+def forget_place_after_check_out(standing: Standing, facts: Facts, updates: Sequence[Update]) -> Standing:
+    """Once the last of them has left their shelter, no place that was given before holds for them all."""
+    if standing.status in GRAVITY or facts.present:
+        return standing
+    for update in reversed(updates):
+        if (update.source, update.status) == ("shelter", "left"):
+            return replace(standing, place="")
+        if update.status and update.place:
+            break
+    return standing
+
+
+def is_returning(standing: Standing, facts: Facts) -> bool:
+    """They had all left, and their status only says whether they were told that they may go home."""
+    have_left = not standing.counts and facts.evacuated >= standing.headcount
+    is_to_tell = standing.status == "to_warn" and is_asked_again(standing, facts)
+    return facts.instruction == "return" and have_left and (is_to_tell or standing.status == "warned")
+
+
+def keep_own_word(standing: Standing, facts: Facts, updates: Sequence[Update]) -> Standing:
+    """The return checks nobody's word: those to tell of it stay self-declared, as of the date on which they spoke."""
+    if facts.instruction != "return" or standing.status != "to_warn":
+        return standing
+    if standing.source in SELF_DECLARED:  # somebody else has no news of them, which must not pass for their word
+        return replace(standing, source="signal")
+    news = [each for each in updates if each.status and not history.is_reset(each)]
+    if standing.source != "order" or not news:
+        return standing
+    word = news[-1]
+    if word.status in OUT and word.source in SELF_DECLARED:
+        return replace(standing, source=word.source, status_at=word.at)
+    return standing
+
+
 def treat_well_as_warned(standing: Standing, facts: Facts) -> Standing:
     """Under an order to leave, being well at home is not being safe."""
     if standing.status == "well" and facts.must_leave:
@@ -162,12 +203,13 @@ def is_displaced(updates: Sequence[Update]) -> bool:
 
 def add_sheltered_by_head(standing: Standing, facts: Facts, now: datetime) -> Standing:
     """Those who are in a shelter's register have left and arrived. The others keep the case's status."""
-    present = sum(stay.size for stay in facts.stays if stay.is_present)
-    if not facts.is_counted_by_head or facts.instruction == "return" or not present:
+    if not facts.is_counted_by_head or not facts.present:
         return standing
+    if is_returning(standing, facts):
+        return replace(standing, counts={"left": standing.headcount, "arrived": facts.present, "missing": 0})
     has_left = standing.status in OUT
     known = standing.counts or {"left": standing.headcount if has_left else 0, "arrived": 0, "missing": 0}
-    arrived = standing.headcount if standing.status == "arrived" else max(known["arrived"], present)
+    arrived = standing.headcount if standing.status == "arrived" else max(known["arrived"], facts.present)
     counts = {**known, "arrived": arrived, "left": max(known["left"], arrived)}
     if standing.status in GRAVITY:
         return replace(standing, counts=counts)

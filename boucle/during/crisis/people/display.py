@@ -101,7 +101,14 @@ class Row:
     @property
     def _place(self) -> str:
         case = self.case
-        return f"({case.place})" if case.place and case.current == case.status else ""
+        if not case.place or case.current != case.status:
+            return ""
+        sheltered = case.counts["arrived"] if case.counts else 0
+        is_in_two_places = 0 < sheltered < case.headcount == case.counts["left"]
+        if not is_in_two_places or case.status in engine.GRAVITY:
+            return f"({case.place})"
+        places = (format_share(_("in a shelter"), sheltered), format_share(case.place, case.headcount - sheltered))
+        return f"({', '.join(places)})"
 
     @property
     def is_plain_door(self) -> bool:
@@ -181,4 +188,9 @@ def list_outcomes(case: Case) -> tuple[list[tuple[str, str]], list[tuple[str, st
     unfit = CaseStatus.WELL if case.is_evacuating else CaseStatus.REFUSES
     others = [*CaseStatus.values, HABITABLE if case.is_displaced else DISPLACED]
     rare = [each for each in others if each not in (*usual, unfit)]
-    return [(each, get_label(each)) for each in usual], [(each, get_label(each)) for each in rare]
+    return [(each, _label_outcome(case, each)) for each in usual], [(each, get_label(each)) for each in rare]
+
+
+def _label_outcome(case: Case, outcome: str) -> str:
+    """After the return, this outcome checks them out of their shelter and ends their follow-up, so it says so."""
+    return _("At home and well") if outcome == CaseStatus.WELL and case.is_lifted else get_label(outcome)

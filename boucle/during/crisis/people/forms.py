@@ -160,10 +160,11 @@ class SplitForm(KeyedForm):
         field.choices = [*((each.pk, each.name) for each in members), ("", _("Somebody else"))]
         if not members:
             field.widget = forms.HiddenInput()
+            self.fields["name"].required = True
 
     def clean(self) -> dict[str, Any]:
         data = self.cleaned_data
-        if not (data.get("member") or data.get("name")):
+        if not (data.get("member") or data.get("name") or self.has_error("name")):
             self.add_error("name", _("Say who it is."))
         return data
 

@@ -123,10 +123,16 @@ def _describe_case(case: Case) -> Words:
     return Words(
         title=_join_title(need, "" if is_named else case.name, public_part),
         person=build_person(case, case.full_address or case.street, detail) if is_named else None,
-        status=str(NEXT_STEPS.get(case.status, "")),
+        status=_describe_next_step(case),
         url=reverse("crisis:party", args=[case.situation_id, case.pk]),
         owner=str(case.taken_by or ""),
     )
+
+
+def _describe_next_step(case: Case) -> str:
+    if case.status == CaseStatus.REFUSES and case.is_lifted:
+        return _("go and see how they are")
+    return str(NEXT_STEPS.get(case.status, ""))
 
 
 def build_person(case: Case, *details: str) -> Person:

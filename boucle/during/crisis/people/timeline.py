@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from boucle.during.cases import queries
-from boucle.during.cases.enums import StatusSource
+from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Household, Message, Room
@@ -37,7 +37,10 @@ class Event:
 
 def list_events(case: Case) -> list[Event]:
     """Two crises of an earlier release each have the same update, which is shown once."""
-    events = [_describe_update(each) for each in queries.select_history(case)[:MAX_EVENTS]]
+    updates = queries.select_history(case)
+    if case.zone and case.is_lifted:  # the orders are events of their own, and say nothing of the people
+        updates = updates.exclude(status=CaseStatus.TO_WARN, source=StatusSource.ORDER, seen_at=None)
+    events = [_describe_update(each) for each in updates[:MAX_EVENTS]]
     events += _iter_channels(case)
     events += _iter_parts(case)
     if case.zone and case.instruction:

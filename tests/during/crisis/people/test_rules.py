@@ -183,13 +183,13 @@ def test_a_household_has_arrived_only_once_all_of_it_is_in_a_shelter():
     part, whole = (compute(News(1, "arrived", "shelter"), stays=[Stay(size=size)]) for size in (1, 2))
     assert (part.status, part.status_at, part.counts, part.evacuated) == ("to_warn", at(9), counts(1, 1), 1)
     assert (whole.status, whole.status_at, whole.counts, whole.evacuated) == ("arrived", at(1), None, 2)
-    assert compute(stays=[Stay(size=1)], instruction="return").counts is None
+    assert compute(stays=[Stay(size=1)], instruction="return").counts == counts(1, 1)
 
 
 def test_a_site_does_not_count_its_people_in_an_evacuated_shelter_as_out():
     site = {"kind": "site", "largest_entry": 9, "stays": [Stay(size=2, unsafe_shelter="Gymnase"), Stay(size=3)]}
     assert compute(**site).counts == counts(3, 3)
-    assert compute(News(1, "warned", counts=counts(1)), instruction="return", **site).counts == counts(0)
+    assert compute(News(1, "warned", counts=counts(1)), instruction="return", **site).counts == counts(3, 3)
 
 
 @pytest.mark.parametrize(("answers", "expected"), [((True, None), True), ((True, True, False), False)])

@@ -21,11 +21,8 @@ from boucle.foundation.core.actions import bulk_insert, bulk_update
 from boucle.foundation.core.languages import site_gettext
 
 IS_SHELTER = Q(key__startswith="shelter:")
-# Nobody asks them to leave any more: what remains is that they were never seen, or that they stayed.
-LAPSED = (
-    (Q(status=CaseStatus.TRANSPORT, source=StatusSource.ORDER), CaseStatus.TO_WARN),
-    (Q(status=CaseStatus.REFUSES), CaseStatus.WARNED),
-)
+# Nobody asks them to leave any more: what remains is that they were never seen.
+HAS_PRESUMED_LIFT = Q(status=CaseStatus.TRANSPORT, source=StatusSource.ORDER)
 
 
 @transaction.atomic
@@ -42,12 +39,8 @@ def order_return(*, zone: Zone) -> bool:
         rows.filter(queries.IS_NOT_OUT).exclude(IS_SHELTER).update(instruction=Instruction.CHECK)
         rows.filter(instruction=Instruction.LEAVE).update(instruction=Instruction.RETURN)
     cases = rows.filter(merged_into=None)
-    lifted = {"source": StatusSource.ORDER, "at": clock.now()}
-    lapsed = [
-        StatusUpdate(case=each, status=new, seen_at=each.status_at, **lifted)
-        for condition, new in LAPSED
-        for each in cases.filter(condition)
-    ]
+    lifted = {"status": CaseStatus.TO_WARN, "source": StatusSource.ORDER, "at": clock.now()}
+    lapsed = [StatusUpdate(case=each, seen_at=each.status_at, **lifted) for each in cases.filter(HAS_PRESUMED_LIFT)]
     away = cases.filter(queries.IS_NAMED, instruction=Instruction.RETURN, is_displaced=False)
     status.ask_again(cases=away, source=StatusSource.ORDER)
     status.add_updates(lapsed)
@@ -62,8 +55,7 @@ def undo_return(*, zone: Zone) -> None:
     with occupants.follow_shelters(zone.room):
         rows.update(instruction=Instruction.LEAVE)
     named = rows.filter(queries.IS_NAMED, merged_into=None)
-    told = named.filter(status=CaseStatus.TO_WARN, source=StatusSource.ORDER)
-    status.ask_again(cases=told, source=StatusSource.ROUND)
+    status.ask_again(cases=named.filter(queries.IS_TO_TELL), source=StatusSource.ROUND)
     status.refresh(named.values_list("pk", flat=True))
 
 

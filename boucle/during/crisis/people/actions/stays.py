@@ -46,7 +46,8 @@ def _describe(stay: Household, unsafe: dict[int, str]) -> Stay:
 @transaction.atomic
 def record_stays(*, situation: Situation, stays: Sequence[Household], user: User | None = None, **kwargs: Any) -> None:
     """Follow these entries of a shelter's register: arrivals, corrections, transfers and departures."""
-    _list_stays(situation, [stay for stay in stays if stay.case_id is None])
+    new = [stay for stay in stays if stay.case_id is None]
+    _list_stays(situation, new)
     cases = Case.objects.select_related("situation__territory").in_bulk([stay.case_id for stay in stays])
     shelter_updates = StatusUpdate.objects.filter(case__in=cases, source=StatusSource.SHELTER)
     last = {each.case_id: each for each in shelter_updates.order_by("at", "pk")}
@@ -66,6 +67,13 @@ def record_stays(*, situation: Situation, stays: Sequence[Household], user: User
     for case in status.refresh(cases):
         if case.pk in linked:
             outcomes.end_lift(case=case)
+    _look_for_relatives([stay.case_id for stay in new if stay.left_behind])
+
+
+def _look_for_relatives(case_ids: list[int | None]) -> None:
+    """Those whom an arrival left behind may have given news already."""
+    for case in Case.objects.filter(pk__in=case_ids, similar_to=None, merged_into=None):
+        links.propose_links(case.situation, [case])
 
 
 def _list_stays(situation: Situation, stays: Sequence[Household]) -> None:
@@ -86,6 +94,7 @@ def _find_home(situation: Situation) -> Situation:
 
 def _follow_correction(case: Case, stay: Household) -> None:
     draft = _build_case(case.situation, stay)
+    _keep_borrowed(case, draft)
     is_renamed = (case.name, case.phones, case.address) != (draft.name, draft.phones, draft.address)
     fields = {name: getattr(draft, name) for name in DESCRIBED}
     Case.objects.filter(pk=case.pk).exclude(**fields).update(**fields)
@@ -93,6 +102,17 @@ def _follow_correction(case: Case, stay: Household) -> None:
         new_cases.change_address(row=case, address=draft.location)
     if is_renamed and not case.merged_into_id:
         links.propose_links(case.situation, [Case.objects.get(pk=case.pk)])
+
+
+def _keep_borrowed(case: Case, draft: Case) -> None:
+    """The register knows nothing of the address and phones that linked entries gave its line."""
+    numbers = draft.phones.splitlines()
+    for merged in case.merged.all():
+        lent = merged.lent.split()
+        if links.ADDRESS in lent and not draft.address:
+            draft.location = case.location
+        numbers += [each for each in merged.phones.splitlines() if each in case.phones.splitlines()]
+    draft.phones = "\n".join(dict.fromkeys(numbers))
 
 
 def _build_case(situation: Situation, stay: Household) -> Case:

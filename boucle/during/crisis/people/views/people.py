@@ -30,9 +30,10 @@ PAGE_SIZE = 30
 FORM_METHODS = ["GET", "HEAD", "POST"]
 ALL, DOORS = "all", "doors"
 RELEASED_TABS = {"open": ALL, "known": CaseState.SAFE.value, "casualties": CaseState.CASUALTY.value}
-# Things to do, whatever the state. Their counts are rows, not people.
+NOT_HOME = "return"
+# Things to do, whatever the state. The last two count homes and questions, not people.
 WORK_TABS = {
-    "return": (pgettext_lazy("list of people", "Not home yet"), queries.IS_NOT_HOME),
+    NOT_HOME: (pgettext_lazy("list of people", "Not home yet"), queries.IS_NOT_HOME),
     "displaced": (pgettext_lazy("list of people", "Cannot return"), Q(is_displaced=True)),
     "similar": (pgettext_lazy("list of people", "Listed twice?"), Q(similar_to__isnull=False)),
 }
@@ -67,7 +68,7 @@ def people_list(request: HttpRequest, number: int) -> HttpResponseBase:
         context |= _build_page(request, situation, tally)
         found = list(context["page"])
     access.log_access(situation=situation, cases=found, user=ctx.user)
-    context["tabs"] = _list_tabs(tally, context.get("tab", ""))
+    context["tabs"] = _list_tabs(situation, tally, context.get("tab", ""))
     context |= {"rows": list(map(Row, found)), "has_calls": select_to_phone(situation).exists()}
     return render_room(request, ctx, "crisis/people/list.html", context)
 
@@ -105,7 +106,7 @@ def _select_tab(situation: Situation, tab: str) -> QuerySet[Case]:
     return queries.rank(people.filter(queries.match_state(state) | Q(pk__in=partly)))
 
 
-def _list_tabs(tally: cases_tally.Tally, current: str) -> list[Tab]:
+def _list_tabs(situation: Situation, tally: cases_tally.Tally, current: str) -> list[Tab]:
     tabs = [Tab(ALL, pgettext("list of people", "All"))]
     for state, count in tally.states.items():
         tabs.append(Tab(state.value, state.label, figures.format_state(tally, state) if count else ""))
@@ -113,8 +114,15 @@ def _list_tabs(tally: cases_tally.Tally, current: str) -> list[Tab]:
         tabs.append(Tab(DOORS, _("Doors"), str(tally.open_addresses or "")))
     for name, (label, _condition) in WORK_TABS.items():
         if tally.rows[name] or name == current:
-            tabs.append(Tab(name, label, str(tally.rows[name] or "")))
+            tabs.append(Tab(name, label, _format_work(situation, tally, name)))
     return tabs
+
+
+def _format_work(situation: Situation, tally: cases_tally.Tally, tab: str) -> str:
+    if tab != NOT_HOME or not tally.rows[tab]:
+        return str(tally.rows[tab] or "")
+    count, is_at_least = queries.count_not_home(situation)
+    return figures.format_count(count, is_at_least=is_at_least)
 
 
 @require_safe
