@@ -5,6 +5,8 @@ from datetime import timedelta
 from boucle.during.crisis.handover import queries as handover_queries
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.open_items import ranking
+from boucle.during.crisis.people import doors
+from boucle.during.crisis.signals.actions import triage
 from boucle.during.crisis.signals.actions.ingest import MessageDraft, ingest_messages
 from boucle.foundation.core import clock
 from tests import scenes
@@ -61,3 +63,16 @@ def test_a_second_report_of_a_missing_person_rings_again_and_keeps_their_age(flo
         open_page(flood, "Simon")("missing")
         [item] = open_items.list_items("party")
         assert (item.since, item.unattended_since) == (start, clock.now())
+
+
+def test_the_handover_lists_a_household_once_although_a_team_is_on_its_way(flood):
+    helpers.tell(flood, "danger", text="Coincés à l’étage", **GILSON)
+    triage.assign_task(signal=Signal.objects.get(), user=flood.mayor, title="Y aller", to="Pompiers")
+    assert [row.label for row in list_rows(flood)] == ["À secourir"]
+
+
+def test_a_team_reads_rescues_before_lifts(flood):
+    helpers.call(flood, "transport", name="Anne Dewez", address="Rue de la Fenderie 3")
+    helpers.call(flood, "missing", **GILSON)
+    found = doors.list_emergencies(flood.room.situation, [helpers.find(flood, "Gilson").street])
+    assert [door.shown.case.status for door in found] == ["missing", "transport"]

@@ -64,19 +64,19 @@ def _list_figures(tally: Tally) -> list[Boxes | Paragraph]:
 
 def _list_sections(room: Room, handover: queries.Handover, briefing: Briefing, reader: User) -> list[Part]:
     rows = readings.name_people(ranking.rank_items(handover.groups), reader)
-    urgent_count = sum(group.urgent_count for group in handover.groups)
-    other_count = sum(group.count for group in handover.groups) - urgent_count
+    unlisted = sum(group.hidden_count for group in handover.groups)
+    unlisted_urgent = sum(max(0, group.urgent_count - len(group.rows)) for group in handover.groups)
     urgent = [_describe_item(row) for row in rows if row.item.is_urgent]
     others = [_describe_item(row) for row in rows if not row.item.is_urgent]
     entries = [*handover.urgent, *handover.decisions, *handover.promises, *handover.questions]
     entries += [each.line for each in handover.asked if each.line not in entries]
     seats = [f"{seat.user} ({each.role})" for each in team_queries.list_role_seats(room) for seat in each.seats]
     return [
-        _build_section(_("Emergencies"), urgent, urgent_count, weight=3),
+        _build_section(_("Emergencies"), urgent, len(urgent) + unlisted_urgent, weight=3),
         _build_section(_("Alerts, orders and notices in force"), briefing.in_force, weight=2),
         _build_section(_("Shelters and last report"), [briefing.report, *briefing.shelters]),
         _build_section(_("Log entries to follow up"), [_describe_entry(each) for each in entries], weight=2),
-        _build_section(_("Open items"), others, other_count),
+        _build_section(_("Open items"), others, len(others) + unlisted - unlisted_urgent),
         _build_section(
             _("Notes on the tasks done in the last twelve hours"),
             [Line(task.title, task.evidence) for task in handover.done_tasks],

@@ -14,7 +14,7 @@ from boucle.during.crisis.models import Escalation
 from boucle.foundation.core.open_items import OpenItem, Person, Words, if_past
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.open_items import registry
-from boucle.foundation.open_items.enums import Rank
+from boucle.foundation.open_items.enums import Part, Rank
 from boucle.foundation.open_items.models import Item
 
 CHUNK_SIZE = 500  # records in memory; thousands are late after a rush
@@ -130,9 +130,13 @@ def load_rows(stored: Sequence[Item], situation_id: int | None, *, by_household:
 
 
 def rank_items(groups: Iterable[Any]) -> list[RankedItem]:
-    """Return the rows of these `ItemGroup`s, gravest first."""
+    """Return the rows of these `ItemGroup`s, gravest first. A household keeps only its gravest."""
     rows: list[RankedItem] = [row for group in groups for row in group.rows]
-    return sorted(rows, key=lambda row: (row.rank, row.stored.late_from, row.stored.since))
+    gravest: dict[object, RankedItem] = {}
+    for row in sorted(rows, key=lambda row: (row.rank, not row.stored.is_lead)):
+        is_household = row.stored.case_id and row.stored.part != Part.WIDER_REPORT
+        gravest.setdefault((row.stored.territory_id, row.stored.case_id) if is_household else row.item.key, row)
+    return sorted(gravest.values(), key=lambda row: (row.rank, row.stored.late_from, row.stored.since))
 
 
 def _join(row: Item, words: Words) -> OpenItem:

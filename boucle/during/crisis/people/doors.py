@@ -125,9 +125,10 @@ def list_doors(cases: Sequence[Case]) -> list[Door]:
 
 
 def list_emergencies(situation: Situation, streets: list[str]) -> list[Door]:
-    """Return the doors of these streets at which an emergency was reported."""
+    """Return the doors of these streets at which an emergency was reported, rescues before lifts."""
     cases = queries.select_doors(situation, streets)
-    return [door for door in list_doors(_list_neighbours(cases, queries.IN_EMERGENCY)) if door.emergencies]
+    doors = [door for door in list_doors(_list_neighbours(cases, queries.IN_EMERGENCY)) if door.emergencies]
+    return sorted(doors, key=lambda door: min(engine.EMERGENCIES.index(row.case.status) for row in door.emergencies))
 
 
 def list_streets(situation: Situation, names: list[str] | None = None) -> list[dict[str, Any]]:

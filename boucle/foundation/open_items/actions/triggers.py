@@ -39,14 +39,15 @@ def drop_before_migrations(*, plan: list[Any], **kwargs: Any) -> None:
 def drop(**kwargs: Any) -> None:
     template = "DROP TRIGGER {}" if connection.vendor == "sqlite" else "DROP FUNCTION {} CASCADE"
     _execute([template.format(name) for name in list_installed()])
-    vars(connection).pop("has_item_triggers", None)
+    vars(transaction.get_connection()).pop("has_item_triggers", None)
 
 
 def are_installed() -> bool:
     """They are not while the database is migrated, when the kinds' queries would not match its tables."""
-    if not vars(connection).get("has_item_triggers"):
-        vars(connection)["has_item_triggers"] = bool(list_installed())
-    return bool(vars(connection)["has_item_triggers"])
+    known = vars(transaction.get_connection())
+    if not known.get("has_item_triggers"):
+        known["has_item_triggers"] = bool(list_installed())
+    return bool(known["has_item_triggers"])
 
 
 def list_installed() -> set[str]:
