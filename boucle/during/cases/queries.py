@@ -68,6 +68,12 @@ def match_state(*states: CaseState) -> Q:
     return has_status | IS_RETURNING if CaseState.SAFE in states else has_status & ~IS_RETURNING
 
 
+def match_in_doubt() -> Q:
+    """Match the cases that may be listed twice. The safe among them count as without news."""
+    questions = Case.objects.filter(similar_to__isnull=False).order_by()
+    return Q(similar_to__isnull=False) | Q(pk__in=questions.values("similar_to")) | Q(is_uncompared=True)
+
+
 def match_listed(situation: Situation, path: str = "") -> Q:
     """Match the cases on a crisis's list: those that its room holds, and those that it shares with another."""
     shared = Listing.objects.filter(situation=situation).values("case")

@@ -47,6 +47,7 @@ class Tally:
     self_declared: int = 0  # among the safe people
     in_doubt: int = 0  # said to be safe, but perhaps counted already: they count as without news
     oldest_at: datetime | None = None  # of the good news that still counts, apart from shelters' registers
+    has_undated_news: bool = False  # an order replaced the date of some, so the oldest is not known
     uncompared: int = 0  # rows that wait for the worker
     uncounted: set[str] = field(default_factory=set)  # the statuses that have a household of unknown size
     shared: int = 0  # people whom another open crisis counts too
@@ -221,11 +222,19 @@ def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
     tally.rows["return"] += group["not_home"]
     tally.uncompared += rows * group["is_uncompared"]
     tally.evacuated += group["gone"]
-    if group["oldest_at"] and _has_ageing_news(group):
-        tally.oldest_at = min(tally.oldest_at or group["oldest_at"], group["oldest_at"])
+    _add_age(tally, group)
     _add_heads(tally, group, CaseStatus.TO_WARN, group["expired"])
     _add_heads(tally, group, CaseStatus.LEFT, group["returning"])
     _add_heads(tally, group, group["status"], rows - group["expired"] - group["returning"])
+
+
+def _add_age(tally: Tally, group: Mapping[str, Any]) -> None:
+    if group["returning"] and group["source"] == StatusSource.ORDER:
+        tally.has_undated_news = True
+    if tally.has_undated_news:
+        tally.oldest_at = None
+    elif group["oldest_at"] and _has_ageing_news(group):
+        tally.oldest_at = min(tally.oldest_at or group["oldest_at"], group["oldest_at"])
 
 
 def _has_ageing_news(group: Mapping[str, Any]) -> bool:

@@ -89,7 +89,15 @@ def is_outranked(update: Update, current: Update) -> bool:
     """A grave status gives way only to a graver one, or to somebody who has seen it. A check-in ends a lift."""
     if (update.source, update.status, current.status) == ("shelter", "arrived", "transport"):
         return False
+    if is_alarm_about_missing(update, current):
+        return True
     return update.seen_at != current.at and GRAVITY.get(update.status, 0) < GRAVITY.get(current.status, 0)
+
+
+def is_alarm_about_missing(update: Update, current: Update) -> bool:
+    """A message that fears for a missing person has not found them. It rings as an emergency of its own."""
+    is_alarm = (update.source, update.status) == ("signal", "help")
+    return is_alarm and current.status == "missing" and update.seen_at != current.at
 
 
 def contradicts(update: Update, current: Update) -> bool:

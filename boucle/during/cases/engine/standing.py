@@ -211,10 +211,17 @@ def add_sheltered_by_head(standing: Standing, facts: Facts, now: datetime) -> St
     known = standing.counts or {"left": standing.headcount if has_left else 0, "arrived": 0, "missing": 0}
     arrived = standing.headcount if standing.status == "arrived" else max(known["arrived"], facts.present)
     counts = {**known, "arrived": arrived, "left": max(known["left"], arrived)}
-    if standing.status in GRAVITY:
+    if standing.status in GRAVITY and not is_lift_over(standing, facts):
         return replace(standing, counts=counts)
     status = history.get_site_status(standing.headcount, counts, standing.status)
     return replace(standing, counts=counts, status=status, status_at=standing.status_at or now)
+
+
+def is_lift_over(standing: Standing, facts: Facts) -> bool:
+    """The last of them have reached a shelter since transport was asked for."""
+    last_arrival = max(filter(None, (stay.arrived_at for stay in facts.stays)), default=None)
+    is_later = bool(last_arrival and standing.status_at and last_arrival >= standing.status_at)
+    return standing.status == "transport" and facts.present >= standing.headcount and is_later
 
 
 def let_good_news_expire(standing: Standing, facts: Facts) -> Standing:

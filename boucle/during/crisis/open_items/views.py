@@ -204,7 +204,9 @@ def _load_listing(ctx: RoomContext, selection: _Selection) -> _Listing:
     else:
         context |= _load_page(items, room.situation, selection)
     rows = readings.name_people(context.pop("rows", []), ctx.user)
-    context["listed"] = render_to_string("crisis/open_items/rows.html", context | {"lines": _build_lines(room, rows)})
+    lines = _build_lines(room, rows)
+    context["has_buttons"] = any(line.can_mark_read for line in lines)
+    context["listed"] = render_to_string("crisis/open_items/rows.html", context | {"lines": lines})
     return _Listing(context, rows)
 
 

@@ -163,7 +163,10 @@ class Row:
     def counts(self) -> dict[str, int]:
         """A site's people: `left`, which includes `arrived`, and `missing`."""
         shares = engine.split_site(self.case.headcount, self.case.status, self.case.counts)
-        return {"left": shares["left"] + shares["arrived"], "arrived": shares["arrived"], "missing": shares["missing"]}
+        # Asking a site for news again brings nobody back to it.
+        earlier = self.case.evacuated if self.case.status == CaseStatus.TO_WARN and not self.case.counts else 0
+        left = max(shares["left"] + shares["arrived"], earlier)
+        return {"left": left, "arrived": shares["arrived"], "missing": shares["missing"]}
 
 
 def format_share(label: object, count: object) -> str:

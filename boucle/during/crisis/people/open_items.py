@@ -138,10 +138,19 @@ def _describe_next_step(case: Case) -> str:
 def build_person(case: Case, *details: str) -> Person:
     country = case.situation.territory.country
     numbers = ", ".join(phones.format_for_display(each, country) for each in case.phones.splitlines())
-    size = ngettext("%(count)d person", "%(count)d people", case.headcount) % {"count": case.headcount}
-    is_counted = case.headcount > 1 and not case.is_at_least
-    who = ", ".join(filter(None, [case.name, size if is_counted else ""]))
+    who = ", ".join(filter(None, [case.name, _format_size(case)]))
     return Person(title=_join_title(who, *details), phone=numbers, record=case)
+
+
+def _format_size(case: Case) -> str:
+    """Some of them may be in a shelter already, and a vehicle is sent for the others."""
+    if case.headcount < 2 or case.is_at_least:
+        return ""
+    concerned = engine.split_site(case.headcount, case.status, case.counts)[case.status]
+    if case.status in engine.GRAVE and 0 < concerned < case.headcount:
+        text = ngettext("%(count)d person out of %(total)d", "%(count)d people out of %(total)d", concerned)
+        return text % {"count": concerned, "total": case.headcount}
+    return ngettext("%(count)d person", "%(count)d people", case.headcount) % {"count": case.headcount}
 
 
 def _join_title(*parts: str) -> str:

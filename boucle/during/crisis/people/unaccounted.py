@@ -59,13 +59,17 @@ class Unaccounted:
 def load_unaccounted(situation: Situation, *, zone: Zone | None = None, limit: int = 0) -> Unaccounted:
     """Load the figures of a crisis, or of one of its orders, with at most `limit` rows."""
     in_zone = Q(zone=zone) if zone else Q()
-    listed = queries.select_people(situation).filter(in_zone, queries.match_state(*UNSETTLED))
+    tally = cases_tally.count_cases(situation, in_zone)
+    is_unsettled = queries.match_state(*UNSETTLED)
+    if tally.in_doubt:
+        is_unsettled |= queries.match_in_doubt()
+    listed = queries.select_people(situation).filter(in_zone, is_unsettled)
     doors = queries.select_cases(situation).filter(in_zone, queries.IS_ADDRESS, queries.IS_OPEN)
     ranked = queries.rank(listed).select_related("situation")
     ranked = ranked.order_by(FIRST_ROWS, *ranked.query.order_by)
     return Unaccounted(
         rows=list(map(Row, ranked[:limit])),
         row_count=listed.count(),
-        tally=cases_tally.count_cases(situation, in_zone),
+        tally=tally,
         streets=list(doors.order_by("street").values_list("street").annotate(Count("id"))),
     )

@@ -80,7 +80,7 @@ def _build_page(request: HttpRequest, situation: Situation, tally: cases_tally.T
         cases = queries.rank(queries.select_cases(situation).filter(street=street))
     else:
         tab = _choose_tab(request.GET.get("show", ""), tally)
-        cases = _select_tab(situation, tab)
+        cases = _select_tab(situation, tab, tally)
     return {"tab": tab, "street": street, "page": Paginator(cases, PAGE_SIZE).get_page(request.GET.get("page"))}
 
 
@@ -92,7 +92,7 @@ def _choose_tab(asked: str, tally: cases_tally.Tally) -> str:
     return DOORS if has_only_doors else ALL
 
 
-def _select_tab(situation: Situation, tab: str) -> QuerySet[Case]:
+def _select_tab(situation: Situation, tab: str, tally: cases_tally.Tally) -> QuerySet[Case]:
     if tab == DOORS:
         return queries.rank(queries.select_cases(situation).filter(queries.IS_ADDRESS))
     if tab in WORK_TABS:
@@ -103,7 +103,10 @@ def _select_tab(situation: Situation, tab: str) -> QuerySet[Case]:
         return queries.rank_by_state(people)
     state = CaseState(tab)
     partly = [each.pk for each in people.filter(counts__isnull=False) if state in cases_tally.split_by_state(each)]
-    return queries.rank(people.filter(queries.match_state(state) | Q(pk__in=partly)))
+    is_listed = queries.match_state(state) | Q(pk__in=partly)
+    if state == CaseState.NO_NEWS and tally.in_doubt:
+        is_listed |= queries.match_in_doubt()
+    return queries.rank(people.filter(is_listed))
 
 
 def _list_tabs(situation: Situation, tally: cases_tally.Tally, current: str) -> list[Tab]:
@@ -122,7 +125,7 @@ def _format_work(situation: Situation, tally: cases_tally.Tally, tab: str) -> st
     if tab != NOT_HOME or not tally.rows[tab]:
         return str(tally.rows[tab] or "")
     count, is_at_least = queries.count_not_home(situation)
-    return figures.format_count(count, is_at_least=is_at_least)
+    return figures.format_count(count, figures.qualify(is_at_least=is_at_least, repeated=0))
 
 
 @require_safe
