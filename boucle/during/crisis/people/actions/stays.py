@@ -67,10 +67,10 @@ def record_stays(*, situation: Situation, stays: Sequence[Household], user: User
     for case in status.refresh(cases):
         if case.pk in linked:
             outcomes.end_lift(case=case)
-    _look_for_relatives([stay.case_id for stay in new if stay.left_behind])
+    _look_for_relatives([stay.case_id for stay in new if stay.case_id and stay.left_behind])
 
 
-def _look_for_relatives(case_ids: list[int | None]) -> None:
+def _look_for_relatives(case_ids: list[int]) -> None:
     """Those whom an arrival left behind may have given news already."""
     for case in Case.objects.filter(pk__in=case_ids, similar_to=None, merged_into=None):
         links.propose_links(case.situation, [case])
