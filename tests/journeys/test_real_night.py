@@ -83,7 +83,8 @@ def take_an_urgent_call(page):
 
 def call_report_and_debrief(page):
     page.get_by_role("listitem").filter(has_text="Appeler les personnes vulnérables").get_by_role("button").last.click()
-    press(page, "Va bien")
+    page.get_by_role("radio", name="Va bien").check()
+    press(page, "Enregistrer")
     follow(page, "Synthèse")
     open_menu(page)
     press(page, "Point de situation")

@@ -105,15 +105,15 @@ class Tally:
 
 
 def count_cases(situation: Situation, *conditions: Q) -> Tally:
-    """Count a crisis's list in three statements, and one more if it has possible duplicates."""
+    """Count a crisis's list in three statements, and more if it has possible duplicates or shares cases."""
     # Rows that it holds and rows that it shares are counted apart, because an index cannot group an OR.
     lists = [Case.objects.filter(*conditions, situation=situation)]
     is_evacuated = Q()
-    listed_count, shared = _count_shared(situation, conditions)
-    if listed_count:
+    tally = Tally()
+    if Listing.objects.filter(situation=situation).exists():
+        tally.shared = _count_shared(situation, conditions)
         lists.append(Case.objects.filter(*conditions, listings__situation=situation).exclude(situation=situation))
         is_evacuated = _match_evacuated_by(situation)
-    tally = Tally(shared=shared)
     for row in _unite([_group_doors(each) for each in lists]):
         _add_doors(tally, *row)
     for group in _unite([_group_people(with_current(each, situation), is_evacuated) for each in lists]):
@@ -123,16 +123,15 @@ def count_cases(situation: Situation, *conditions: Q) -> Tally:
     return tally
 
 
-def _count_shared(situation: Situation, conditions: tuple[Q, ...]) -> tuple[int, int]:
-    """Return (the rows that have a listing in this crisis, their people whom another open crisis lists)."""
+def _count_shared(situation: Situation, conditions: tuple[Q, ...]) -> int:
+    """Count the people of this crisis whom another open one lists too."""
     others = Listing.objects.filter(case=OuterRef("pk"), situation__closed_at=None).exclude(situation=situation)
     is_shared = Q(Exists(others))
     counts = Case.objects.filter(*conditions, listings__situation=situation).aggregate(
-        rows=Count("pk"),
         named=Sum("headcount", filter=IS_NAMED & Q(merged_into=None) & is_shared, default=0),
         doors=Count("pk", filter=IS_ADDRESS & Q(status__in=engine.GRAVITY) & ~IS_RELEASED & is_shared),
     )
-    return counts["rows"], counts["named"] + counts["doors"]
+    return int(counts["named"] + counts["doors"])
 
 
 def count_by_commune(crisis_ids: Collection[int], at: datetime) -> tuple[Tally, dict[int, Tally]]:

@@ -260,7 +260,8 @@ class CallForm(NewsForm, PickForm):
 
     def clean(self) -> dict[str, Any]:
         data = super().clean()
-        has_unowned_phone = data.get("is_news") and data.get("phone") and not data.get("caller")
+        is_call = data.get("is_news") and not data.get("message")  # a message already has its sender
+        has_unowned_phone = is_call and data.get("phone") and not data.get("caller")
         if has_unowned_phone and data.get("what") in NO_CALL_FOR_HELP and self._may_wait():
             self.add_error("caller", _("Say who is calling, so that we know whose number this is."))
         return data
