@@ -32,7 +32,7 @@ def list_items(name):
 
 
 def list_escalated():
-    return [item.person.title.split(" · ")[1] for item in list_unattended(is_urgent=True)]
+    return [item.person.record.contact.name for item in list_unattended(is_urgent=True)]
 
 
 def ring_everybody(mayor, room):

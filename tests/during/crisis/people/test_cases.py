@@ -232,7 +232,7 @@ def test_a_household_says_where_each_part_is(crew, mayor):
     family = add(mayor, crew, "Morel", "left", 3, place="Gap")
     mayor.post(url(family, "party_link"), {"other": check_in(crew, "Morel", 2).pk})
     page = read_main(mayor.get(url(family))).text
-    assert "En sécurité parti (Gap)" in page and "2 sur 3 en centre d’accueil" in page
+    assert "En sécurité parti (en centre d’accueil : 2, Gap : 1)" in page and "2 sur 3 en centre d’accueil" in page
 
 
 def test_a_household_is_corrected_but_not_below_its_registers(crew, mayor, evacuation):
