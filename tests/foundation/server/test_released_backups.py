@@ -45,6 +45,7 @@ from boucle.foundation.server.queries import diagnostics, stored_settings
 from boucle.foundation.territories.models import Territory
 from tests import databases
 from tests.conftest import SHARED
+from tests.factories.open_items import list_differences
 from tests.foundation.server.released_backups_helpers import BY_POSTGRESQL, BY_SQLITE, RELEASED
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -289,6 +290,7 @@ def test_the_whole_demo_of_each_release_is_restored(name: str, tmp_path: Path) -
     expected = json.loads((folder / f"{name}.counts.json").read_text(encoding="utf-8"))
     has_card_measures = name in ("demo-c0bb95c", "demo-1c0b568", "demo-b1acaaf")
     check_restored(restore.restore_backup(source=folder / f"{name}.backup"), has_card_measures=has_card_measures)
+    assert list_differences() == []
     tables = {table: count for table, count in expected["tables"].items() if table not in ADDED}
     assert counts(list(tables), has_card_measures=has_card_measures) == tables
     held = Person.objects.filter(contact__keep_until=date.max)
