@@ -2,10 +2,11 @@
 
 import threading
 from datetime import timedelta
+from unittest import mock
 
 import pytest
 from django.core import mail
-from django.db import connection, transaction
+from django.db import connection, connections, transaction
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
@@ -22,7 +23,7 @@ from boucle.during.mutual_aid import actions as mutual_aid_actions
 from boucle.foundation.core import clock
 from boucle.foundation.messages.jobs import send_all_due
 from boucle.foundation.open_items import queries, registry
-from boucle.foundation.open_items.actions import store, triggers
+from boucle.foundation.open_items.actions import commits, store, triggers
 from boucle.foundation.open_items.enums import Tab
 from boucle.foundation.open_items.models import Change, Item
 from tests import scenes
@@ -146,6 +147,14 @@ def test_an_item_is_written_and_undone_with_its_record():
     assert (Item.objects.get().is_urgent, Change.objects.count()) == (False, 0)
     Signal.objects.update(urgency=Urgency.HIGH)  # outside any transaction
     assert queries.select_current().get().is_urgent
+
+
+@pytest.mark.django_db(transaction=True)
+def test_items_are_still_written_after_a_reconnection_under_other_wrappers():
+    with mock.patch.object(connections["default"], "execute_wrappers", []):
+        commits.watch_connection(connections["default"])
+    signal = receive(rooms.crew().room, DROWNING)
+    assert Item.objects.get().record_id == signal.pk
 
 
 @pytest.mark.django_db(transaction=True)

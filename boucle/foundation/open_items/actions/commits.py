@@ -32,10 +32,11 @@ class WriteDetector:
 
 def watch_connection(connection: BaseDatabaseWrapper, **kwargs: Any) -> None:
     vars(connection).pop("has_item_triggers", None)
-    if not any(isinstance(each, WriteDetector) for each in connection.execute_wrappers):
-        detector = WriteDetector()
+    # One detector outlives reconnections, so that the commit asks the one that saw the writes.
+    detector = vars(connection).setdefault("write_detector", WriteDetector())
+    if detector not in connection.execute_wrappers:
         connection.execute_wrappers.insert(0, detector)  # `execute_wrapper()` removes the last one when it exits
-        django_internals.run_before_commit(connection, partial(_settle_if_written, connection, detector))
+    django_internals.run_before_commit(connection, partial(_settle_if_written, connection, detector))
 
 
 @cache
