@@ -36,7 +36,8 @@ def test_a_block_without_a_savepoint_is_counted(db):
 @pytest.mark.django_db(transaction=True)
 def test_a_callback_runs_in_the_outermost_transaction_before_it_commits(monkeypatch):
     calls = []
-    monkeypatch.setattr(connection, "commit", connection.commit)
+    connection.ensure_connection()  # the first connection installs the product's own callback
+    monkeypatch.setattr(connections["default"], "commit", connection.commit)  # through the proxy, it is not put back
     django_internals.run_before_commit(connections["default"], lambda: calls.append(connection.get_autocommit()))
     with transaction.atomic():
         with transaction.atomic():

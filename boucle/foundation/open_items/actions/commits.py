@@ -33,10 +33,13 @@ class WriteDetector:
 def watch_connection(connection: BaseDatabaseWrapper, **kwargs: Any) -> None:
     vars(connection).pop("has_item_triggers", None)
     # One detector outlives reconnections, so that the commit asks the one that saw the writes.
-    detector = vars(connection).setdefault("write_detector", WriteDetector())
+    detector = vars(connection).get("write_detector")
+    if detector is None:
+        detector = WriteDetector()
+        vars(connection)["write_detector"] = detector
+        django_internals.run_before_commit(connection, partial(_settle_if_written, connection, detector))
     if detector not in connection.execute_wrappers:
         connection.execute_wrappers.insert(0, detector)  # `execute_wrapper()` removes the last one when it exits
-    django_internals.run_before_commit(connection, partial(_settle_if_written, connection, detector))
 
 
 @cache
