@@ -5,13 +5,15 @@ from typing import Any
 
 CAP = 1500
 EMAIL_FLOWS = "tests/together/consultations/test_email_flows.py"
+RELEASED = "tests/foundation/server/test_released_backups.py"
 GROUP_WALKS = "tests/site/test_group_access.py"
 # Higher limits, by test id without parameters. Add only a walk of every route, link or address.
 # Remove a test once it fits the default.
 MORE: dict[str, int] = {
     # a browser reads committed rows, so these tests cannot share scenes
     "tests/journeys/test_find.py::test_a_first_view_weighs_less_than_fifty_kilobytes": 1800,
-    # on PostgreSQL, several statements per table: these two grow with the schema
+    # on PostgreSQL, several statements per table: these three grow with the schema
+    f"{RELEASED}::test_a_backup_of_the_first_release_is_restored_row_by_row": 2200,
     "tests/foundation/server/test_backups.py::test_a_restore_returns_the_backed_up_data_and_drops_later_data": 2200,
     "tests/foundation/server/test_backups.py::test_the_commands_report_what_they_did": 2200,
     # three searches of every table for a person: this grows with the schema too
