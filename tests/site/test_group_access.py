@@ -22,7 +22,7 @@ from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.enums import AlertChannel, ZoneKind
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import AlertSubscriber
-from boucle.during.crisis.people.actions import new_cases, orders
+from boucle.during.crisis.people.actions import new_cases, rounds
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.mutual_aid.register import actions as register_actions
@@ -63,7 +63,7 @@ def plant(town):
     place, room, mayor, address = town.place, town.room, town.mayor, f"1 {STREET}"
     people = [ListedPerson(f"{MARK} registre", address, ("0639980011",), f"{MARK} oxygène")]
     register_actions.import_people(territory=place, user=mayor, people=people)
-    orders.start_round(room=room, user=mayor)
+    rounds.start_round(room=room, user=mayor)
     subscriber = {"channel": AlertChannel.CALL, "destination": "+33439980012", "address": address}
     AlertSubscriber.objects.create(
         territory=place, name=f"{MARK} abonné", created_at=clock.now(), confirmed_at=clock.now(), **subscriber

@@ -5,8 +5,7 @@ from functools import partial
 import pytest
 
 from boucle.during.cases.actions import links
-from boucle.during.crisis.people.actions import returns
-from boucle.during.crisis.zones import actions as zones_actions
+from boucle.during.crisis.orders.actions import approval, returns
 from boucle.foundation.core import clock
 from tests.town import doors
 from tests.town.ledger import PARTS, Ledger
@@ -61,9 +60,9 @@ def test_everybody_has_the_right_door_and_the_right_order(front, now, seed):
 FAULTS = {
     "linking loses the order": (links, "copy_order", lambda source, target: None),
     "widening lists nobody new": (
-        zones_actions,
-        "widen_order",
-        lambda zone, user, draft: zones_actions._set_area(zone, draft),
+        approval,
+        "_widen_order",
+        lambda zone, user, draft: approval._set_area(zone, draft),
     ),
     "a return ignores another order": (returns, "_pass_cases", lambda zone, other: 0),
 }

@@ -6,7 +6,7 @@ from typing import Any
 from boucle.demo.villeurbanne import context
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.engine import phrases
-from boucle.during.crisis.alerts.orders.proposals import Proposal
+from boucle.during.crisis.alerts.proposals import Proposal
 from boucle.during.crisis.models import PublicAlert, Room
 from boucle.foundation.core import clock, ids
 

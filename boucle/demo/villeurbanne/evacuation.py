@@ -6,12 +6,12 @@ from boucle.demo.villeurbanne import alerts
 from boucle.demo.villeurbanne.context import load_data
 from boucle.during.cases.actions import reports
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
-from boucle.during.crisis.alerts.orders.proposals import Proposal
-from boucle.during.crisis.enums import OrderKind, ZoneKind
+from boucle.during.crisis.alerts.proposals import Proposal
+from boucle.during.crisis.enums import DecreeKind, ZoneKind
 from boucle.during.crisis.models import Room, Zone
-from boucle.during.crisis.orders import actions as orders_actions
-from boucle.during.crisis.orders import queries as orders_queries
-from boucle.during.crisis.orders import wording
+from boucle.during.crisis.orders.decrees import actions as decrees_actions
+from boucle.during.crisis.orders.decrees import queries as decrees_queries
+from boucle.during.crisis.orders.decrees import wording
 from boucle.during.crisis.people.actions import calls, new_cases
 from boucle.during.crisis.team.actions import teams
 from boucle.during.mutual_aid.register.actions import import_people
@@ -31,7 +31,7 @@ def seed_evacuation(room: Room, mayor: User) -> None:
         people = [ListedPerson(name, address, (phone,), notes) for name, address, phone, notes in content["people"]]
         import_people(territory=town, user=mayor, people=people)
         proposal = Proposal(ZoneKind.EVACUATED.value, room.shelters.get().pk)
-        _issue_order(alerts.publish_alert(room, content["alert"], proposal=proposal).zone, mayor)
+        _issue_decree(alerts.publish_alert(room, content["alert"], proposal=proposal).zone, mayor)
         teams.assign_streets(room=room, user=mayor, name=team, streets=[street])
         name, address, size, counts = content["site"]
         site = new_cases.add_case(
@@ -52,19 +52,19 @@ def seed_evacuation(room: Room, mayor: User) -> None:
         calls.claim(case=case, user=mayor)
 
 
-def _issue_order(zone: Zone | None, mayor: User) -> None:
+def _issue_decree(zone: Zone | None, mayor: User) -> None:
     """Issue the municipal order as its form suggests it."""
     assert zone is not None
     room = zone.room
-    data = orders_queries.build_zone_initial(zone)
-    draft = orders_actions.OrderDraft(
+    data = decrees_queries.build_zone_initial(zone)
+    draft = decrees_actions.DecreeDraft(
         form_key=ids.uuid7(),
-        kind=OrderKind.EVACUATION,
+        kind=DecreeKind.EVACUATION,
         commune=data["commune"],
         subject=data["subject"],
         reason=data["reason"],
-        text=wording.build_text(room.situation.territory, OrderKind.EVACUATION, data, None),
+        text=wording.build_text(room.situation.territory, DecreeKind.EVACUATION, data, None),
         signatory="Claire Exemple",
         zone=zone,
     )
-    orders_actions.issue_order(room=room, user=mayor, role="", draft=draft)
+    decrees_actions.issue_decree(room=room, user=mayor, role="", draft=draft)

@@ -74,7 +74,8 @@ def _connect_subjects() -> None:
     from boucle.during.cases.models import Case
     from boucle.during.crisis import events
     from boucle.during.crisis.alerts.actions import outdated, publication
-    from boucle.during.crisis.people.actions import address_base, calls, orders, stays
+    from boucle.during.crisis.orders.actions import address_base, approval, roll
+    from boucle.during.crisis.people.actions import calls, stays
     from boucle.during.crisis.subscribers.actions import dispatch
     from boucle.during.crisis.verification import actions as verification_actions
     from boucle.foundation.territories.events import addresses_loaded, addresses_read, addresses_upgraded
@@ -84,12 +85,13 @@ def _connect_subjects() -> None:
     addresses_read.connect(address_base.follow_cases, sender=Case)
     events.denial_reopened.connect(verification_actions.suspend_denial)
     events.emergencies_received.connect(verification_actions.reopen_denials_of_messages)
-    events.shelter_placed.connect(orders.place_shelter)
+    events.shelter_placed.connect(roll.place_shelter)
     events.shelter_changed.connect(outdated.review_after_shelter_change)
     events.shelter_closed.connect(stays.close_shelter)
     events.stays_changed.connect(stays.record_stays)
     events.zone_ended.connect(outdated.review_after_zone_end)
     events.order_ended.connect(publication.cancel_alerts_of_order)
+    events.alert_approved.connect(approval.apply_proposal)
     events.alert_approved.connect(dispatch.start_dispatch)
     events.alert_text_changed.connect(dispatch.rewrite_unsent)
     events.alert_calls_added.connect(calls.add_alert_calls)
@@ -120,7 +122,7 @@ def _register_people() -> None:
     from boucle.before.town.events import entries_changed
     from boucle.before.town.models import Stake
     from boucle.during.crisis.events import subscribed
-    from boucle.during.crisis.people.actions import newcomers, orders
+    from boucle.during.crisis.orders.actions import newcomers, roll
     from boucle.during.mutual_aid import events
     from boucle.during.mutual_aid.models import RegisteredPerson
     from boucle.foundation.lifecycle.registry import PeriodicTask, register_periodic
@@ -129,7 +131,7 @@ def _register_people() -> None:
     subscribed.connect(newcomers.add_subscriber)
     entries_changed.connect(newcomers.follow_sites, sender=Stake)
     post_save.connect(newcomers.update_registered, sender=RegisteredPerson)
-    register_periodic(PeriodicTask("earlier evacuations", MINUTE_SECONDS, orders.list_earlier_evacuations))
+    register_periodic(PeriodicTask("earlier evacuations", MINUTE_SECONDS, roll.list_earlier_evacuations))
 
 
 def _connect_cases() -> None:

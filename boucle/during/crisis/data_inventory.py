@@ -74,7 +74,7 @@ declare(
     _build_archive("Resource", "name"),
     Table("watch.Shelter", text="phone access", territory=ROOM),
     Table("watch.Notice", text="said seen", territory="contribution__territory"),
-    Table("watch.MunicipalOrder", "subject title text signatory"),  # a legal act, which is never altered
+    Table("watch.Decree", "subject title text signatory"),  # a legal act, which is never altered
 )
 declare(
     PLANS,
@@ -167,7 +167,7 @@ declare_impersonal(
     NeighbourSite="name url phone key datasets error",
     ResourceRequest="name",
     RequestStep="error",
-    MunicipalOrder="reference commune",
+    Decree="reference commune",
     Shelter="name address address_parts link_key",
     Reader="function",
     PublicAlert="category event responses texts circle centre polygon streets stretches exclusions"

@@ -91,7 +91,7 @@ class ZoneKind(models.TextChoices):
 ORDER_KINDS = (ZoneKind.EVACUATED, ZoneKind.CONFINED)  # the zones that are orders to residents, gravest first
 
 
-class OrderKind(models.TextChoices):
+class DecreeKind(models.TextChoices):
     EVACUATION = "evacuation", _("Evacuation order")
     ROAD = "road", _("Road closure order")
     RETURN = "return", _("Return or reopening order")

@@ -10,6 +10,7 @@ from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses.stored import COLUMNS, Addressed
 
 MOVED_MODELS = {
+    "watch.MunicipalOrder": "watch.Decree",
     "watch.Party": "cases.Case",
     "watch.StatusUpdate": "cases.StatusUpdate",
     "watch.PartyAccess": "watch.CaseAccess",

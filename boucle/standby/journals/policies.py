@@ -151,7 +151,7 @@ POLICIES = {
     "watch.SimilarityKey": BOOKKEEPING,
     "watch.SituationReport": Policy({"sent_to": _greatest}, numbered_within="room", published_in="signed_at"),
     "watch.PublicAlert": Policy({"stretches": _join_stretches}, published_in="sent_at"),
-    "watch.MunicipalOrder": Policy(numbered_within="room"),
+    "watch.Decree": Policy(numbered_within="room"),
     "watch.Shelter": Policy({"occupancy": keep_site, "peak": _greatest, "closed_at": _least, "fiche_id": keep_site}),
     "watch.Household": Policy({"left_at": _least, "needs_met_at": _least, "case_id": _least}, is_deletion_final=True),
     "watch.Commitment": Policy({"released_at": _least}),

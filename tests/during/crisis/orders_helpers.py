@@ -1,4 +1,4 @@
-"""Helpers that `test_orders.py` shares with other tests."""
+"""Helpers that `test_decrees.py` shares with other tests."""
 
 from io import BytesIO
 

@@ -9,8 +9,8 @@ from django.test.utils import CaptureQueriesContext
 from lxml import html
 
 from boucle.during.cases.models import Case
-from boucle.during.crisis.address_check.queries import check_address
 from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.orders.address_check import check_address
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.core import clock
 from boucle.foundation.territories import actions as territories_actions

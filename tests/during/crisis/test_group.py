@@ -19,7 +19,7 @@ from boucle.during.crisis.group import escalated, queries
 from boucle.during.crisis.models import Signal, SituationReport
 from boucle.during.crisis.open_items import queries as open_items
 from boucle.during.crisis.open_items.actions import escalation
-from boucle.during.crisis.people.actions import new_cases, orders
+from boucle.during.crisis.people.actions import new_cases, rounds
 from boucle.during.crisis.reports import communes, figures
 from boucle.during.crisis.reports.actions import drafts, signatures
 from boucle.during.crisis.reports.exports import pdf
@@ -253,7 +253,7 @@ def test_a_village_that_lowers_the_groups_rights_takes_its_people_off_the_groups
     grant(hosting.bron, GroupAccess.ACT)
     register_actions.import_people(territory=hosting.bron.place, user=hosting.bron.lead, people=town.PEOPLE[:1])
     for each in (hosting.bron, hosting.group):
-        orders.start_round(room=crisis(each).room, user=each.lead)
+        rounds.start_round(room=crisis(each).room, user=each.lead)
     assert cases_queries.select_cases(crisis(hosting.group)).count() == 1
     url = reverse("site:group_access", args=[hosting.bron.place.slug])
     assert visit(hosting.group).post(url, {"access": GroupAccess.ACT}).status_code == 403

@@ -17,7 +17,8 @@ from boucle.during.crisis.enums import Urgency
 from boucle.during.crisis.group import queries as group_queries
 from boucle.during.crisis.models import Signal
 from boucle.during.crisis.open_items import worklist
-from boucle.during.crisis.people.actions import mentions, orders
+from boucle.during.crisis.orders.actions import roll
+from boucle.during.crisis.people.actions import mentions
 from boucle.during.crisis.signals.actions import triage
 from boucle.during.mutual_aid import actions as mutual_aid_actions
 from boucle.foundation.core import clock
@@ -50,7 +51,7 @@ def list_rows(crew, tab=Tab.WAITING):
 
 
 def test_a_trapped_family_comes_before_older_guesses_and_lifts(flood):
-    orders.presume_transport([helpers.find(flood, "Collard").pk])
+    roll.presume_transport([helpers.find(flood, "Collard").pk])
     helpers.call(flood, "information", text=TREE)
     helpers.tell(flood, "transport", name="Anne Dewez", address="Rue de la Fenderie 3")
     helpers.tell(flood, "information", page="report", text=DROWNING)

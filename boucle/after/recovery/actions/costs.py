@@ -10,8 +10,8 @@ from django.utils import timezone
 from boucle.after.recovery import rules
 from boucle.after.recovery.enums import CostKind
 from boucle.after.recovery.models import Cost, Receipt, Recovery
-from boucle.during.crisis.enums import OrderKind
-from boucle.during.crisis.models import MunicipalOrder
+from boucle.during.crisis.enums import DecreeKind
+from boucle.during.crisis.models import Decree
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import ids
 from boucle.foundation.core.attachments import Attachment
@@ -33,7 +33,7 @@ def delete_cost(*, cost: Cost, user: User) -> None:
 
 def add_requisitions(*, recovery: Recovery) -> None:
     """List the requisitions that the commune's mayor ordered, for staff to price."""
-    orders = MunicipalOrder.objects.filter(room=recovery.situation_id, kind=OrderKind.REQUISITION)
+    orders = Decree.objects.filter(room=recovery.situation_id, kind=DecreeKind.REQUISITION)
     if recovery.situation.territory_id != recovery.territory_id:
         orders = orders.filter(commune=recovery.territory.name)
     for order in orders:

@@ -15,7 +15,7 @@ from boucle.during.cases.queries import IS_NAMED
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Team, Zone
-from boucle.during.crisis.people import addresses
+from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.team.actions import teams
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.accounts.models import User

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from django.utils.translation import gettext as _
 
-from boucle.during.crisis.alerts.orders import proposals
+from boucle.during.crisis.alerts import proposals
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.zones.drafts import build_zone

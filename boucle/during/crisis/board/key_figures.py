@@ -17,7 +17,7 @@ from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.enums import CaseState
 from boucle.during.crisis.group.queries import Event
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.people.addresses import select_evacuated_zones
+from boucle.during.crisis.orders.addresses import select_evacuated_zones
 from boucle.during.crisis.people.figures import KeyFigure, build_state_figures, describe_doubt, join_notes
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.reports import people

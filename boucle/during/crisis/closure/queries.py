@@ -7,9 +7,9 @@ from django.db.models import Q
 from boucle.before.plans.models import Activation
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.enums import ORDER_KINDS
-from boucle.during.crisis.models import MunicipalOrder, Notice, PublicAlert, Room, Shelter, Zone
+from boucle.during.crisis.models import Decree, Notice, PublicAlert, Room, Shelter, Zone
 from boucle.during.crisis.open_items.queries import ItemGroup, list_open_items
-from boucle.during.crisis.orders import queries as orders_queries
+from boucle.during.crisis.orders.decrees import queries as decrees_queries
 from boucle.during.crisis.people.unaccounted import Unaccounted, load_unaccounted
 from boucle.during.crisis.verification.notices import queries as notices_queries
 from boucle.during.mutual_aid.models import Match
@@ -30,7 +30,7 @@ class Inventory:
     alerts: list[PublicAlert]  # in force, or expired without being lifted
     notices: list[Notice]
     shelters: list[Shelter]
-    orders: list[MunicipalOrder]  # in force
+    orders: list[Decree]  # in force
     zones: list[Zone]  # the orders to residents, which only their own page ends
     unaccounted: Unaccounted
     transfer_count: int  # closing declines them
@@ -72,7 +72,7 @@ def load_open_inventory(room: Room) -> Inventory:
         alerts=[alert for alert in alerts if alert.zone_id is None],
         notices=list(notices.exclude(zone__kind__in=ORDER_KINDS)),
         shelters=list(room.shelters.filter(closed_at=None)),
-        orders=list(orders_queries.select_in_force(room)),
+        orders=list(decrees_queries.select_in_force(room)),
         zones=list(room.zones.filter(kind__in=ORDER_KINDS, ended_at=None)),
         unaccounted=load_unaccounted(situation),
         activation=Activation.objects.filter(situation=situation, ended_at=None).first(),

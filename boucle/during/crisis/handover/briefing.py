@@ -11,7 +11,7 @@ from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.handover.queries import Handover
 from boucle.during.crisis.models import PublicAlert, Room, SituationReport
-from boucle.during.crisis.orders import queries as orders_queries
+from boucle.during.crisis.orders.decrees import queries as decrees_queries
 from boucle.during.crisis.reports import queries as reports_queries
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import formatting
@@ -58,7 +58,7 @@ def _list_in_force(room: Room, handover: Handover) -> list[Line]:
     lines = [_describe_alert(each) for each in sorted(alerts, key=alerts_queries.rank)]
     for zone in alerts_queries.list_orders_without_alert(room, alerts):
         lines.append(Line(zone.title, "", reverse("crisis:zone", args=[room.pk, zone.pk]), "log-out"))
-    for order in orders_queries.select_in_force(room):
+    for order in decrees_queries.select_in_force(room):
         until = (
             _("until %(when)s") % {"when": formatting.format_compact_datetime(order.ends_at)} if order.ends_at else ""
         )

@@ -1,9 +1,9 @@
 """Models of the watch app, one module per subject."""
 
+from boucle.during.crisis.models.decrees import Decree
 from boucle.during.crisis.models.escalation import Escalation
 from boucle.during.crisis.models.log import LogEntry, LogFile, Strike, Tick
 from boucle.during.crisis.models.neighbour_sites import NeighbourSite, RequestStep, ResourceRequest
-from boucle.during.crisis.models.orders import MunicipalOrder
 from boucle.during.crisis.models.people import CaseAccess, Declaration
 from boucle.during.crisis.models.publications import PublicAlert, Reader, SituationReport
 from boucle.during.crisis.models.resources import Commitment, Resource
@@ -31,6 +31,7 @@ __all__ = [
     "Check",
     "Commitment",
     "Declaration",
+    "Decree",
     "Escalation",
     "ExternalAlert",
     "GaugeReading",
@@ -38,7 +39,6 @@ __all__ = [
     "LogEntry",
     "LogFile",
     "Message",
-    "MunicipalOrder",
     "NeighbourSite",
     "Notice",
     "Observation",

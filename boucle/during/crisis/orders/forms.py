@@ -1,61 +1,192 @@
-"""The two steps of an order: its facts, then its text."""
+"""The forms that give, widen and end an order. Giving one is writing its alert, with an instruction and a shelter."""
 
-from datetime import datetime
+from dataclasses import replace
 from typing import Any
 
+import shapely
 from django import forms
-from django.utils.translation import gettext_lazy as _
+from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 
-from boucle.during.crisis.enums import OrderKind
+from boucle.before.town.models import Refuge
+from boucle.during.crisis.alerts import proposals
+from boucle.during.crisis.alerts.actions.publication import AlertDraft
+from boucle.during.crisis.alerts.engine import phrases
+from boucle.during.crisis.alerts.forms import AlertForm
+from boucle.during.crisis.alerts.proposals import RESPONSES
+from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.forms import KeyedForm
-from boucle.foundation.core import clock
-from boucle.foundation.core.fields import DateTimeField, LineField, TextField, textarea
+from boucle.during.crisis.maps import areas as maps_areas
+from boucle.during.crisis.maps.engine import areas, shapes
+from boucle.during.crisis.models import Room, Shelter, Zone
+from boucle.during.crisis.shelters import queries as shelters_queries
+from boucle.foundation.territories import queries as territories_queries
+from boucle.foundation.territories.addresses.areas import Area
+from boucle.foundation.territories.addresses.values import Stretch
 
-MAX_TEXT_LENGTH = 10_000
-SUBJECT_LABELS = {
-    OrderKind.EVACUATION: _("Streets or places to evacuate"),
-    OrderKind.ROAD: _("Roads to close"),
-    OrderKind.REQUISITION: _("Goods or services requisitioned"),
-    OrderKind.RETURN: _("Places or goods concerned"),
-}
-OPTIONAL_FIELDS = {
-    "shelter": {OrderKind.EVACUATION},
-    "holder": {OrderKind.REQUISITION},
-    "destination": {OrderKind.REQUISITION},
-    "ends_at": {OrderKind.EVACUATION, OrderKind.ROAD, OrderKind.REQUISITION},
-}
+NO_SHELTER = "none"
 
 
-class OrderForm(KeyedForm):
-    subject = LineField(help_text=_("This goes in the log: name nobody."), max_length=500)
-    holder = LineField(label=_("Owner or holder"), max_length=200)
-    destination = LineField(label=_("Place of delivery"), max_length=200, required=False)
-    reason = LineField(label=_("Grounds"), help_text=_("The facts that justify this order."), max_length=500)
-    shelter = LineField(label=_("Where evacuees are received"), max_length=800, required=False)
-    ends_at = DateTimeField(label=_("End of the order"), required=False)
-    commune = LineField(label=_("Commune"), max_length=200)
-    signatory = LineField(label=_("Name and office of the signatory"), max_length=200)
-    reference = LineField(label=_("Number in your register of orders"), max_length=40, required=False)
-
-    def __init__(self, *args: Any, kind: OrderKind, **options: Any) -> None:
-        super().__init__(*args, **options)
-        self.fields["subject"].label = SUBJECT_LABELS[kind]
-        self.fields["ends_at"].required = kind == OrderKind.REQUISITION
-        for name, kinds in OPTIONAL_FIELDS.items():
-            if kind not in kinds:
-                del self.fields[name]
-
-    def clean_ends_at(self) -> datetime | None:
-        ends_at: datetime | None = self.cleaned_data["ends_at"]
-        if ends_at is not None and ends_at <= clock.now():
-            raise forms.ValidationError(_("The end must be in the future."))
-        return ends_at
-
-
-class OrderTextForm(forms.Form):
-    text = TextField(
-        label=_("Text of the order"),
-        help_text=_("Check the laws cited. Once issued, an order can only be lifted."),
-        max_length=MAX_TEXT_LENGTH,
-        widget=textarea(18),
+class OrderForm(AlertForm):
+    kind = forms.ChoiceField(
+        label=gettext_lazy("Order"),
+        choices=[
+            (ZoneKind.EVACUATED.value, gettext_lazy("Evacuate")),
+            (ZoneKind.CONFINED.value, gettext_lazy("Shelter in place")),
+        ],
+        initial=ZoneKind.EVACUATED.value,
+        widget=forms.RadioSelect,
     )
+    shelter = forms.ChoiceField(label=gettext_lazy("Shelter for evacuees"), required=False)
+
+    def __init__(self, *args: Any, room: Room, zone: Zone | None = None, **options: Any) -> None:
+        """`zone` is the order in force that the form changes."""
+        self.room = room
+        self.zone = zone
+        super().__init__(*args, place=room.situation.territory, **options)
+        self.fields["ready"].label = _("Further instructions")
+        self.fields["ready"].required = False
+        if zone is not None:
+            self.initial["kind"] = zone.kind
+            self.fields["kind"].disabled = True
+        self.shelters = self.load_shelters()
+        self.set_choices("shelter", [*self.list_shelter_choices(), (NO_SHELTER, _("None for now"))])
+        self.fields["shelter"].is_conditional = True  # type: ignore[attr-defined]  # hides “optional”
+
+    def load_shelters(self) -> dict[str, Shelter | Refuge]:
+        opened = {f"shelter-{each.pk}": each for each in shelters_queries.list_available(self.room)}
+        refuges = [] if self.room.situation.is_closed else shelters_queries.list_unopened_refuges(self.room)
+        return {**opened, **{f"refuge-{each.pk}": each for each in refuges}}
+
+    def list_shelter_choices(self) -> list[tuple[str, str]]:
+        to_open = _("%(name)s (opens with this order)")
+        return [
+            (key, each.name if isinstance(each, Shelter) else to_open % {"name": each.name})
+            for key, each in self.shelters.items()
+        ]
+
+    def set_area_choices(self) -> None:
+        """An order is for part of the town. Streets widen streets, and a drawing widens a drawing."""
+        super().set_area_choices()
+        field = self.fields["to"]
+        field.label = _("Area")
+        choices = [each for each in field.widget.choices if self.is_offered(each[0])]
+        self.set_choices("to", choices)
+        if not self.is_offered(field.initial):
+            field.initial = choices[0][0]
+
+    def is_offered(self, choice: str) -> bool:
+        if self.zone is None:
+            return choice != "all"
+        return choice in ("hazard", "polygon", "circle") if self.zone.is_drawn else choice == "streets"
+
+    def clean(self) -> dict[str, Any]:
+        data = self.cleaned_data
+        if data.get("kind") and "event" in data and "ready" in data:
+            self.add_order_step(data)
+        return super().clean()
+
+    def add_order_step(self, data: dict[str, Any]) -> None:
+        response = RESPONSES[data["kind"]]
+        given = set(phrases.list_response_types(data["ready"]))
+        if (set(RESPONSES.values()) - {response}) & given:
+            self.add_error("ready", _("An order cannot say both to leave and to stay inside."))
+        elif response not in given:
+            data["ready"] = [*phrases.list_order_steps(data["event"], response), *data["ready"]]
+
+    def clean_area(self, data: dict[str, Any]) -> None:
+        super().clean_area(data)
+        if self.errors:
+            return
+        if not (data["streets"] or data["polygon"] or data["circle"]):
+            self.add_error("to", _("Enter the area to alert."))
+        elif self.zone is not None and not self.zone.is_drawn:
+            self.reject_dropped_streets(self.zone, data["streets"])
+        elif self.zone is not None and self.zone.geometry:
+            self.add_former_area(shapes.load_shape(self.zone.geometry), data)
+        if not self.errors:
+            self.reject_exposed_shelter(data)
+
+    def list_known_streets(self) -> list[Stretch]:
+        return list(self.initial.get("stretches", ())) if self.zone else super().list_known_streets()
+
+    def reject_dropped_streets(self, zone: Zone, streets: list[Stretch]) -> None:
+        kept = maps_areas.drop_corrected(zone.list_stretches(), streets)
+        if dropped := [each.label for each in maps_areas.list_uncovered(kept, by=streets)]:
+            error = _("Keep these streets, or end the order for them first: %(streets)s.")
+            self.add_error("streets", error % {"streets": ", ".join(dropped)})
+
+    def add_former_area(self, former: shapes.Shape, data: dict[str, Any]) -> None:
+        """A new drawing adds to the order's area: it never sends anybody home."""
+        added = self.load_shape(data)
+        if added is None:
+            self.add_error("to", _("Enter the area to alert."))
+        elif not shapes.add_margin(added).covers(former):
+            whole = shapely.unary_union([former, added])
+            data |= {"polygon": shapes.format_alert_polygon(whole), "circle": None, "point": "", "hazard_zone": None}
+            data["covered_communes"] = territories_queries.list_communes_in_polygon(self.place, whole)
+
+    def load_shape(self, data: dict[str, Any]) -> shapes.Shape | None:
+        if data["circle"]:
+            return areas.draw_circle(data["circle"])
+        return areas.parse_polygon(data["polygon"]) if data["polygon"] else None
+
+    def get_shelter(self) -> Shelter | Refuge | None:
+        data = self.cleaned_data
+        return self.shelters.get(data["shelter"]) if data["kind"] == ZoneKind.EVACUATED else None
+
+    def reject_exposed_shelter(self, data: dict[str, Any]) -> None:
+        if (shelter := self.get_shelter()) is None:
+            return
+        area = Area(self.place, tuple(data["streets"]), self.load_shape(data), shapes.MARGIN_METRES)
+        if area.contains(shelter.location):
+            self.add_error("shelter", _("%(name)s is inside this area. Choose another.") % {"name": shelter.name})
+
+    def name_area(self) -> str:
+        """An SMS cannot show a drawing, so it names its main streets."""
+        data = self.cleaned_data
+        if data["polygon"] and not data.get("hazard_zone"):
+            if "area_name" not in data:
+                data["area_name"] = proposals.name_shape(self.place, areas.parse_polygon(data["polygon"]))
+            return str(data["area_name"])
+        return super().name_area()
+
+    def build_text(self, language: str, headline: str, steps: str, description: str) -> dict[str, Any]:
+        text = super().build_text(language, headline, steps, description)
+        if shelter := self.get_shelter():
+            address = shelter.address
+            if isinstance(shelter, Shelter):
+                address = shelters_queries.format_address(shelter, self.place)
+            place = ", ".join(filter(None, [shelter.name, address]))
+            text["steps"].append(phrases.join_with_colon(phrases.get_phrase("shelter", language), place, language))
+        return text
+
+    def build_draft(self) -> AlertDraft:
+        shelter = self.get_shelter()
+        proposal = proposals.Proposal(
+            kind=self.cleaned_data["kind"],
+            shelter_id=shelter.pk if isinstance(shelter, Shelter) else None,
+            refuge_id=shelter.pk if isinstance(shelter, Refuge) else None,
+        )
+        return replace(super().build_draft(), proposal=proposal)
+
+
+class ReturnForm(KeyedForm):
+    streets = forms.MultipleChoiceField(
+        label=gettext_lazy("Streets for which the order ends"), widget=forms.CheckboxSelectMultiple
+    )
+
+    def __init__(self, *args: Any, zone: Zone, can_split: bool, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.zone = zone
+        field = self.fields["streets"]
+        assert isinstance(field, forms.MultipleChoiceField)
+        field.choices = [(name, name) for name in zone.streets]
+        field.initial = zone.streets
+        if zone.is_drawn or len(zone.streets) < 2 or not can_split:
+            del self.fields["streets"]
+
+    def list_kept_streets(self) -> list[str]:
+        """A street that was added since the page was opened is not ticked, and so stays under the order."""
+        ending = self.cleaned_data.get("streets", self.zone.streets)
+        return [each for each in self.zone.streets if each not in ending]

@@ -10,7 +10,7 @@ from boucle.during.crisis.alerts.display import AlertText, build_alert_texts
 from boucle.during.crisis.alerts.queries import find_order_alert
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import PublicAlert
-from boucle.during.crisis.people import addresses
+from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.people.queries import select_alert_calls
 from boucle.during.crisis.shelters.queries import list_available
 from boucle.during.crisis.zones.impact import Impact

@@ -13,10 +13,9 @@ from typing import NamedTuple
 
 from django.db.models import Q, QuerySet
 
-from boucle.during.crisis.alerts import display
+from boucle.during.crisis.alerts import display, proposals
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.alerts.evacuations import Exclusion
-from boucle.during.crisis.alerts.orders import proposals
 from boucle.during.crisis.enums import AlertChannel, CapMessageType, ZoneKind
 from boucle.during.crisis.maps import areas as maps_areas
 from boucle.during.crisis.maps.engine import shapes

@@ -9,7 +9,7 @@ from boucle.during.crisis.enums import Channel, Direction, Topic, ZoneKind
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import Room, Zone
-from boucle.during.crisis.people.actions import orders, returns
+from boucle.during.crisis.orders.actions import returns, roll
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.team.actions import evidence, tasks
 from boucle.during.crisis.team.engine import Act
@@ -52,66 +52,12 @@ def create_zone(*, room: Room, user: User, draft: ZoneDraft, is_public: bool, ro
         invalidate_pages(room.situation)  # an alert may say that this road has reopened
         if zone.kind == ZoneKind.ROAD:
             evidence.add_task_evidence(situation_id=room.pk, act=Act.ROAD, text=zone.title, name=draft.where)
-        _list_cases(zone)
+        roll.list_cases(zone=zone)
         if not (is_public and can_be_published(zone)):
             entries.create_entry(room=room, draft=entries.EntryDraft(zone.title), user=user, role=role)
     if is_public and can_be_published(zone):
         publish_zone(zone=zone, user=user, role=role)
     return zone
-
-
-def _list_cases(zone: Zone) -> None:
-    if zone.kind == ZoneKind.EVACUATED:
-        orders.order_evacuation(zone=zone)
-    elif zone.kind == ZoneKind.CONFINED:
-        orders.order_confinement(zone=zone)
-
-
-@transaction.atomic
-def widen_order(*, zone: Zone, user: User, draft: ZoneDraft) -> None:
-    """Give an order a wider area, and list those whom it adds. Those already listed keep their status."""
-    rules.check_publish(zone.room, user)
-    _lock_open_zone(zone)
-    unknown = [each for each in zone.list_stretches() if not each.is_in_base]
-    _set_area(zone, draft)
-    orders.release_lines(zone, [each for each in unknown if each not in zone.list_stretches()])
-    _list_cases(zone)
-
-
-@transaction.atomic
-def split_order(*, zone: Zone, kept: ZoneDraft, released: ZoneDraft) -> Zone:
-    """Narrow an order to `kept`, and return a second order for the rest, so that it can be ended alone."""
-    part = build_zone(zone.room, released)
-    part.created_at = zone.created_at
-    part.save()
-    _set_area(zone, kept)
-    if zone.is_evacuation:
-        returns.share_out_cases(zone=zone, part=part)
-    return part
-
-
-@transaction.atomic
-def restore_order(*, zone: Zone, draft: ZoneDraft | None) -> None:
-    """Put an order back in force if it has ended, and give it the area of `draft`."""
-    if zone.ended_at is None and draft is None:
-        return
-    if zone.ended_at is not None:
-        returns.undo_return(zone=zone)
-        zone.ended_at = None
-        zone.save(update_fields=["ended_at"])
-    if draft is not None:
-        _set_area(zone, draft)
-    _list_cases(zone)
-    invalidate_pages(zone.room.situation)
-
-
-def _set_area(zone: Zone, draft: ZoneDraft) -> None:
-    changed = build_zone(zone.room, draft)
-    names = ["title", "streets", "stretches", "geometry"]
-    for name in names:
-        setattr(zone, name, getattr(changed, name))
-    zone.save(update_fields=names)
-    invalidate_pages(zone.room.situation)
 
 
 def can_be_published(zone: Zone) -> bool:
@@ -126,7 +72,7 @@ def can_be_published(zone: Zone) -> bool:
 @transaction.atomic
 def publish_zone(*, zone: Zone, user: User, role: str = "") -> None:
     rules.check_publish(zone.room, user)
-    territory = _lock_open_zone(zone).situation.territory
+    territory = lock_open_zone(zone).situation.territory
     if not can_be_published(zone):
         return
     content = {"title": zone.title, "topic": TOPICS[ZoneKind(zone.kind)].value, "since": zone.created_at.isoformat()}
@@ -181,7 +127,7 @@ def start_calls(*, impact: Impact, user: User, script: str, with_unlocated: bool
     """
     zone = impact.zone
     people = impact.people.inside + (impact.people.unlocated if with_unlocated else [])
-    situation = _lock_open_zone(zone).situation
+    situation = lock_open_zone(zone).situation
     if is_exercise(zone.room):
         raise NotAllowedError(_("In an exercise, people of the register are neither named nor called."))
     if not people:
@@ -199,7 +145,7 @@ def start_calls(*, impact: Impact, user: User, script: str, with_unlocated: bool
 @transaction.atomic
 def create_tasks(*, impact: Impact, user: User, assignee: str, role: str = "") -> None:
     """Create the zone's suggested tasks for the role `assignee`. Tasks that already exist are left unchanged."""
-    _lock_open_zone(impact.zone)
+    lock_open_zone(impact.zone)
     for draft in follow_up.list_task_drafts(impact, assignee):
         tasks.add_task(room=impact.zone.room, user=user, draft=draft, role=role)
 
@@ -208,7 +154,7 @@ def log_register_access(*, impact: Impact) -> None:
     register_actions.log_view(people=impact.people.inside + impact.people.unlocated, user=impact.user)
 
 
-def _lock_open_zone(zone: Zone) -> Room:
+def lock_open_zone(zone: Zone) -> Room:
     room = actions.lock_room(zone.room)
     zone.refresh_from_db(fields=["ended_at", "notice"])
     if room.situation.is_closed:

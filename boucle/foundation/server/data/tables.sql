@@ -1393,6 +1393,7 @@ INSERT INTO django_migrations (app, name, applied) VALUES ('standby', '0001_init
 INSERT INTO django_migrations (app, name, applied) VALUES ('standby', '0002_restores_and_presence', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('town', '0008_group_reminder', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('town', '0009_stored_addresses', CURRENT_TIMESTAMP);
+INSERT INTO django_migrations (app, name, applied) VALUES ('watch', '0056_decrees', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('workshops', '0006_decisions', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('workshops', '0007_number_cards', CURRENT_TIMESTAMP);
 INSERT INTO django_migrations (app, name, applied) VALUES ('workshops', '0008_standing_panel', CURRENT_TIMESTAMP);

@@ -13,7 +13,6 @@ from boucle.during.cases.actions import links
 from boucle.during.cases.actions import status as cases_status
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.alerts.actions import outdated
-from boucle.during.crisis.alerts.orders import actions as orders_actions
 from boucle.during.crisis.classification.classifier import Classification
 from boucle.during.crisis.enums import MessageCategory, Topic, Urgency
 from boucle.during.crisis.models import (
@@ -28,6 +27,7 @@ from boucle.during.crisis.models import (
     SituationReport,
     Zone,
 )
+from boucle.during.crisis.orders.actions import approval
 from boucle.during.crisis.shelters.actions import publication, register
 from boucle.during.crisis.signals.actions import attention, source_counts
 from boucle.during.crisis.signals.reporting import actions as reporting_actions
@@ -69,7 +69,7 @@ def repair_derived_data(merge: Merge) -> None:
         _archive_duplicate_shelter(site_shelter, duplicate)
     _repair_cases(merge)
     for room in _load_affected(merge, Room, {PublicAlert: "room_id", Shelter: "room_id", Zone: "room_id"}):
-        orders_actions.restore_announced_orders(room=room)
+        approval.restore_announced_orders(room=room)
         outdated.review_diverging_versions(room)
     propagate(merge)
 

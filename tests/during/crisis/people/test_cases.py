@@ -14,7 +14,7 @@ from boucle.during.crisis import actions
 from boucle.during.crisis.closure.actions import situation as closing
 from boucle.during.crisis.models import AlertSubscriber, Shelter, Signal
 from boucle.during.crisis.open_items.queries import list_open_items
-from boucle.during.crisis.people.actions import mentions, orders
+from boucle.during.crisis.people.actions import mentions, rounds
 from boucle.during.crisis.people.views import teams
 from boucle.during.crisis.signals.actions import dispatch
 from boucle.during.crisis.zones import actions as zones_actions
@@ -39,7 +39,7 @@ def storm(crew):
 def test_a_crisis_that_only_phones_evacuees_has_not_evacuated_them(crew, storm, mayor):
     evacuate(crew)
     say(mayor, find(crew, "Aimé"), "left")
-    orders.start_round(room=storm.room, user=crew.mayor)
+    rounds.start_round(room=storm.room, user=crew.mayor)
     assert find(storm, "Aimé") == find(crew, "Aimé") and find(storm, "Aimé").status == "left"
     assert (tally(crew).evacuated, tally(storm).evacuated, tally(storm).total) == (1, 0, 4)
     assert list(queries.search(storm.room.situation, "camping")) == [find(crew, "Camping")]
@@ -47,7 +47,7 @@ def test_a_crisis_that_only_phones_evacuees_has_not_evacuated_them(crew, storm, 
 
 def test_a_case_outlives_its_first_crisis_whose_figures_stay_as_they_were(crew, storm, mayor):
     evacuate(crew)
-    orders.start_round(room=storm.room, user=crew.mayor)
+    rounds.start_round(room=storm.room, user=crew.mayor)
     case = find(crew, "Aimé")
     say(mayor, case, "missing")
     before = tally(crew)
@@ -64,7 +64,7 @@ def test_a_case_outlives_its_first_crisis_whose_figures_stay_as_they_were(crew, 
 def test_the_return_of_a_closed_crisis_is_no_longer_asked_in_the_next(crew, storm, mayor):
     zone = evacuate(crew)
     say(mayor, find(crew, "Aimé"), "left")
-    orders.start_round(room=storm.room, user=crew.mayor)
+    rounds.start_round(room=storm.room, user=crew.mayor)
     zones_actions.end_zone(zone=zone, user=crew.mayor)
     close(crew)
     assert (find(storm, "Aimé").instruction, tally(storm).evacuated, tally(crew).evacuated) == ("", 0, 1)
@@ -281,7 +281,7 @@ def test_the_debrief_counts_a_sites_missing_people_by_head(crew, mayor):
 
 
 def test_a_team_is_sent_to_somebody_who_does_not_answer(crew, mayor):
-    orders.start_round(room=crew.room, user=crew.mayor)
+    rounds.start_round(room=crew.room, user=crew.mayor)
     say(mayor, find(crew, "Odile"), "unanswered")
     to_do = read_main(mayor.get(url(find(crew, "Odile")))).get("region", "À faire")
     assert to_do.get("listitem", "Visite").get("link", "Envoyer une équipe")

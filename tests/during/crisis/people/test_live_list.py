@@ -11,7 +11,7 @@ from boucle.during.cases.actions import reports
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import AlertChannel
 from boucle.during.crisis.models import Shelter
-from boucle.during.crisis.people.actions import orders
+from boucle.during.crisis.orders.actions import roll
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.head_counts import parse_head_count
 from boucle.during.crisis.subscribers import queries as subscribers_queries
@@ -80,7 +80,7 @@ def test_a_corrected_address_lists_somebody_and_never_unlists_them(crew, evacuat
     correct(crew, "Aimé Feraud", "2 rue des Tilleuls")
     assert describe("Paul Blanc") == ("to_warn", "leave", False, "Chemin de la Court")
     assert describe("Aimé Feraud") == ("to_warn", "leave", True, "Rue des Tilleuls")
-    orders.remove_from_zone(case=town.find(crew, "Paul"), user=crew.mayor)
+    roll.remove_from_zone(case=town.find(crew, "Paul"), user=crew.mayor)
     correct(crew, "Paul Blanc", "5 chemin de la Court", "a un chien")
     assert describe("Paul Blanc")[1] == ""
 

@@ -16,7 +16,8 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.closure.queries import load_open_inventory
 from boucle.during.crisis.models import Household, Shelter
-from boucle.during.crisis.people.actions import mentions, orders
+from boucle.during.crisis.orders.actions import roll
+from boucle.during.crisis.people.actions import mentions, rounds
 from boucle.during.crisis.reports import figures
 from boucle.during.crisis.shelters.actions import opening, register
 from boucle.during.crisis.shelters.queries import list_public_shelters
@@ -172,7 +173,7 @@ def test_a_residents_news_reaches_each_crisis_that_it_may_concern(crew, storm, c
 
 def test_a_zone_evacuated_before_the_upgrade_is_listed_once(crew):
     crew.room.zones.create(uid=uuid4(), kind="evacuated", streets=["chemin de la Court"], created_at=clock.now())
-    assert [orders.list_earlier_evacuations() for _run in range(2)] == [1, 0]
+    assert [roll.list_earlier_evacuations() for _run in range(2)] == [1, 0]
     assert (find(crew, "Félix").status, tally(crew).total) == ("transport", 64)
 
 
@@ -195,7 +196,7 @@ def test_an_english_session_stores_the_same_log_and_figures_as_a_french_one(crew
             zones_actions.publish_zone(zone=zone, user=crew.mayor)
             check_in(crew, "Morvan")
             send(crew)
-            orders.start_round(room=crew.room, user=crew.mayor)
+            rounds.start_round(room=crew.room, user=crew.mayor)
             opening.close_shelter(shelter=Shelter.objects.get(), user=crew.mayor, departing=1)
             zones_actions.end_zone(zone=zone, user=crew.mayor)
             found = figures.compute_figures(crew.room, crew.mayor, clock.now(), clock.now())

@@ -93,7 +93,7 @@ def test_an_exercise_is_not_merged_with_a_real_crisis(crew, twin):
 def test_a_merge_knows_every_table_of_a_room():
     related = {each.related_model for each in Room._meta.get_fields(include_hidden=True) if each.one_to_many}
     apart = {each.__name__ for each in related - set(merge.OF_ROOM)}
-    assert apart == {"Seat", "LogEntry", "MunicipalOrder", "SituationReport"}
+    assert apart == {"Seat", "LogEntry", "Decree", "SituationReport"}
 
 
 def test_a_closed_shelter_with_people_in_it_is_an_urgent_question(crew):

@@ -2,7 +2,8 @@
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.people.actions import orders
+from boucle.during.crisis.orders.actions import roll
+from boucle.during.crisis.people.actions import rounds
 from tests.during.crisis.people.town import evacuate, find
 from tests.during.crisis.public_orders import give
 
@@ -20,7 +21,7 @@ def test_an_evacuation_gives_a_door_to_those_who_were_confined(crew):
 def test_a_second_order_settles_a_doubtful_address_and_lists_no_door_twice(crew):
     zone = evacuate(crew, COURT)
     Case.objects.filter(kind="person").update(is_unlocated=True)
-    orders.order_evacuation(zone=zone)
+    roll.order_evacuation(zone=zone)
     assert not find(crew, "Aimé").is_unlocated
     assert [door.size for door in Case.objects.filter(kind="address")] == [0, 0, 0]
 
@@ -28,7 +29,7 @@ def test_a_second_order_settles_a_doubtful_address_and_lists_no_door_twice(crew)
 def test_somebody_outside_the_zone_is_no_longer_presumed_to_need_transport(crew):
     evacuate(crew, COURT)
     assert find(crew, "Félix").status == "transport"
-    orders.remove_from_zone(case=find(crew, "Félix"), user=crew.mayor)
+    roll.remove_from_zone(case=find(crew, "Félix"), user=crew.mayor)
     felix = find(crew, "Félix")
     assert (felix.status, felix.zone, felix.is_unlocated) == ("to_warn", None, False)
 
@@ -37,5 +38,5 @@ def test_a_round_asks_sites_again_only_if_it_is_for_all(crew):
     evacuate(crew, COURT)
     since = find(crew, "Ehpad").since
     for is_for_all in (False, True):
-        orders.start_round(room=crew.room, user=crew.mayor, is_for_all=is_for_all)
+        rounds.start_round(room=crew.room, user=crew.mayor, is_for_all=is_for_all)
         assert (find(crew, "Ehpad").since > since) is is_for_all

@@ -7,11 +7,11 @@ from django.urls import reverse
 
 from boucle.before.town.enums import Content
 from boucle.during.cases import queries
-from boucle.during.crisis.alerts.orders.actions import restore_announced_orders
 from boucle.during.crisis.closure.actions import situation as closing
-from boucle.during.crisis.models import MunicipalOrder, PublicAlert, Shelter, Signal, Team, Zone
-from boucle.during.crisis.orders import queries as municipal
-from boucle.during.crisis.people.actions import orders, teams
+from boucle.during.crisis.models import Decree, PublicAlert, Shelter, Signal, Team, Zone
+from boucle.during.crisis.orders.actions.approval import restore_announced_orders
+from boucle.during.crisis.orders.decrees import queries as municipal
+from boucle.during.crisis.people.actions import rounds, teams
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.unaccounted import load_unaccounted
 from boucle.during.crisis.subscribers.actions import dispatch
@@ -82,7 +82,7 @@ def test_an_order_and_its_return_each_draft_a_municipal_order(crew, mayor):
     address = f"{reverse('crisis:write_order', args=[crew.room.pk])}?{draft.query}"
     page = mayor.get(address).context
     mayor.post(address, {each.name: each.value() or "" for each in (*page["form"], *page["review"])})
-    assert f"{COURT}, {GRIMAUD}" in MunicipalOrder.objects.get(zone=zone).text
+    assert f"{COURT}, {GRIMAUD}" in Decree.objects.get(zone=zone).text
     assert not municipal.list_drafts(crew.room)
     order_return(mayor, zone, [COURT])
     assert [each.kind for each in municipal.list_drafts(crew.room)] == ["return"]
@@ -176,7 +176,7 @@ def test_the_return_keeps_four_campers_and_the_unvisited_doors(crew, mayor):
     say(mayor, find(crew, "Camping"), "well")
     after = load_unaccounted(crew.room.situation, limit=9)
     assert (after.tally.open_people, after.doors) == (6, 3)
-    orders.start_round(room=crew.room, user=crew.mayor, is_for_all=True)
+    rounds.start_round(room=crew.room, user=crew.mayor, is_for_all=True)
     assert Row(find(crew, "Camping")).status == "Sans nouvelles\xa0: 4 · En sécurité\xa0: 236"
     assert queries.search(crew.room.situation, "3 chemin de la Court").filter(kind="address").exists()
     situation = crew.room.situation
@@ -204,7 +204,7 @@ def test_those_who_stay_open_are_closed_by_news_or_by_a_reason(crew, mayor):
     assert ([row.title for row in left.rows], left.streets) == (["Félix Daumas"], [("Route de Grimaud", 1)])
     door = crew.room.situation.held_cases.get(kind="address", number=3)
     assert door.updates.values_list("user", "note").get() == (crew.mayor.pk, "Vu par les pompiers")
-    orders.start_round(room=crew.room, user=crew.mayor)
+    rounds.start_round(room=crew.room, user=crew.mayor)
     assert (find(crew, "Aimé").status, find(crew, "Aimé").instruction) == ("to_warn", "return")
 
 

@@ -15,7 +15,7 @@ from boucle.during.cases.actions import links, reports, status
 from boucle.during.cases.enums import CaseState, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Household, Zone
-from boucle.during.crisis.people.actions import orders
+from boucle.during.crisis.people.actions import rounds
 from boucle.during.crisis.shelters.actions import register
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.foundation.core import clock
@@ -49,7 +49,7 @@ class Crisis:
 
     def start_round(self):
         is_for_all = self.rng.random() < 0.5
-        orders.start_round(room=self.crew.room, user=self.crew.mayor, is_for_all=is_for_all)
+        rounds.start_round(room=self.crew.room, user=self.crew.mayor, is_for_all=is_for_all)
         cases = Case.objects.filter(merged_into=None)
         self.ask(cases if is_for_all else cases.filter(kind="person"))
 

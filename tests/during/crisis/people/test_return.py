@@ -6,8 +6,8 @@ from django.urls import reverse
 from boucle.during.cases.actions import links, reports
 from boucle.during.cases.enums import CaseState, StatusSource
 from boucle.during.crisis.models import Household, Shelter, Zone
+from boucle.during.crisis.orders.actions import returns
 from boucle.during.crisis.people import figures, timeline
-from boucle.during.crisis.people.actions import returns
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.queries import select_to_phone
 from boucle.during.crisis.zones import actions as zones_actions

@@ -16,12 +16,10 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions, events, rules
-from boucle.during.crisis.alerts import approvers, display, initial_data, named_shelters, queries, reach
+from boucle.during.crisis.alerts import approvers, display, initial_data, named_shelters, proposals, queries, reach
 from boucle.during.crisis.alerts.actions import outdated
 from boucle.during.crisis.alerts.engine import phrases
-from boucle.during.crisis.alerts.orders import actions as orders_actions
-from boucle.during.crisis.alerts.orders import proposals
-from boucle.during.crisis.alerts.orders.proposals import Proposal
+from boucle.during.crisis.alerts.proposals import Proposal
 from boucle.during.crisis.enums import (
     CapCertainty,
     CapMessageType,
@@ -156,11 +154,9 @@ def approve_alert(
     locked.override_reason = approvers.clean_reason(override_reason) if locked.written_by_id == user.pk else ""
     _validate_and_save(locked)
     approvers.cancel_approval_requests(locked.uid)
-    if proposal is not None:
-        orders_actions.apply_proposal(alert=locked, proposal=proposal, user=user, role=role)
+    events.alert_approved.send(PublicAlert, alert=locked, proposal=proposal, user=user, role=role)
     verification_actions.reopen_contradicted_denials(locked)
     _log_publication(locked, user, role)
-    events.alert_approved.send(PublicAlert, alert=locked)
     if proposal is not None and proposal.kept_streets:
         _announce_remainder(locked, proposal, user)
     situation.invalidate_pages(locked.room.situation)

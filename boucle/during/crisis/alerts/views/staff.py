@@ -6,16 +6,22 @@ from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_http_methods, require_POST, require_safe
+from django.views.decorators.http import require_POST, require_safe
 
 from boucle.before.plans.entries.presets import PresetMessage
-from boucle.during.crisis.alerts import approvers, display, evacuations, exports, initial_data, named_shelters, queries
+from boucle.during.crisis.alerts import (
+    approvers,
+    display,
+    evacuations,
+    exports,
+    initial_data,
+    named_shelters,
+    queries,
+)
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.forms import AlertForm, ApprovalForm
-from boucle.during.crisis.alerts.orders import preview, proposals
-from boucle.during.crisis.alerts.orders import views as orders_views
-from boucle.during.crisis.alerts.orders.forms import RESPONSES
+from boucle.during.crisis.alerts.proposals import RESPONSES
 from boucle.during.crisis.enums import CapMessageType, ZoneKind
 from boucle.during.crisis.models import PublicAlert
 from boucle.during.crisis.queries import is_exercise
@@ -28,8 +34,6 @@ from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.core import downloads
 from boucle.foundation.core.params import parse_int
 from boucle.foundation.lifecycle.views import form_actions
-
-FORM_METHODS = ["GET", "HEAD", "POST"]
 
 
 @require_safe
@@ -48,26 +52,11 @@ def alert_list(request: HttpRequest, number: int) -> HttpResponseBase:
     return render_room(request, ctx, "crisis/alerts/alerts.html", context)
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def create_alert(request: HttpRequest, number: int) -> HttpResponseBase:
-    """Draft an alert.
-
-    `?ready=<key>` starts from a plan's preset message, and `?zone=<id>` from a zone. `?after=<id>` updates an earlier
-    alert, and `?after=<id>&end` cancels it. `?kind=<kind>` ticks the instruction of an order, for the whole commune.
-    """
-    ctx = get_room_context(request, number)
-    follows = _get_followed_alert(request, ctx)
-    is_end = "end" in request.GET
-    order = queries.find_order(follows) if follows else None
-    if order is not None and not is_end:
-        return orders_views.show_change_form(request, ctx, order, follows)
-    if order is not None and request.method != "POST":
-        return redirect("crisis:end_order", number, order.pk)
+def show_new_form(request: HttpRequest, ctx: RoomContext, follows: PublicAlert | None, *, is_end: bool) -> HttpResponse:
     key = request.GET.get("ready", "")
     message = initial_data.find_preset_message(ctx.room, key)
     if message and _needs_order_form(request, message):
-        return redirect(f"{reverse('crisis:give_order', args=[number])}?kind={ZoneKind.EVACUATED}&ready={key}")
+        return redirect(f"{reverse('crisis:give_order', args=[ctx.room.pk])}?kind={ZoneKind.EVACUATED}&ready={key}")
     return _form_page(
         request,
         ctx,
@@ -80,17 +69,7 @@ def create_alert(request: HttpRequest, number: int) -> HttpResponseBase:
     )
 
 
-@require_http_methods(FORM_METHODS)
-@room_view
-def edit_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
-    """Edit a draft alert."""
-    ctx = get_room_context(request, number)
-    alert = _get_alert_or_404(ctx, alert_id)
-    if alert.sent_at is not None:
-        return redirect("crisis:alert", ctx.room.pk, alert.pk)
-    proposal = proposals.get_proposal(alert)
-    if proposal is not None and alert.type != CapMessageType.CANCEL:
-        return orders_views.edit_order(request, ctx, alert, proposal)
+def show_edit_form(request: HttpRequest, ctx: RoomContext, alert: PublicAlert) -> HttpResponse:
     return _form_page(
         request,
         ctx,
@@ -106,7 +85,7 @@ def edit_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponse
 def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
     """Show an alert with its texts to paste and, for a draft, its approvers."""
     ctx = get_room_context(request, number)
-    alert = _get_alert_or_404(ctx, alert_id)
+    alert = get_alert_or_404(ctx, alert_id)
     context = {
         "alert": alert,
         "area": display.format_area(alert),
@@ -121,7 +100,6 @@ def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
         "can_edit_instructions": accounts_rules.can_coordinate(ctx.user, ctx.room.situation.territory_id),
     }
     if alert.sent_at is None:
-        context["preview"] = preview.build_preview(alert)
         context["approvers"] = approvers.list_approvers(ctx.room, uid=alert.uid, writer_id=alert.written_by_id)
         context["unavailable_shelters"] = named_shelters.list_unavailable(alert)
     context |= subscribers_queries.describe_sending(alert)
@@ -133,7 +111,7 @@ def alert_detail(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
 def decide_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
     """Approve or discard a draft alert."""
     ctx = get_room_context(request, number)
-    alert = _get_alert_or_404(ctx, alert_id)
+    alert = get_alert_or_404(ctx, alert_id)
     if "discard" in request.POST:
         is_discarded = form_actions.run_with_message(
             request, _("Draft deleted."), lambda: publication.discard_alert(alert=alert, user=ctx.user)
@@ -166,14 +144,14 @@ def decide_alert(request: HttpRequest, number: int, alert_id: int) -> HttpRespon
 @room_view
 def download_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
     """Download a sent alert as CAP. An exercise is marked as such in every text."""
-    alert = _get_alert_or_404(get_room_context(request, number), alert_id)
+    alert = get_alert_or_404(get_room_context(request, number), alert_id)
     if alert.sent_at is None:
         raise Http404
     response = HttpResponse(exports.render_cap(alert), content_type=exports.CAP_CONTENT_TYPE)
     return downloads.as_file(response, f"{alert.status.lower()}-{alert.uid}.xml")
 
 
-def _get_alert_or_404(ctx: RoomContext, number: int) -> PublicAlert:
+def get_alert_or_404(ctx: RoomContext, number: int) -> PublicAlert:
     alert = queries.find_alert(ctx.room, number)
     if alert is None:
         raise Http404
@@ -181,9 +159,9 @@ def _get_alert_or_404(ctx: RoomContext, number: int) -> PublicAlert:
     return alert
 
 
-def _get_followed_alert(request: HttpRequest, ctx: RoomContext) -> PublicAlert | None:
+def get_followed_alert(request: HttpRequest, ctx: RoomContext) -> PublicAlert | None:
     number = request.GET.get("after", "")
-    return _get_alert_or_404(ctx, parse_int(number, 0)) if number else None
+    return get_alert_or_404(ctx, parse_int(number, 0)) if number else None
 
 
 def _needs_order_form(request: HttpRequest, message: PresetMessage) -> bool:

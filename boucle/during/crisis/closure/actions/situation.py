@@ -16,7 +16,8 @@ from boucle.during.crisis.closure import queries
 from boucle.during.crisis.closure.actions import retention
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.people.actions import occupants, stays
+from boucle.during.crisis.orders.actions import occupants
+from boucle.during.crisis.people.actions import stays
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.transfers import actions as transfers_actions
 from boucle.during.crisis.verification.notices import actions as notices_actions

@@ -14,7 +14,7 @@ from boucle.during.crisis.classification import classifier
 from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.news.actions.intake import Saved, submit_request
 from boucle.during.crisis.news.answers import Answers, What
-from boucle.during.crisis.people import addresses
+from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.people.actions import new_cases
 from boucle.during.crisis.signals import routing
 from boucle.during.crisis.signals.reporting.actions import submit_observation

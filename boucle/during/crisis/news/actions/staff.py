@@ -16,7 +16,8 @@ from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Message, Room, Signal
 from boucle.during.crisis.news.actions.intake import Saved, submit_request
 from boucle.during.crisis.news.answers import Answers, What
-from boucle.during.crisis.people.actions import comparisons, new_cases, residents, splits
+from boucle.during.crisis.orders.actions import residents
+from boucle.during.crisis.people.actions import comparisons, new_cases, splits
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.signals.actions import attention, calls, ingest, triage
 from boucle.during.mutual_aid.models import Need

@@ -12,10 +12,10 @@ from django.utils.translation import gettext as _
 from boucle.during.cases import engine
 from boucle.during.cases.enums import CaseStatus, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.address_check.queries import Answer, find_order
 from boucle.during.crisis.news.actions.intake import Saved
 from boucle.during.crisis.news.answers import Answers
 from boucle.during.crisis.news.forms import ResidentForm
+from boucle.during.crisis.orders.address_check import Answer, find_order
 from boucle.during.crisis.people.actions import placing
 from boucle.during.crisis.signals.reporting.views import PAGES as REPORT_PAGES
 from boucle.during.crisis.signals.reporting.views import PHOTO_DROPPED

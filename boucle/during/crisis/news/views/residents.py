@@ -8,7 +8,6 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.crisis.address_check.queries import find_order
 from boucle.during.crisis.alerts import banner
 from boucle.during.crisis.news import released
 from boucle.during.crisis.news.actions.intake import take_answers
@@ -16,6 +15,7 @@ from boucle.during.crisis.news.actions.residents import ResidentDesk
 from boucle.during.crisis.news.answers import What
 from boucle.during.crisis.news.forms import ResidentForm
 from boucle.during.crisis.news.views import receipts
+from boucle.during.crisis.orders.address_check import find_order
 from boucle.during.crisis.signals.reporting.views import PAGES as REPORT_PAGES
 from boucle.during.crisis.views import get_watched_territory
 from boucle.during.mutual_aid.needs.views import PAGES as NEED_PAGES

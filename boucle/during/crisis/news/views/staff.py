@@ -12,7 +12,6 @@ from django.views.decorators.http import require_http_methods
 
 from boucle.during.cases import queries
 from boucle.during.cases.models import Case
-from boucle.during.crisis.address_check.queries import find_order
 from boucle.during.crisis.enums import Origin, Urgency
 from boucle.during.crisis.models import Message, Signal
 from boucle.during.crisis.news import released
@@ -20,6 +19,7 @@ from boucle.during.crisis.news.actions.intake import Saved, take_answers
 from boucle.during.crisis.news.actions.staff import StaffDesk
 from boucle.during.crisis.news.answers import What, split_message
 from boucle.during.crisis.news.forms import FIELD, OWN, CallForm
+from boucle.during.crisis.orders.address_check import find_order
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.queries import is_exercise

@@ -13,7 +13,7 @@ from boucle.during.cases.enums import CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import AlertCall, AlertSubscriber, Room
-from boucle.during.crisis.people.actions import residents
+from boucle.during.crisis.orders.actions import residents
 from boucle.during.crisis.people.queries import match_awaiting_alert, select_to_phone
 from boucle.during.mutual_aid.calls import actions as calls_actions
 from boucle.foundation.accounts.models import User

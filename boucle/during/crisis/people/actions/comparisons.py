@@ -11,7 +11,7 @@ from boucle.during.cases.enums import MESSAGE, CaseKind, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis import events
 from boucle.during.crisis.models import Signal
-from boucle.during.crisis.people import addresses
+from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.people.actions import new_cases, room, splits
 from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals.routing import Route

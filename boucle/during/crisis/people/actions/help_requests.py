@@ -10,7 +10,7 @@ from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import links, status
 from boucle.during.cases.enums import REQUEST, CaseStatus, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
-from boucle.during.crisis.people import addresses
+from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.people.actions import new_cases, room
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid import actions as mutual_aid_actions
@@ -33,11 +33,6 @@ def list_request(*, need: Need, **kwargs: Any) -> None:
     for found in _select_requests().filter(pk=need.pk):
         if row := _save_row(found):
             _record_alarm(found, row)
-
-
-def compare_again() -> None:
-    """A new order may hold the address of a request that put nobody on the list."""
-    _select_requests().filter(case=None, is_compared=True).update(is_compared=False)
 
 
 def catch_up() -> int:

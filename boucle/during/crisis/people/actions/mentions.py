@@ -21,7 +21,8 @@ from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis import actions
 from boucle.during.crisis.enums import Origin, Urgency
 from boucle.during.crisis.models import Message, Room, Signal
-from boucle.during.crisis.people.actions import comparisons, help_requests, new_cases, residents
+from boucle.during.crisis.orders.actions import residents
+from boucle.during.crisis.people.actions import comparisons, help_requests, new_cases
 from boucle.during.crisis.people.actions.new_cases import UNNAMED, CaseDraft
 from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals import queue

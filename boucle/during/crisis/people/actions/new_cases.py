@@ -13,7 +13,7 @@ from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Declaration
-from boucle.during.crisis.people import addresses
+from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.enums import Stage
 from boucle.during.mutual_aid.matching.actions import workflow

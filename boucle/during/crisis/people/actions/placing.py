@@ -12,8 +12,9 @@ from boucle.during.cases.actions import status
 from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.models import AlertSubscriber, Household, Message, Signal
-from boucle.during.crisis.people import addresses
-from boucle.during.crisis.people.actions import new_cases, orders, residents, room
+from boucle.during.crisis.orders import addresses
+from boucle.during.crisis.orders.actions import residents, roll
+from boucle.during.crisis.people.actions import new_cases, room
 from boucle.during.crisis.signals.actions import dispatch as signals_dispatch
 from boucle.during.crisis.subscribers.actions import dispatch
 from boucle.foundation.accounts.models import User
@@ -41,9 +42,9 @@ def place_case(*, case: Case, chosen: Address, user: User | None) -> None:
     if not (user and case.is_evacuating):
         return
     if addresses.is_outside_every_order(case):
-        orders.remove_from_zone(case=case, user=user)
+        roll.remove_from_zone(case=case, user=user)
     elif not case.is_unlocated and _cannot_leave_alone(case):
-        orders.presume_transport([case.pk])
+        roll.presume_transport([case.pk])
 
 
 def _place_sources(row: Case, address: Address) -> None:

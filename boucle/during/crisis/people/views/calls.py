@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST
 
 from boucle.during.cases.models import Case
-from boucle.during.crisis.people.actions import calls, orders
+from boucle.during.crisis.people.actions import calls, rounds
 from boucle.during.crisis.people.forms import RoundForm
 from boucle.during.crisis.views import RoomContext, get_room_context, room_view
 from boucle.foundation.core.params import get_post_int
@@ -42,7 +42,7 @@ def start_round(request: HttpRequest, number: int) -> HttpResponseBase:
         RoundForm,
         title=_("New round of calls"),
         lede=_("Earlier good news stops counting. Emergencies and people in shelters keep their status."),
-        save=lambda data: orders.start_round(room=ctx.room, user=ctx.user, script=RoundForm.get_script(), **data),
+        save=lambda data: rounds.start_round(room=ctx.room, user=ctx.user, script=RoundForm.get_script(), **data),
         next_url=url,
         form_options={"initial": {"hours": ctx.room.round_hours}},
         submit_label=_("Start the calls"),

@@ -14,7 +14,8 @@ from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.enums import CaseState
 from boucle.during.cases.models import Case
 from boucle.during.crisis.alerts import queries as alerts_queries
-from boucle.during.crisis.people import addresses, figures
+from boucle.during.crisis.orders import addresses
+from boucle.during.crisis.people import figures
 from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.people.display import Row
 from boucle.during.crisis.people.queries import select_to_phone

@@ -15,7 +15,8 @@ from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.forms import bind_outcomes
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import TeamMember
-from boucle.during.crisis.people import addresses, doors, maps
+from boucle.during.crisis.orders import addresses
+from boucle.during.crisis.people import doors, maps
 from boucle.during.crisis.people.actions import access, teams
 from boucle.during.crisis.people.forms import TeamForm
 from boucle.during.crisis.shelters.queries import list_available

@@ -9,7 +9,8 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_http_methods
 
 from boucle.during.cases import queries
-from boucle.during.crisis.people.actions import access, returns
+from boucle.during.crisis.orders.actions import returns
+from boucle.during.crisis.people.actions import access
 from boucle.during.crisis.people.forms import ReleaseForm
 from boucle.during.crisis.views import build_page_context, get_room_context, room_view
 from boucle.foundation.lifecycle.views import form_actions

@@ -7,11 +7,11 @@ import pytest
 from django.utils import timezone
 
 from boucle.before.town.enums import Content, Ownership
-from boucle.during.crisis.enums import EntryKind, OrderKind
+from boucle.during.crisis.enums import DecreeKind, EntryKind
 from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import MunicipalOrder
-from boucle.during.crisis.orders import queries, wording
+from boucle.during.crisis.models import Decree
+from boucle.during.crisis.orders.decrees import queries, wording
 from boucle.during.crisis.reports import citations
 from boucle.foundation.core import clock
 from boucle.foundation.territories.models import Territory
@@ -54,16 +54,16 @@ def test_an_evacuation_order_is_prefilled_issued_once_logged_and_printed(crew, m
     open_typed(mayor, crew.room)
     publish(crew, **EVACUATION)
     url, data = review(mayor, crew.room, "kind=evacuation")
-    assert not MunicipalOrder.objects.exists() and "…" not in data["text"]
+    assert not Decree.objects.exists() and "…" not in data["text"]
     for _retry in range(2):
         page = mayor.post(url, {**data, "text": data["text"] + "\nArticle 6. #panic() *fin*"}, follow=True)
-    order = MunicipalOrder.objects.get()
+    order = Decree.objects.get()
     [printed] = read_pdf(
         mayor.get(read_main(page).get("link", "PDF")["href"].replace("?", f"{page.request['PATH_INFO']}?"))
     )
     assert all(each in printed for each in (order.reference, STREETS, "Gymnase", law, "A. Roux", "#panic() *fin*"))
     assert STREETS in citations.get_quotable_text(crew.room.entries.get(uid=order.uid, kind=EntryKind.DECISION))
-    assert queries.build_initial(crew.room, OrderKind.EVACUATION)["subject"] == ""
+    assert queries.build_initial(crew.room, DecreeKind.EVACUATION)["subject"] == ""
 
 
 def test_a_requisition_starts_from_the_plan_needs_an_end_and_keeps_its_holder_out_of_the_log(crew, mayor):
@@ -117,7 +117,7 @@ def test_the_order_of_an_exercise_says_so(crew, mayor):
     assert "EXERCICE" in read_pdf(mayor.get(f"/room/{room.pk}/orders/{order.pk}/?pdf"))[0]
 
 
-@pytest.mark.parametrize("kind", OrderKind.values)
+@pytest.mark.parametrize("kind", DecreeKind.values)
 def test_a_belgian_order_names_the_belgian_authorities(crew, kind):
     territory = Territory(pk=crew.room.situation.territory_id, country="BE")
     text = wording.build_text(territory, kind, {"commune": "Olne", "subject": "N61", "reason": "Crue"}, None)

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from boucle.during.crisis.alerts.orders import proposals
+from boucle.during.crisis.alerts import proposals
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import PublicAlert, Shelter, Zone

@@ -8,7 +8,7 @@ import shapely
 
 from boucle.before.town.models import HazardZone
 from boucle.during.crisis.alerts import evacuations, initial_data, queries
-from boucle.during.crisis.alerts.engine import phrases
+from boucle.during.crisis.alerts.engine import phrases, responses
 from boucle.during.crisis.enums import CapMessageType, ZoneKind
 from boucle.during.crisis.maps import areas as maps_areas
 from boucle.during.crisis.maps.engine import areas, shapes
@@ -24,6 +24,7 @@ from boucle.foundation.territories.enums import Level
 from boucle.foundation.territories.models import Territory
 from boucle.foundation.territories.queries import match_overlapping
 
+RESPONSES = {ZoneKind.EVACUATED.value: responses.EVACUATE, ZoneKind.CONFINED.value: responses.SHELTER}
 MAX_NAMED_STREETS = 3  # in the name of a drawing
 
 

@@ -9,11 +9,11 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from boucle.during.crisis import actions, rules
-from boucle.during.crisis.enums import EntryKind, OrderKind
+from boucle.during.crisis.enums import DecreeKind, EntryKind
 from boucle.during.crisis.log import queries as log_queries
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import MunicipalOrder, Room, Zone
-from boucle.during.crisis.orders import wording
+from boucle.during.crisis.models import Decree, Room, Zone
+from boucle.during.crisis.orders.decrees import wording
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.core.languages import site_language
@@ -21,9 +21,9 @@ from boucle.foundation.lifecycle.rules import NotAllowedError
 
 
 @dataclass(frozen=True)
-class OrderDraft:
+class DecreeDraft:
     form_key: UUID
-    kind: OrderKind
+    kind: DecreeKind
     commune: str
     subject: str
     reason: str
@@ -31,12 +31,12 @@ class OrderDraft:
     signatory: str
     reference: str = ""  # "": the year, the crisis's number and the order's
     ends_at: datetime | None = None
-    repeals: MunicipalOrder | None = None
+    repeals: Decree | None = None
     zone: Zone | None = None
 
 
 @transaction.atomic
-def issue_order(*, room: Room, user: User, role: str, draft: OrderDraft) -> MunicipalOrder:
+def issue_decree(*, room: Room, user: User, role: str, draft: DecreeDraft) -> Decree:
     """Number an order and log it as a decision, which stays open until staff settle it or the order is lifted.
 
     An order may be issued or lifted after the crisis is closed.
@@ -53,7 +53,7 @@ def issue_order(*, room: Room, user: User, role: str, draft: OrderDraft) -> Muni
     reference = draft.reference or f"{timezone.localtime(now).year}-C{room.pk}-{number}"
     if room.orders.filter(reference=reference).exists():
         raise NotAllowedError(_("Another order has this number."))
-    order = room.orders.create(
+    decree = room.orders.create(
         uid=uid,
         number=number,
         reference=reference,
@@ -65,27 +65,27 @@ def issue_order(*, room: Room, user: User, role: str, draft: OrderDraft) -> Muni
             for name in ("kind", "commune", "subject", "text", "signatory", "ends_at", "repeals", "zone")
         },
     )
-    _log_order(order, user, role, draft.reason)
-    return order
+    _log_decree(decree, user, role, draft.reason)
+    return decree
 
 
 @site_language()
-def _log_order(order: MunicipalOrder, user: User, role: str, reason: str) -> None:
+def _log_decree(decree: Decree, user: User, role: str, reason: str) -> None:
     text = _("Order no. %(reference)s issued for signature. %(kind)s: %(subject)s.")
-    text %= {"reference": order.reference, "kind": order.get_kind_display(), "subject": order.subject.rstrip(".")}
-    if order.ends_at:
-        text += " " + _("Ends on %(when)s.") % {"when": formatting.format_datetime(order.ends_at)}
+    text %= {"reference": decree.reference, "kind": decree.get_kind_display(), "subject": decree.subject.rstrip(".")}
+    if decree.ends_at:
+        text += " " + _("Ends on %(when)s.") % {"when": formatting.format_datetime(decree.ends_at)}
     settled = None
-    if order.repeals is not None:
-        text += " " + _("It lifts order no. %(reference)s.") % {"reference": order.repeals.reference}
-        settled = log_queries.select_open_entries(order.room).filter(uid=order.repeals.uid).first()
+    if decree.repeals is not None:
+        text += " " + _("It lifts order no. %(reference)s.") % {"reference": decree.repeals.reference}
+        settled = log_queries.select_open_entries(decree.room).filter(uid=decree.repeals.uid).first()
     draft = entries.EntryDraft(
         text,
-        uid=order.uid,
+        uid=decree.uid,
         kind=EntryKind.DECISION,
-        sender=wording.format_authority(order.room.situation.territory),
+        sender=wording.format_authority(decree.room.situation.territory),
         reason=reason,
         settles=settled,
         is_follow_up=True,
     )
-    entries.create_entry(room=order.room, draft=draft, user=user, role=role)
+    entries.create_entry(room=decree.room, draft=draft, user=user, role=role)

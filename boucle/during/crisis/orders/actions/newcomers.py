@@ -13,8 +13,8 @@ from boucle.during.cases.enums import StatusSource
 from boucle.during.cases.models import DOOR_FIELDS, Case, StatusUpdate
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import AlertSubscriber, Zone
-from boucle.during.crisis.people import addresses
-from boucle.during.crisis.people.actions import orders, residents
+from boucle.during.crisis.orders import addresses
+from boucle.during.crisis.orders.actions import residents, roll
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import RegisteredPerson
 from boucle.foundation.core import clock
@@ -41,7 +41,7 @@ def _order_unlisted(zone: Zone, found: Iterable[residents.Found]) -> None:
     # One that another order could not place may be plainly inside this one.
     settled = set(listed.exclude(is_unlocated=True).values_list("key", flat=True))
     if new := [each for each in drafts if each[0].key not in settled]:
-        orders.order_cases(zone, new, [])
+        roll.order_cases(zone, new, [])
 
 
 def add_people(*, people: Sequence[RegisteredPerson], **kwargs: Any) -> None:
@@ -120,4 +120,4 @@ def _follow_move(case: Case, person: RegisteredPerson) -> None:
         status.add_updates([StatusUpdate(case=case, source=StatusSource.STAFF, at=clock.now(), note=note)])
     for impact in _iter_orders(person.territory_id):
         if found := list(residents.iter_people(impact, [person])):
-            orders.order_cases(impact.zone, found, [])
+            roll.order_cases(impact.zone, found, [])

@@ -10,16 +10,16 @@ from typing import Any
 from django.utils import translation
 
 from boucle.before.plans.interview import model_text
-from boucle.during.crisis.models import MunicipalOrder
-from boucle.during.crisis.orders import queries
+from boucle.during.crisis.models import Decree
+from boucle.during.crisis.orders.decrees import queries
 from boucle.foundation.core import formatting
 from boucle.foundation.territories.models import Territory
 
-MODELS_PATH = Path(__file__).parents[1] / "data" / "orders.toml"
+MODELS_PATH = Path(__file__).parents[2] / "data" / "decrees.toml"
 LANGUAGE = "fr"
 
 
-def format_title(kind: str, repeals: MunicipalOrder | None) -> str:
+def format_title(kind: str, repeals: Decree | None) -> str:
     return str(_load_models()["kinds"][kind]["title"].format(repealed=repeals.reference if repeals else ""))
 
 
@@ -27,7 +27,7 @@ def format_authority(territory: Territory) -> str:
     return f"Le {model_text.load(_get_country(territory))['terms']['mayor']}"
 
 
-def build_text(territory: Territory, kind: str, data: Mapping[str, Any], repeals: MunicipalOrder | None) -> str:
+def build_text(territory: Territory, kind: str, data: Mapping[str, Any], repeals: Decree | None) -> str:
     """Return an order's paragraphs, one per line. `data` is the cleaned data of an `OrderForm`."""
     model = _load_models()["kinds"][kind]
     country = _load_models()[_get_country(territory)]

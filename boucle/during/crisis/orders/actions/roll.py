@@ -1,43 +1,43 @@
-"""List whom an order concerns, and start a round."""
+"""List the doors, people and sites that an order concerns."""
 
 from collections.abc import Collection, Iterator
 from typing import Any
 
 import orjson
 from django.db import connection, transaction
-from django.db.models import Exists, OuterRef, Q
-from django.utils.translation import gettext as _
+from django.db.models import Exists, OuterRef
 
 from boucle.during.cases import queries
 from boucle.during.cases.actions import listing, sharing, status
 from boucle.during.cases.enums import MUST_BE_FOUND, CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import DOOR_FIELDS, Case, Listing, StatusUpdate
-from boucle.during.crisis import actions, rules
+from boucle.during.crisis import actions
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room, Shelter, Zone
-from boucle.during.crisis.people import addresses
-from boucle.during.crisis.people.actions import help_requests, occupants, residents
-from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.orders import addresses
+from boucle.during.crisis.orders.actions import occupants, residents
 from boucle.during.crisis.shelters.queries import select_exposed
 from boucle.during.crisis.zones.impact import Impact
-from boucle.during.mutual_aid.calls import actions as calls_actions
-from boucle.during.mutual_aid.models import Callee, RegisteredPerson
+from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_update, insert_rows
 from boucle.foundation.core.languages import site_gettext
-from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.situations.queries import list_overlapping
 from boucle.foundation.territories.addresses.stored import COLUMNS, serialize
 from boucle.foundation.territories.addresses.values import Address, Stretch
-from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.models import Territory
-from boucle.foundation.territories.queries import match_granting
 
 ADDRESS_COLUMNS = ("territory_id", "key", "address", *DOOR_FIELDS, *COLUMNS)
+
+
+def list_cases(*, zone: Zone) -> None:
+    if zone.kind == ZoneKind.EVACUATED:
+        order_evacuation(zone=zone)
+    elif zone.kind == ZoneKind.CONFINED:
+        order_confinement(zone=zone)
 
 
 @transaction.atomic
@@ -48,7 +48,8 @@ def order_evacuation(*, zone: Zone) -> None:
     with occupants.follow_shelters(room):
         again = _list_addresses(zone, impact)
         order_cases(zone, _build_named_cases(room, impact), again)
-    help_requests.compare_again()
+    # The worker looks again at the requests that put nobody on the list: this order may hold their address.
+    select_open_needs().filter(case=None, is_compared=True).update(is_compared=False)
 
 
 @transaction.atomic
@@ -264,42 +265,3 @@ def remove_from_zone(*, case: Case, user: User) -> None:
         update.status = CaseStatus.TO_WARN
         update.seen_at = case.status_at
     status.add_updates([update])
-
-
-@transaction.atomic
-def start_round(
-    *, room: Room, user: User, is_for_all: bool = False, hours: int | None = None, script: str = ""
-) -> None:
-    """Ask again for news of the register's people, or of everybody. `hours` sets how often rounds then repeat."""
-    rules.check_operate(room, user)
-    situation = _lock_open_room(room).situation
-    Room.objects.filter(pk=room.pk).update(round_hours=hours or room.round_hours)
-    cases = queries.select_cases(situation)
-    # Whether they have left is for the crisis that evacuates them to ask.
-    asked = cases.exclude(Q(instruction=Instruction.LEAVE) & ~Q(zone__room=room))
-    status.ask_again(cases=asked if is_for_all else asked.filter(kind=CaseKind.PERSON), source=StatusSource.ROUND)
-    running = Callee.objects.filter(campaign__situation=situation, campaign__ended_at=None)
-    register = RegisteredPerson.objects.filter(match_granting([situation.territory_id], GroupAccess.ACT, "territory"))
-    people = [] if is_exercise(room) else list(register.exclude(contact__in=running.values("contact")))
-    if people:
-        calls_actions.start_campaign(
-            territory=situation.territory,
-            user=user,
-            name=situation.name,
-            script=script,
-            people=people,
-            situation=situation,
-        )
-    elif not cases.exists():
-        raise NotAllowedError(_("Nobody is on the list, and the register of vulnerable people is empty."))
-    else:
-        entries.create_entry(
-            room=room, draft=entries.EntryDraft(site_gettext("New round of calls and visits.")), user=user
-        )
-
-
-def _lock_open_room(room: Room) -> Room:
-    locked = actions.lock_room(room)
-    if locked.situation.is_closed:
-        raise NotAllowedError(_("This situation is closed."))
-    return locked

@@ -1,4 +1,7 @@
-"""The pages that give, change and end an order. Each leads to the approval of its alert."""
+"""The pages that give, change and end an order. Each leads to the approval of its alert.
+
+The routes of a plain alert's form are here too, because that alert may turn out to be an order's.
+"""
 
 from dataclasses import replace
 from typing import Any
@@ -9,14 +12,15 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods
 
-from boucle.during.crisis.alerts import initial_data, queries
+from boucle.during.crisis.alerts import initial_data, proposals, queries
 from boucle.during.crisis.alerts.actions import publication
 from boucle.during.crisis.alerts.engine import phrases
-from boucle.during.crisis.alerts.orders import proposals
-from boucle.during.crisis.alerts.orders.forms import NO_SHELTER, RESPONSES, OrderForm, ReturnForm
-from boucle.during.crisis.enums import ORDER_KINDS
+from boucle.during.crisis.alerts.proposals import RESPONSES
+from boucle.during.crisis.alerts.views import staff
+from boucle.during.crisis.enums import ORDER_KINDS, CapMessageType
 from boucle.during.crisis.maps.queries import select_ready_areas
 from boucle.during.crisis.models import PublicAlert, Zone
+from boucle.during.crisis.orders.forms import NO_SHELTER, OrderForm, ReturnForm
 from boucle.during.crisis.views import RoomContext, build_page_context, get_room_context, room_view
 from boucle.during.crisis.zones import actions as zones_actions
 from boucle.during.crisis.zones import follow_up
@@ -58,10 +62,43 @@ def change_order(request: HttpRequest, number: int, zone_id: int) -> HttpRespons
     zone = _get_order_or_404(ctx, zone_id)
     if zone.ended_at is not None:
         return redirect("crisis:zone", number, zone.pk)
-    return show_change_form(request, ctx, zone, queries.find_order_alert(zone))
+    return _show_change_form(request, ctx, zone, queries.find_order_alert(zone))
 
 
-def show_change_form(request: HttpRequest, ctx: RoomContext, zone: Zone, follows: PublicAlert | None) -> HttpResponse:
+@require_http_methods(FORM_METHODS)
+@room_view
+def create_alert(request: HttpRequest, number: int) -> HttpResponseBase:
+    """Draft an alert.
+
+    `?ready=<key>` starts from a plan's preset message, and `?zone=<id>` from a zone. `?after=<id>` updates an earlier
+    alert, and `?after=<id>&end` cancels it. `?kind=<kind>` ticks the instruction of an order, for the whole commune.
+    """
+    ctx = get_room_context(request, number)
+    follows = staff.get_followed_alert(request, ctx)
+    is_end = "end" in request.GET
+    order = queries.find_order(follows) if follows else None
+    if order is not None and not is_end:
+        return _show_change_form(request, ctx, order, follows)
+    if order is not None and request.method != "POST":
+        return redirect("crisis:end_order", number, order.pk)
+    return staff.show_new_form(request, ctx, follows, is_end=is_end)
+
+
+@require_http_methods(FORM_METHODS)
+@room_view
+def edit_alert(request: HttpRequest, number: int, alert_id: int) -> HttpResponseBase:
+    """Edit a draft alert."""
+    ctx = get_room_context(request, number)
+    alert = staff.get_alert_or_404(ctx, alert_id)
+    if alert.sent_at is not None:
+        return redirect("crisis:alert", ctx.room.pk, alert.pk)
+    proposal = proposals.get_proposal(alert)
+    if proposal is not None and alert.type != CapMessageType.CANCEL:
+        return _edit_order(request, ctx, alert, proposal)
+    return staff.show_edit_form(request, ctx, alert)
+
+
+def _show_change_form(request: HttpRequest, ctx: RoomContext, zone: Zone, follows: PublicAlert | None) -> HttpResponse:
     if follows is None:
         initial = (
             initial_data.build_blank_initial(ctx.room) | follow_up.build_alert_initial(Impact(zone)) | {"ready": []}
@@ -79,7 +116,7 @@ def show_change_form(request: HttpRequest, ctx: RoomContext, zone: Zone, follows
     )
 
 
-def edit_order(
+def _edit_order(
     request: HttpRequest, ctx: RoomContext, alert: PublicAlert, proposal: proposals.Proposal
 ) -> HttpResponse:
     return _order_page(
@@ -113,7 +150,7 @@ def _order_page(
         title=_("Widen or change the order") if zone else _("Evacuate or shelter in place"),
         form_options={"initial": initial, "room": ctx.room, "zone": zone},
         next_url=lambda alert: reverse("crisis:alert", args=[ctx.room.pk, alert.pk]),
-        template="crisis/alerts/order_form.html",
+        template="crisis/orders/form.html",
         **options,
         **build_page_context(ctx),
     )
@@ -144,7 +181,7 @@ def end_order(request: HttpRequest, number: int, zone_id: int) -> HttpResponseBa
         title=_("Order the return home") if zone.is_evacuation else _("Lift the order"),
         save=save,
         next_url=str,
-        template="crisis/alerts/return_form.html",
+        template="crisis/orders/return_form.html",
         zone=zone,
         follows=follows,
         **build_page_context(ctx),

@@ -7,8 +7,8 @@ from django.views.decorators.debug import sensitive_post_parameters, sensitive_v
 from django.views.decorators.http import require_http_methods
 
 from boucle.commons.maps.queries import background
-from boucle.during.crisis.address_check import queries
 from boucle.during.crisis.alerts import public_map
+from boucle.during.crisis.orders import address_check
 from boucle.during.crisis.views import get_watched_territory
 from boucle.foundation.core import page_cache
 from boucle.foundation.situations.views import layout
@@ -24,7 +24,7 @@ def check_address(request: HttpRequest, slug: str) -> HttpResponseBase:
     if request.method != "POST":
         return redirect("crisis:public_alerts", slug)
     layout.set_page_territory(request, territory)
-    answer = queries.check_address(territory, request.POST.get("address", ""), request.POST.get("spot", ""))
+    answer = address_check.check_address(territory, request.POST.get("address", ""), request.POST.get("spot", ""))
     drawing = public_map.build_map(answer.place)
     point = answer.home.position
     context = {"place": territory, "answer": answer, "order_map": drawing}

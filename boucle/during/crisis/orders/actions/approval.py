@@ -1,27 +1,34 @@
 """Give, widen or end an order, in the transaction that approves its alert."""
 
 from dataclasses import replace
+from typing import Any
 from uuid import uuid5
 
+from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.before.plans.entries import presets
 from boucle.before.town.models import Refuge
-from boucle.during.crisis.alerts import queries
+from boucle.during.crisis import rules
+from boucle.during.crisis.alerts import proposals, queries
 from boucle.during.crisis.alerts.engine import phrases
-from boucle.during.crisis.alerts.orders import proposals
-from boucle.during.crisis.alerts.orders.proposals import Proposal
+from boucle.during.crisis.alerts.proposals import Proposal
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.models import PublicAlert, Room, Shelter, Zone
+from boucle.during.crisis.orders.actions import returns, roll
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.zones import actions as zones_actions
+from boucle.during.crisis.zones.drafts import ZoneDraft, build_zone
 from boucle.foundation.accounts.models import User
 from boucle.foundation.lifecycle.rules import NotAllowedError
+from boucle.foundation.situations.actions.situation import invalidate_pages
 
 
-def apply_proposal(*, alert: PublicAlert, proposal: Proposal, user: User, role: str) -> None:
+def apply_proposal(*, alert: PublicAlert, proposal: Proposal | None, user: User, role: str, **kwargs: Any) -> None:
     """Apply what an alert that has just been approved proposed, and make it refer to its order."""
+    if proposal is None:
+        return
     if alert.type == CapMessageType.CANCEL:
         _end_order(alert, proposal, user, role)
         return
@@ -31,13 +38,14 @@ def apply_proposal(*, alert: PublicAlert, proposal: Proposal, user: User, role: 
         draft = replace(proposals.build_zone_draft(alert, proposal.kind), uid=uuid5(alert.uid, "zone"))
         zone = zones_actions.create_zone(room=alert.room, user=user, draft=draft, is_public=False, role=role)
     elif queries.is_widening(alert):
-        zones_actions.widen_order(zone=zone, user=user, draft=proposals.build_zone_draft(alert, zone.kind))
+        _widen_order(zone=zone, user=user, draft=proposals.build_zone_draft(alert, zone.kind))
     zone.hazard = phrases.find_event_code(alert.event)
     zone.shelter = _open_shelter(alert, proposal, user)
     zone.save(update_fields=["hazard", "shelter"])
     _link(alert, zone)
 
 
+@transaction.atomic
 def restore_announced_orders(*, room: Room) -> None:
     """After an outage, make each order hold all that an alert in force orders, whatever the other side did to it."""
     for alert in filter(queries.is_in_force, queries.list_room_alerts(room)):
@@ -46,7 +54,7 @@ def restore_announced_orders(*, room: Room) -> None:
             is_wider = (
                 queries.is_widening(alert) if draft.is_drawn else list(draft.streets) != alert.zone.list_stretches()
             )
-            zones_actions.restore_order(zone=alert.zone, draft=draft if is_wider else None)
+            _restore_order(zone=alert.zone, draft=draft if is_wider else None)
 
 
 def _end_order(alert: PublicAlert, proposal: Proposal, user: User, role: str) -> None:
@@ -54,7 +62,7 @@ def _end_order(alert: PublicAlert, proposal: Proposal, user: User, role: str) ->
     assert zone is not None
     if proposal.kept_streets:
         kept, released = proposals.split_streets(zone, proposal.kept_streets)
-        zone = zones_actions.split_order(
+        zone = _split_order(
             zone=zone,
             kept=proposals.build_street_draft(zone.kind, kept, zone.hazard),
             released=proposals.build_street_draft(zone.kind, released, zone.hazard),
@@ -77,3 +85,47 @@ def _open_shelter(alert: PublicAlert, proposal: Proposal, user: User) -> Shelter
 def _link(alert: PublicAlert, zone: Zone) -> None:
     alert.zone = zone
     alert.save(update_fields=["zone"])
+
+
+def _widen_order(*, zone: Zone, user: User, draft: ZoneDraft) -> None:
+    """Give an order a wider area, and list those whom it adds. Those already listed keep their status."""
+    rules.check_publish(zone.room, user)
+    zones_actions.lock_open_zone(zone)
+    unknown = [each for each in zone.list_stretches() if not each.is_in_base]
+    _set_area(zone, draft)
+    roll.release_lines(zone, [each for each in unknown if each not in zone.list_stretches()])
+    roll.list_cases(zone=zone)
+
+
+def _split_order(*, zone: Zone, kept: ZoneDraft, released: ZoneDraft) -> Zone:
+    """Narrow an order to `kept`, and return a second order for the rest, so that it can be ended alone."""
+    part = build_zone(zone.room, released)
+    part.created_at = zone.created_at
+    part.save()
+    _set_area(zone, kept)
+    if zone.is_evacuation:
+        returns.share_out_cases(zone=zone, part=part)
+    return part
+
+
+def _restore_order(*, zone: Zone, draft: ZoneDraft | None) -> None:
+    """Put an order back in force if it has ended, and give it the area of `draft`."""
+    if zone.ended_at is None and draft is None:
+        return
+    if zone.ended_at is not None:
+        returns.undo_return(zone=zone)
+        zone.ended_at = None
+        zone.save(update_fields=["ended_at"])
+    if draft is not None:
+        _set_area(zone, draft)
+    roll.list_cases(zone=zone)
+    invalidate_pages(zone.room.situation)
+
+
+def _set_area(zone: Zone, draft: ZoneDraft) -> None:
+    changed = build_zone(zone.room, draft)
+    names = ["title", "streets", "stretches", "geometry"]
+    for name in names:
+        setattr(zone, name, getattr(changed, name))
+    zone.save(update_fields=names)
+    invalidate_pages(zone.room.situation)

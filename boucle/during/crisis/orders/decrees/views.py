@@ -8,10 +8,10 @@ from django.shortcuts import get_object_or_404, redirect
 from django.views.decorators.http import require_http_methods, require_safe
 
 from boucle.during.crisis import rules
-from boucle.during.crisis.enums import OrderKind, ZoneKind
-from boucle.during.crisis.models import MunicipalOrder, Room
-from boucle.during.crisis.orders import actions, exports, queries, wording
-from boucle.during.crisis.orders.forms import OrderForm, OrderTextForm
+from boucle.during.crisis.enums import DecreeKind, ZoneKind
+from boucle.during.crisis.models import Decree, Room
+from boucle.during.crisis.orders.decrees import actions, exports, queries, wording
+from boucle.during.crisis.orders.decrees.forms import DecreeForm, DecreeTextForm
 from boucle.during.crisis.views import RoomContext, get_room_context, render_room, room_view
 from boucle.foundation.core import ids
 from boucle.foundation.core.params import parse_int
@@ -20,7 +20,7 @@ from boucle.foundation.lifecycle.views import form_actions
 
 @require_safe
 @room_view
-def order_list(request: HttpRequest, number: int) -> HttpResponse:
+def decree_list(request: HttpRequest, number: int) -> HttpResponse:
     """List the municipal orders of a crisis, and the plan's private resources that can be requisitioned."""
     ctx = get_room_context(request, number)
     in_force = list(queries.select_in_force(ctx.room))
@@ -31,30 +31,30 @@ def order_list(request: HttpRequest, number: int) -> HttpResponse:
         "can_issue": rules.can_publish(ctx.room, ctx.user),
         "requisitionable": queries.select_requisitionable(ctx.room),
     }
-    return render_room(request, ctx, "crisis/orders/list.html", context)
+    return render_room(request, ctx, "crisis/decrees/list.html", context)
 
 
 @require_safe
 @room_view
-def order_detail(request: HttpRequest, number: int, pk: int) -> HttpResponse:
+def decree_detail(request: HttpRequest, number: int, pk: int) -> HttpResponse:
     """Show a municipal order. `?pdf` returns it as a PDF to sign."""
     ctx = get_room_context(request, number)
-    order = get_object_or_404(ctx.room.orders, pk=pk)
+    decree = get_object_or_404(ctx.room.orders, pk=pk)
     if "pdf" in request.GET:
-        return HttpResponse(exports.render_order_pdf(order), content_type="application/pdf")
+        return HttpResponse(exports.render_decree_pdf(decree), content_type="application/pdf")
     context = {
-        "order": order,
-        "paragraphs": exports.split_paragraphs(order),
-        "repeal": order.repealed_by.first(),
+        "order": decree,
+        "paragraphs": exports.split_paragraphs(decree),
+        "repeal": decree.repealed_by.first(),
         "is_in_force": queries.select_in_force(ctx.room).filter(pk=pk).exists(),
         "can_issue": rules.can_publish(ctx.room, ctx.user),
     }
-    return render_room(request, ctx, "crisis/orders/order.html", context)
+    return render_room(request, ctx, "crisis/decrees/decree.html", context)
 
 
 @require_http_methods(["GET", "HEAD", "POST"])
 @room_view
-def create_order(request: HttpRequest, number: int) -> HttpResponseBase:
+def create_decree(request: HttpRequest, number: int) -> HttpResponseBase:
     """Write a municipal order: `?kind=` gives its kind, `?means=` what it requisitions, `?lifts=` what it lifts.
 
     `?zone=` opens the draft for an evacuation, with its text already written.
@@ -71,30 +71,30 @@ def create_order(request: HttpRequest, number: int) -> HttpResponseBase:
             "signatory": wording.format_authority(ctx.room.situation.territory),
             **initial,
         }
-    form = OrderForm(posted, kind=kind, initial=initial)
+    form = DecreeForm(posted, kind=kind, initial=initial)
     review = None
     status = form_actions.get_form_status(form) if form.errors else 200
     if form.is_valid() and "back" not in request.POST:
         text = wording.build_text(ctx.room.situation.territory, kind, form.cleaned_data, repeals)
-        review = OrderTextForm(request.POST if "text" in request.POST else None, initial={"text": text})
-        data = form.cleaned_data | {"zone": zone if kind == OrderKind.EVACUATION else None}
+        review = DecreeTextForm(request.POST if "text" in request.POST else None, initial={"text": text})
+        data = form.cleaned_data | {"zone": zone if kind == DecreeKind.EVACUATION else None}
         if saved := form_actions.run_form_action(review, lambda: _issue(ctx, kind, repeals, data, review)):
             return redirect("crisis:order", number, saved.result.pk)
         status = form_actions.get_form_status(review)
     context = {"form": form, "review": review, "kind": kind.label, "repeals": repeals, "step": 2 if review else 1}
-    return render_room(request, ctx, "crisis/orders/form.html", context, status=status)
+    return render_room(request, ctx, "crisis/decrees/form.html", context, status=status)
 
 
-def _parse_kind(request: HttpRequest, room: Room) -> tuple[OrderKind, MunicipalOrder | None]:
+def _parse_kind(request: HttpRequest, room: Room) -> tuple[DecreeKind, Decree | None]:
     if "lifts" in request.GET:
-        return OrderKind.RETURN, get_object_or_404(room.orders, pk=parse_int(request.GET["lifts"], 0), repeals=None)
-    kind = request.GET.get("kind", OrderKind.EVACUATION)
-    if kind not in OrderKind.values or kind == OrderKind.RETURN:
+        return DecreeKind.RETURN, get_object_or_404(room.orders, pk=parse_int(request.GET["lifts"], 0), repeals=None)
+    kind = request.GET.get("kind", DecreeKind.EVACUATION)
+    if kind not in DecreeKind.values or kind == DecreeKind.RETURN:
         raise Http404
-    return OrderKind(kind), None
+    return DecreeKind(kind), None
 
 
-def _build_initial(request: HttpRequest, room: Room, kind: OrderKind, repeals: MunicipalOrder | None) -> dict[str, Any]:
+def _build_initial(request: HttpRequest, room: Room, kind: DecreeKind, repeals: Decree | None) -> dict[str, Any]:
     initial = queries.build_initial(room, kind)
     if repeals is not None:
         return initial | {"subject": repeals.subject, "commune": repeals.commune, "reason": ""}
@@ -105,13 +105,13 @@ def _build_initial(request: HttpRequest, room: Room, kind: OrderKind, repeals: M
 
 
 def _issue(
-    ctx: RoomContext, kind: OrderKind, repeals: MunicipalOrder | None, data: dict[str, Any], review: OrderTextForm
-) -> MunicipalOrder:
-    draft = actions.OrderDraft(
+    ctx: RoomContext, kind: DecreeKind, repeals: Decree | None, data: dict[str, Any], review: DecreeTextForm
+) -> Decree:
+    draft = actions.DecreeDraft(
         kind=kind,
         repeals=repeals,
         text=review.cleaned_data["text"],
         ends_at=data.get("ends_at"),
         **{name: data[name] for name in ("form_key", "commune", "subject", "reason", "signatory", "reference", "zone")},
     )
-    return actions.issue_order(room=ctx.room, user=ctx.user, role=ctx.role, draft=draft)
+    return actions.issue_decree(room=ctx.room, user=ctx.user, role=ctx.role, draft=draft)

@@ -12,8 +12,8 @@ from boucle.during.cases.enums import CaseStatus, Instruction
 from boucle.during.cases.models import DOOR_FIELDS, Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import PublicAlert, Team, Zone
-from boucle.during.crisis.people import addresses
-from boucle.during.crisis.people.actions import orders
+from boucle.during.crisis.orders import addresses
+from boucle.during.crisis.orders.actions import roll
 from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.situations.actions.situation import invalidate_pages
@@ -90,7 +90,7 @@ def _save_area(zone: Zone) -> None:
         and not situation.is_closed
         and zone.cases.filter(queries.IS_ADDRESS).exists()
     ):
-        orders.complete_evacuation(zone=zone)
+        roll.complete_evacuation(zone=zone)
         _replace_whole_streets(zone)
 
 

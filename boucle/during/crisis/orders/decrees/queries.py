@@ -13,8 +13,8 @@ from boucle.before.town.enums import Ownership
 from boucle.before.town.models import Means
 from boucle.during.crisis.alerts import evacuations
 from boucle.during.crisis.alerts.queries import is_widening
-from boucle.during.crisis.enums import CapMessageType, OrderKind, ZoneKind
-from boucle.during.crisis.models import MunicipalOrder, Room, Zone
+from boucle.during.crisis.enums import CapMessageType, DecreeKind, ZoneKind
+from boucle.during.crisis.models import Decree, Room, Zone
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.core import clock
 from boucle.foundation.core.text import fold
@@ -25,8 +25,8 @@ MAX_SUBJECT_LENGTH = 500
 ORDER_TITLE = re.compile(r"\b(?:arrete|ordonnance)\b")
 
 
-def select_in_force(room: Room) -> QuerySet[MunicipalOrder]:
-    is_repealed = Exists(MunicipalOrder.objects.filter(repeals=OuterRef("pk")))
+def select_in_force(room: Room) -> QuerySet[Decree]:
+    is_repealed = Exists(Decree.objects.filter(repeals=OuterRef("pk")))
     return room.orders.filter(Q(ends_at=None) | Q(ends_at__gt=clock.now()), ~is_repealed, repeals=None)
 
 
@@ -34,41 +34,41 @@ def select_in_force(room: Room) -> QuerySet[MunicipalOrder]:
 class Draft:
     """A municipal order that an evacuation or a return calls for. Its text is written when it is opened."""
 
-    kind: OrderKind
+    kind: DecreeKind
     subject: str
     query: str  # of its form
 
 
 def list_drafts(room: Room) -> list[Draft]:
     zones = list(room.zones.filter(kind=ZoneKind.EVACUATED))
-    issued = list(select_in_force(room).filter(kind=OrderKind.EVACUATION)) if zones else []
-    lifted = [order for order in issued if any(_lifts(zone, order) for zone in zones)]
+    issued = list(select_in_force(room).filter(kind=DecreeKind.EVACUATION)) if zones else []
+    lifted = [decree for decree in issued if any(_lifts(zone, decree) for zone in zones)]
     missing = [zone for zone in zones if zone.ended_at is None and not any(_covers(each, zone) for each in issued)]
     return [
-        *(Draft(OrderKind.EVACUATION, zone.where, f"zone={zone.pk}") for zone in missing),
-        *(Draft(OrderKind.RETURN, order.subject, f"lifts={order.pk}") for order in lifted),
+        *(Draft(DecreeKind.EVACUATION, zone.where, f"zone={zone.pk}") for zone in missing),
+        *(Draft(DecreeKind.RETURN, decree.subject, f"lifts={decree.pk}") for decree in lifted),
     ]
 
 
-def _lifts(zone: Zone, order: MunicipalOrder) -> bool:
+def _lifts(zone: Zone, decree: Decree) -> bool:
     """Once some of its streets have returned, an order is lifted, and issued again for the others."""
-    if zone.ended_at is None or zone.ended_at < order.issued_at:
+    if zone.ended_at is None or zone.ended_at < decree.issued_at:
         return False
-    return order.zone_id == zone.pk or any(fold(name) in fold(order.subject) for name in zone.streets or [zone.where])
+    return decree.zone_id == zone.pk or any(fold(name) in fold(decree.subject) for name in zone.streets or [zone.where])
 
 
-def _covers(order: MunicipalOrder, zone: Zone) -> bool:
+def _covers(decree: Decree, zone: Zone) -> bool:
     """Staff may reword an order's subject, so its zone is trusted until the zone is widened."""
-    if order.zone_id != zone.pk:
-        return all(fold(name) in fold(order.subject) for name in zone.streets or [zone.where])
-    later = zone.alerts.filter(sent_at__gt=order.issued_at).exclude(type=CapMessageType.CANCEL)
+    if decree.zone_id != zone.pk:
+        return all(fold(name) in fold(decree.subject) for name in zone.streets or [zone.where])
+    later = zone.alerts.filter(sent_at__gt=decree.issued_at).exclude(type=CapMessageType.CANCEL)
     return not any(map(is_widening, later.select_related("follows", "zone")))
 
 
 def build_zone_initial(zone: Zone) -> dict[str, Any]:
     room = zone.room
     shelter = zone.shelter
-    initial = build_initial(room, OrderKind.EVACUATION)
+    initial = build_initial(room, DecreeKind.EVACUATION)
     if shelter is not None and shelter.closed_at is None:
         initial["shelter"] = ", ".join(filter(None, [shelter.name, shelter.address]))
     return initial | {"subject": Truncator(zone.where).chars(MAX_SUBJECT_LENGTH)}
@@ -91,16 +91,16 @@ def list_plan_laws(territory: Territory, topic: str) -> list[str]:
     return []
 
 
-def build_initial(room: Room, kind: OrderKind) -> dict[str, Any]:
+def build_initial(room: Room, kind: DecreeKind) -> dict[str, Any]:
     territory = room.situation.territory
     initial = {"commune": territory.name if territory.level == Level.COMMUNE else "", "reason": room.situation.name}
     if last := room.orders.first():
         initial |= {"commune": last.commune, "signatory": last.signatory}
     places: list[str] = []
-    if kind == OrderKind.EVACUATION:
+    if kind == DecreeKind.EVACUATION:
         places = [each["name"] for each in evacuations.list_evacuated(room).values()]
         initial["shelter"] = _suggest_shelter(room)
-    elif kind == OrderKind.ROAD:
+    elif kind == DecreeKind.ROAD:
         zones = room.zones.filter(kind=ZoneKind.ROAD, ended_at=None)
         places = [", ".join(zone.streets) or zone.title for zone in zones]
     ordered = list(select_in_force(room).filter(kind=kind).values_list("subject", flat=True))

@@ -12,8 +12,8 @@ from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis import rules
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room, Zone
-from boucle.during.crisis.people import addresses
-from boucle.during.crisis.people.actions import occupants, orders
+from boucle.during.crisis.orders import addresses
+from boucle.during.crisis.orders.actions import occupants, roll
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -78,7 +78,7 @@ def _add_stays(zone: Zone) -> None:
 def _pass_cases(zone: Zone, other: Zone) -> int:
     impact = Impact(other)
     doors = set(map(addresses.identify_door, impact.list_houses()))
-    shelters = {f"shelter:{shelter.pk}" for shelter in orders.list_shelters(impact)}
+    shelters = {f"shelter:{shelter.pk}" for shelter in roll.list_shelters(impact)}
     held = [
         case
         for case in zone.cases.filter(continued_as=None).prefetch_related("territory")

@@ -4,12 +4,12 @@ from django.conf import settings
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from boucle.during.crisis.enums import OrderKind
+from boucle.during.crisis.enums import DecreeKind
 from boucle.during.crisis.models.room import Room
 from boucle.during.crisis.models.zones import Zone
 
 
-class MunicipalOrder(models.Model):
+class Decree(models.Model):
     """An order as it was issued for the mayor's signature. It is never edited: a later order repeals it."""
 
     uid = models.UUIDField(unique=True)  # idempotency key
@@ -17,7 +17,7 @@ class MunicipalOrder(models.Model):
     number = models.PositiveIntegerField()  # gapless in its room
     # As printed. It stays the same when the standby laptop's orders are numbered after the site's.
     reference = models.CharField(max_length=40)
-    kind = models.CharField(max_length=11, choices=OrderKind.choices)
+    kind = models.CharField(max_length=11, choices=DecreeKind.choices)
     commune = models.CharField(max_length=200)
     subject = models.CharField(max_length=500)  # the streets, or what is requisitioned; never a person's name
     title = models.CharField(max_length=200)
@@ -30,6 +30,7 @@ class MunicipalOrder(models.Model):
     issued_at = models.DateTimeField()
 
     class Meta:
+        db_table = "watch_municipalorder"  # its released name
         ordering = ["-number"]
         constraints = [
             models.UniqueConstraint(

@@ -1,0 +1,1 @@
+"""Decrees (arrêtés): evacuations, road closures, requisitions, and the decrees that lift them."""
