@@ -18,6 +18,7 @@ MORE: dict[str, int] = {
     "tests/foundation/server/test_backups.py::test_the_commands_report_what_they_did": 2200,
     # three searches of every table for a person: this grows with the schema too
     "tests/foundation/personal_data/test_pages.py::test_a_team_keeps_the_address_only_until_its_task_ends": 1700,
+    "tests/after/recovery/test_households.py::test_an_erased_name_never_returns_and_opens_no_emergency": 2200,
     # a walk of a real address base in every spelling: these statements only read
     "tests/foundation/territories/addresses/test_real_spellings.py::test_addresses_as_people_write_them": 200_000,
     # full demo seeds and reports, and crawls of every page
@@ -26,6 +27,8 @@ MORE: dict[str, int] = {
     "tests/journeys/test_links.py::test_every_link_of_every_email_opens_and_its_main_button_works": 2200,
     "tests/during/crisis/test_nothing_is_lost.py::test_every_request_stays_visible_and_every_emergency_notifies": 16000,
     "tests/town/test_town.py::test_the_town_holds_its_checks": 20000,
+    "tests/town/test_aftermath.py::test_each_household_is_kept_until_it_is_home_or_erased": 12000,
+    "tests/town/test_aftermath.py::test_the_ledger_catches_a_planted_fault": 12000,
     "tests/town/test_night.py::test_the_night_holds_its_checks": 4000,  # it runs the worker after each of its steps
     "tests/site/test_access.py::test_no_staff_route_opens_without_a_right": 6000,
     "tests/site/test_access.py::test_an_observer_reads_and_writes_nowhere": 6000,

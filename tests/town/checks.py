@@ -27,6 +27,8 @@ def check_calls_reach_their_commune(town: Town, calls: list[Call]) -> None:
         items = find_items(call.word)
         assert items, f"{call.word} is lost."
         holders = {transfers_queries.describe(item).territory for item in items}
+        if call.has_chosen_crisis:
+            assert holders == {call.owner}, f"{call.word} was for the crisis of {call.owner}, and went to {holders}."
         if call.owner == town.group:
             _check_offered_everywhere(town, call, items)
         else:

@@ -1,4 +1,4 @@
-"""What residents and staff do in the ledger's night, and its two checks."""
+"""What residents and staff do in the ledger's night, and its checks."""
 
 from uuid import uuid4
 
@@ -58,7 +58,8 @@ def subscribe(ledger: Ledger, resident: Resident) -> None:
 
 def register(ledger: Ledger, resident: Resident) -> None:
     url = reverse("mutual_aid:add_registered_person", args=[ledger.commune.slug])
-    _press(ledger, url, name=resident.name, phones=resident.phone, address=ledger.write_address(resident), spot="-")
+    who = {"name": resident.name, "phones": resident.phone, "address": ledger.write_address(resident)}
+    _press(ledger, url, spot="-", remarks="sous oxygène" if resident.is_fragile else "", **who)
 
 
 def ask_for_transport(ledger: Ledger, resident: Resident) -> None:
@@ -89,6 +90,16 @@ def link_duplicates(ledger: Ledger) -> None:
         for other in cases[1:]:
             ledger.town.note(f"Staff link the entries of {resident.name}.")
             _press(ledger, _url(ledger, "party_link", cases[0].pk), other=other.pk)
+
+
+def link_fragile_relative(ledger: Ledger, resident: Resident) -> None:
+    ledger.town.note(f"Staff learn that somebody on life support lives with {resident.name}.")
+    relative = Resident("Aïeule", "", resident.house, is_careful=True, is_fragile=True)
+    for each in (resident, relative):
+        register(ledger, each)
+    link_duplicates(ledger)
+    _press(ledger, _url(ledger, "party_link", _list_cases(resident)[0].pk), other=_list_cases(relative)[0].pk)
+    resident.is_fragile = True
 
 
 def give(ledger: Ledger, *lines: tuple[str, str]) -> Order:
@@ -135,6 +146,9 @@ def check(ledger: Ledger) -> None:
     dispatch.queue_next_chunks()
     check_orders_reach_their_people(ledger)
     check_everybody_is_at_their_door(ledger)
+    for resident in (each for each in ledger.residents if each.is_fragile):
+        page = ledger.secretary.get(_url(ledger, "party", _list_cases(resident)[0].pk))
+        assert "haut risque vital" in page.text, f"{resident.name} is not shown as fragile."
 
 
 def check_orders_reach_their_people(ledger: Ledger) -> None:

@@ -31,6 +31,11 @@ class Resident:
     state: str = ""  # according to the latest news; empty until they are listed
     is_sheltered: bool = False
     is_checked_in_last: bool = False  # their latest news is the shelter's register
+    is_dead: bool = False
+    is_homeless: bool = False
+    is_fragile: bool = False
+    has_file: bool = False
+    has_damage: bool = False
 
 
 @dataclass

@@ -75,6 +75,6 @@ def _write(town: Town, household: Household, verb: str, page: str, answers: dict
     is_named = "crisis" in answers or any(commune.name in str(value) for value in answers.values())
     word = town.make_word()
     owner = commune if page == "commune" or is_named else town.group
-    town.calls.append(Call(household, word, owner, [each.pk for each in town.crises.values()]))
+    town.calls.append(Call(household, word, owner, [each.pk for each in town.crises.values()], "crisis" in answers))
     town.note(f"{household.name}, of {commune}, {verb} ({word}), from the {page}’s page, with {answers or 'no more'}.")
     return f"{town.rng.choice(SUBJECTS)} {word}"

@@ -73,9 +73,9 @@ def end(ledger: Ledger, order: Order) -> None:
 def answer_questions(ledger: Ledger) -> None:
     """Staff know their residents. They say which entries are the same people, and which of two sources is right."""
     mentions.catch_up()
-    while rows := _list_rows(ledger, "similar"):
+    while rows := list_rows(ledger, "similar"):
         _answer_duplicate(ledger, rows[0])
-    for row in _list_rows(ledger, "all"):
+    for row in list_rows(ledger, "all"):
         if "une autre source dit" in row.text_content():
             _record(ledger, _find_resident(ledger, row.text_content()))
 
@@ -122,8 +122,13 @@ def _introduce(ledger: Ledger, resident: Resident, *, gives_size: bool) -> dict:
     return who | {"size": resident.size if gives_size else ""}
 
 
-def _list_rows(ledger: Ledger, tab: str) -> list:
+def list_rows(ledger: Ledger, tab: str) -> list:
     return html.fromstring(ledger.secretary.get(f"{_url(ledger, 'people')}?show={tab}").text).xpath("//tbody/tr")
+
+
+def open_case(ledger: Ledger, resident: Resident):
+    [row] = [each for each in list_rows(ledger, "all") if resident.name in each.text_content()]
+    return ledger.secretary.get(row.xpath("string(.//a/@href)"))
 
 
 def _find_resident(ledger: Ledger, words: str) -> Resident:
@@ -142,7 +147,5 @@ def _answer_duplicate(ledger: Ledger, row) -> None:
 
 def _record(ledger: Ledger, resident: Resident) -> None:
     ledger.town.note(f"Staff write on the page of {resident.name}: {resident.state}.")
-    [row] = [each for each in _list_rows(ledger, "all") if resident.name in each.text_content()]
-    page = ledger.secretary.get(row.xpath("string(.//a/@href)"))
-    ledger.secretary.submit(page, "note", status=CHOICES[resident.state])
+    ledger.secretary.submit(open_case(ledger, resident), "note", status=CHOICES[resident.state])
     resident.is_checked_in_last = False

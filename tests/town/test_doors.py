@@ -41,6 +41,7 @@ def list_steps(ledger: Ledger):
     yield partial(doors.give, ledger, (first, ""), (third, rng.choice(list(PARTS))))
     yield give_news
     yield partial(doors.end, ledger, ledger.orders[0])
+    yield partial(doors.link_fragile_relative, ledger, known[0])
 
 
 def play(ledger: Ledger) -> None:
@@ -58,6 +59,7 @@ def test_everybody_has_the_right_door_and_the_right_order(front, now, seed):
 
 
 FAULTS = {
+    "linking loses is_fragile": (links, "BORROWED", [each for each in links.BORROWED if each != "is_fragile"]),
     "linking loses the order": (links, "copy_order", lambda source, target: None),
     "widening lists nobody new": (
         approval,
@@ -71,5 +73,5 @@ FAULTS = {
 @pytest.mark.parametrize("fault", FAULTS)
 def test_the_ledger_catches_a_planted_fault(front, now, monkeypatch, fault):
     monkeypatch.setattr(*FAULTS[fault])
-    with pytest.raises(AssertionError, match="is not listed with their order"):
+    with pytest.raises(AssertionError, match=r"is not listed with their order|is not shown as fragile"):
         play(doors.build_ledger(front, 1, "BE"))

@@ -3,9 +3,10 @@
 from functools import partial
 
 import pytest
-from django.db.models import Q
 
 from boucle.during.cases import enums, tally
+from boucle.during.cases.actions import status
+from boucle.during.cases.models import Case
 from boucle.foundation.core import clock
 from tests.town import doors, items, staff, states
 from tests.town.ledger import Ledger
@@ -68,10 +69,14 @@ def test_the_six_states_are_the_ledgers_everywhere(front, now, seed):
     play(build(front, seed))
 
 
+def _ask_again(case_ids):
+    status.ask_again(cases=Case.objects.filter(pk__in=case_ids), source="order")
+
+
 FAULTS = {
     "those who have left are without news": lambda patch: patch.setitem(enums.STATES, "left", enums.CaseState.NO_NEWS),
     "an unknown size is taken for one": lambda patch: patch.setattr(tally.Tally, "is_at_least", lambda *_: False),
-    "the return loses the evacuees": lambda patch: patch.setattr(tally, "IS_RETURNING", Q(pk=0)),
+    "the return loses the evacuees": lambda patch: patch.setattr(status, "record_return", _ask_again),
 }
 
 

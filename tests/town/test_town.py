@@ -55,6 +55,27 @@ def test_the_first_check_fails_if_reports_go_to_the_newest_crisis(town, monkeypa
         checks.check_calls_reach_their_commune(town, town.calls)
 
 
+@pytest.mark.slow
+def test_the_first_check_fails_if_the_chosen_crisis_is_ignored(town, monkeypatch):
+    for place in town.places[:3]:
+        staff.set_up_flood(town, place)
+    find_route = routing.find_route
+    monkeypatch.setattr(routing, "find_route", lambda place, content, running, *_: find_route(place, content, running))
+    residents.report(town, town.households[3], page="group", crisis=town.crises[town.communes[0]].pk)
+    with pytest.raises(AssertionError, match="was for the crisis of Lecques"):
+        checks.check_calls_reach_their_commune(town, town.calls)
+
+
+@pytest.mark.slow
+def test_the_first_check_fails_if_a_staffed_villages_report_goes_to_its_neighbour(town, monkeypatch):
+    salinelles = town.communes[1]
+    staff.set_up_flood(town, salinelles)
+    monkeypatch.setattr(routing, "_find_last_resort", lambda place: town.crises[salinelles])
+    residents.report(town, town.households[3])
+    with pytest.raises(AssertionError, match=r"of Lecques, went to .*Salinelles"):
+        checks.check_calls_reach_their_commune(town, town.calls)
+
+
 def test_the_fourth_check_fails_if_a_change_does_not_reach_the_communes_inside(town, monkeypatch):
     def bump_only(*, territory_ids):
         Territory.objects.filter(pk__in=territory_ids).update(revision=F("revision") + 1)

@@ -42,6 +42,7 @@ class Call:
     word: str
     owner: Territory  # who must find it: the commune, or the group while the commune is unknown
     open_crises: list[int]  # when it was sent
+    has_chosen_crisis: bool = False
 
 
 @dataclass

@@ -23,10 +23,9 @@ FREE_TEXT = "description lodging_place next_step"
 
 declare(
     VICTIMS,
-    Table("recovery.File", f"address_key insurer needs {FREE_TEXT}", FREE_TEXT, COMMUNE),
+    Table("recovery.File", f"insurer needs undo {FREE_TEXT}", FREE_TEXT, COMMUNE),
     Table("recovery.Note", "text", "text", f"file__{COMMUNE}"),
     Table("recovery.Photo", "name content"),
-    Table("recovery.Door", "address address_parts lat lon address_key street"),
     Table("recovery.Recovery", text="help_desk", territory="territory"),
     Table("recovery.Cost", text="title supplier", territory=COMMUNE),
     Table("recovery.Receipt", "name content"),
@@ -36,11 +35,14 @@ declare(
         "recovery.File",
         COMMUNE,
         contact="contact",
+        name="case__name case__merged_into__name",
+        phone="case__phones",
+        address="case__address",
         related={"recovery.Note": "file", "recovery.Photo": "file"},
         erase=erasure.empty_files,
         expired=erasure.match_expired,
     ),
-    Purge("surveyed doors", erasure.purge_doors),
+    Purge("surveyed doors", erasure.purge_visits),
 )
 declare_impersonal(
     "recovery",

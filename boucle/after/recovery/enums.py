@@ -13,6 +13,13 @@ class Damage(models.TextChoices):
     UNINHABITABLE = "uninhabitable", pgettext_lazy("home", "Uninhabitable")
 
 
+STRICKEN = (Damage.DAMAGED, Damage.UNINHABITABLE)
+
+
+def get_worst(*damages: str) -> str:
+    return max(damages, key=["", *Damage.values].index)
+
+
 class Lodging(models.TextChoices):
     NOWHERE = "nowhere", _("Nowhere to sleep")
     SHELTER = "shelter", _("In an emergency shelter")
@@ -25,6 +32,7 @@ class Lodging(models.TextChoices):
 
 AWAY = (Lodging.NOWHERE, Lodging.SHELTER, Lodging.RELATIVES, Lodging.TEMPORARY)
 SETTLED = (Lodging.RETURNED, Lodging.ELSEWHERE)
+REHOUSED = (Lodging.RELATIVES, Lodging.TEMPORARY, Lodging.HOME, *SETTLED)
 
 
 class Tenure(models.TextChoices):

@@ -13,7 +13,6 @@ from boucle.after.recovery.models import Cost, File, Recognition, Recovery
 from boucle.after.recovery.queries import deadlines, files
 from boucle.foundation.core import clock, formatting
 from boucle.foundation.documents.blocks import Block, Document, Lines, Paragraph, Part, Table
-from boucle.foundation.territories.addresses import stored
 
 
 def build_certificate(file: File) -> Document:
@@ -75,13 +74,13 @@ def iter_victim_rows(rows: Iterable[File]) -> Iterator[list[Any]]:
         _("File number"): lambda file: file.pk,
         _("First name and surname"): lambda file: file.household.name if file.contact else _("Erased file"),
         _("Address of the damage"): lambda file: file.household.full_address,
-        _("Telephone"): lambda file: file.household.phone,
-        _("Email"): lambda file: file.household.email,
+        _("Telephone"): lambda file: file.phones,
+        _("Email"): lambda file: file.emails,
         _("People in the household"): lambda file: file.size,
         _("Occupancy status"): File.get_tenure_display,
         _("Insurance company"): lambda file: file.insurer,
         _("Cause of the damage"): lambda file: str(file.recognition or ""),
-        _("Damage to the home"): File.get_damage_display,
+        _("Damage to the home"): lambda file: file.damage_label,
         _("What is damaged"): lambda file: file.description,
         _("Where the household sleeps"): File.get_lodging_display,
         _("Name or address of the lodging"): lambda file: file.lodging_place,
@@ -113,27 +112,28 @@ def _iter_rows(columns: dict[str, Callable[[Any], Any]], rows: Iterable[Any]) ->
 
 
 def _count_damage(request: Recognition) -> dict[str, Any]:
-    is_doubtful = Q(pk__in=request.recovery.files.filter(stored.match_doubtful("contact__")).values("pk"))
-    counts = files.select_victims(request).aggregate(
+    victims = files.select_victims(request).filter(files.IS_VICTIM)
+    homes = [each.household.location for each in files.with_households(victims).exclude(case=None)]
+    buildings = {each.key for each in homes if each.words and not each.is_doubtful}
+    counts = victims.aggregate(
         households=Count("pk"),
         people=Sum("size", default=0),
-        buildings=Count("address_key", distinct=True, filter=~Q(address_key="") & ~is_doubtful),
-        doubtful=Count("pk", filter=is_doubtful),
+        erased_buildings=Count("pk", filter=Q(counts_building=True)),
         unfit=Count("pk", filter=Q(damage=Damage.UNINHABITABLE)),
         unchecked=Count("pk", filter=files.build_tabs()["check"]),
         unsized=Count("pk", filter=Q(size=None)),
-        unplaced=Count("pk", filter=Q(address_key="", contact__isnull=False)),
         unassigned=Count("pk", filter=Q(recognition=None)),
     )
     facts = {
         _("Stricken households"): counts["households"],
         _("People in these households"): counts["people"],
-        _("Damaged buildings (distinct addresses)"): counts["buildings"],
-        _("Files whose building is not identified"): counts["doubtful"] or "",
+        _("Damaged buildings (distinct addresses)"): len(buildings) + counts["erased_buildings"],
+        _("Files whose building is not identified"): sum(each.is_doubtful for each in homes) or "",
         _("Uninhabitable homes"): counts["unfit"],
+        _("Other homes, still to assess"): files.select_victims(request).filter(damage="").count() or "",
         _("Files still to check"): counts["unchecked"] or "",
         _("Files without a number of people"): counts["unsized"] or "",
-        _("Files without an address"): counts["unplaced"] or "",
+        _("Files without an address"): sum(not each.words for each in homes) or "",
     }
     if request.recovery.recognitions.count() > 1:
         facts[_("Files also counted under the other phenomena")] = counts["unassigned"] or ""

@@ -10,15 +10,15 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.after.recovery.enums import CostKind, Damage, Decision, Lodging, Need, Phenomenon, Tenure
+from boucle.during.cases.enums import CaseKind
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Team
-from boucle.foundation.core import clock, formatting
+from boucle.foundation.core import clock, formatting, phones
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms.models import OutgoingSms
 from boucle.foundation.tasks.models import Task
-from boucle.foundation.territories.addresses.stored import Addressed
 from boucle.foundation.territories.models import Territory
 
 USER = settings.AUTH_USER_MODEL
@@ -95,19 +95,25 @@ class Correction(models.Model):
 
 
 class File(models.Model):
-    """One household's damage in one event. Once it is merged or erased, it has no contact."""
+    """One household's damage in one event. Its case says who and where they are.
+
+    Each declaration is a file with a private link of its own. A merged file stays whole, so that a wrong merge is
+    undone without loss. An erased file has neither case nor contact.
+    """
 
     recovery = models.ForeignKey(Recovery, models.CASCADE, related_name="files")
     case = models.ForeignKey(Case, models.SET_NULL, null=True, blank=True, related_name="files")
+    # Only the email address, and the log of who read the file.
     contact = models.OneToOneField(Contact, models.SET_NULL, null=True, blank=True, related_name="victim_file")
-    address_key = models.CharField(max_length=200, blank=True, db_index=True)  # of the building: see `Address.key`
+    counts_building = models.BooleanField(default=False)  # it was the last of its building to be erased
     language = models.CharField(max_length=5, blank=True)
     size = models.PositiveSmallIntegerField(null=True, blank=True)
     tenure = models.CharField(max_length=6, choices=Tenure.choices, blank=True)
     insurer = models.CharField(max_length=120, blank=True)
     # None: any of the event's phenomena.
     recognition = models.ForeignKey(Recognition, models.SET_NULL, null=True, blank=True, related_name="+")
-    damage = models.CharField(max_length=13, choices=Damage.choices)  # what the event did, even after repairs
+    # What the event did, even after repairs. Empty: nobody has said.
+    damage = models.CharField(max_length=13, choices=Damage.choices, blank=True)
     description = models.TextField(blank=True)
     needs = models.JSONField(default=list, blank=True)
     lodging = models.CharField(max_length=9, choices=Lodging.choices, blank=True)
@@ -120,6 +126,7 @@ class File(models.Model):
     has_news = models.BooleanField(default=False)  # from the household, which staff have yet to read
     may_be_duplicate = models.BooleanField(default=False)
     merged_into = models.ForeignKey("self", models.CASCADE, null=True, blank=True, related_name="merged")
+    undo = models.JSONField(null=True, blank=True)  # what its merge changed: see `actions.merges`
     form_key = models.UUIDField(unique=True)  # idempotency key
     link_key = models.CharField(max_length=32, unique=True, default=generate_link_key)
     version = models.PositiveIntegerField(default=1)
@@ -133,8 +140,50 @@ class File(models.Model):
         return _("File no. %(number)d") % {"number": self.pk}
 
     @property
-    def household(self) -> Contact:
-        return self.contact or Contact()
+    def household(self) -> Case:
+        if self.case is None:
+            return Case(territory_id=self.recovery.territory_id)
+        root = self.case.merged_into
+        return root if root and not root.is_erased else self.case
+
+    @property
+    def members(self) -> list["File"]:
+        """This file and those merged into it."""
+        return [self, *(each for each in self.merged.all() if each.contact_id)]
+
+    @property
+    def is_declared(self) -> bool:
+        return self.case is not None and self.case.kind == CaseKind.VICTIM
+
+    @property
+    def email(self) -> str:
+        return self.contact.email if self.contact else ""
+
+    @property
+    def emails(self) -> str:
+        return ", ".join(dict.fromkeys(each.email for each in self.members if each.email))
+
+    @property
+    def phone(self) -> str:
+        return self._format_phones([self])
+
+    @property
+    def phones(self) -> str:
+        return self._format_phones(self.members)
+
+    def _format_phones(self, files: list["File"]) -> str:
+        commune = self.recovery.territory
+        region = phones.get_region(commune.country, commune.code)
+        numbers = dict.fromkeys(number for each in files for number in each.household.phones.splitlines())
+        return ", ".join(phones.format_for_display(number, region) for number in numbers)
+
+    @property
+    def cannot_return(self) -> bool:
+        return self.damage == Damage.UNINHABITABLE and self.lodging != Lodging.RETURNED
+
+    @property
+    def damage_label(self) -> str:
+        return self.get_damage_display() or _("To assess")
 
     @property
     def title(self) -> str:
@@ -211,23 +260,18 @@ class Notice(models.Model):
         return str(self.pk)
 
 
-class Door(Addressed):
-    """An address of the survey, and what was seen there."""
+class Visit(models.Model):
+    """The survey's visit to one of the crisis's doors, and what was seen there."""
 
-    TERRITORY_PATHS = ("recovery__territory",)
-
-    recovery = models.ForeignKey(Recovery, models.CASCADE, related_name="doors")
-    address = models.CharField(max_length=200)
-    address_key = models.CharField(max_length=200)
-    street = models.CharField(max_length=200)
-    number = models.PositiveIntegerField(default=0)  # of the house, for sorting
-    team = models.ForeignKey(Team, models.SET_NULL, null=True, blank=True, related_name="survey_doors")
+    recovery = models.ForeignKey(Recovery, models.CASCADE, related_name="visits")
+    door = models.ForeignKey(Case, models.CASCADE, related_name="visits")
+    team = models.ForeignKey(Team, models.SET_NULL, null=True, blank=True, related_name="visits")
     damage = models.CharField(max_length=13, choices=Damage.choices, blank=True)
     visited_at = models.DateTimeField(null=True, blank=True)
 
     class Meta:
-        ordering = ["street", "number", "address"]
-        constraints = [models.UniqueConstraint(fields=["recovery", "address_key"], name="survey_door_once")]
+        db_table = "recovery_door"  # its released name
+        ordering = ["door__street", "door__number", "door__address"]
 
     def __str__(self) -> str:
         return str(self.pk)
@@ -265,6 +309,7 @@ class Upload(models.Model):
 
 class Photo(Upload):
     file = models.ForeignKey(File, models.CASCADE, related_name="photos")
+    is_from_household = models.BooleanField(default=False)
 
 
 class Receipt(Upload):

@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from boucle.after.recovery.enums import Damage
+from boucle.after.recovery.enums import STRICKEN
 from boucle.after.recovery.models import File, Recovery
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
@@ -18,5 +18,5 @@ def check_operate(recovery: Recovery, user: AnyUser) -> None:
 
 def can_certify(file: File) -> bool:
     """The mayor signs only what staff have checked."""
-    is_identified = bool(file.household.name and file.household.street)
-    return is_identified and file.is_checked and file.damage != Damage.NONE
+    is_identified = bool(file.household.name and file.household.address)
+    return is_identified and file.is_checked and file.damage in STRICKEN

@@ -48,11 +48,11 @@ def seed_recovery() -> None:
 def _seed_first_days(recovery: Recovery, mayor: User) -> None:
     survey.add_places(recovery=recovery, user=mayor, lines=[f"{number} {STREET}" for number in range(1, 7)])
     team = survey.assign_streets(recovery=recovery, user=mayor, name="Réserve communale", streets=[STREET])
-    for door, household in zip(recovery.doors.all(), HOUSEHOLDS, strict=False):
+    for visit, household in zip(recovery.visits.all(), HOUSEHOLDS, strict=False):
         values = dict(zip(("name", "size", "damage", "lodging", "description"), household, strict=True))
-        values |= {"street": door.address, "phone": f"04 65 71 00 0{door.number}"}
+        values |= {"street": visit.door.address, "phone": f"04 65 71 00 0{visit.door.number}"}
         file = declarations.declare(recovery=recovery, form_key=ids.uuid7(), values=values, user=mayor)
-        survey.mark_door(door=door, damage=file.damage, team=team)
+        survey.mark_door(visit=visit, damage=file.damage, team=team)
     for cost in COSTS:
         costs.save_cost(recovery=recovery, user=mayor, key=ids.uuid7(), on=clock.today(), **cost)
     for task in recovery.tasks.all():

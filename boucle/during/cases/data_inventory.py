@@ -3,10 +3,10 @@
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from boucle.during.cases import engine, rules
+from boucle.during.cases import engine, queries, rules
 from boucle.during.cases.actions import erasure
 from boucle.foundation.personal_data.enums import Basis
-from boucle.foundation.personal_data.registry import Activity, Hold, Role, Table, declare, declare_impersonal
+from boucle.foundation.personal_data.registry import Activity, Hold, Purge, Role, Table, declare, declare_impersonal
 
 PEOPLE = Activity(
     name=_("Shelters and evacuations"),
@@ -17,7 +17,7 @@ PEOPLE = Activity(
     basis=Basis.PUBLIC_TASK,
     retention=_(
         "Shelter register: %(names)d days after leaving, or %(open)d with an unmet need. List of people: %(names)d "
-        "days after the crisis, unless an emergency or a victim’s file is open"
+        "days after the crisis, unless an emergency is open. A victim’s file keeps the name, phone and address"
     ),
     periods={"names": rules.NAME_RETENTION, "open": rules.UNRESOLVED_RETENTION},
     has_health_data=True,
@@ -40,6 +40,7 @@ declare(
         _("List of people to account for"),
         "cases.Case",
         "territory",
+        where=~queries.IS_UNLISTED,
         name="name",
         phone="phones",
         address="address",
@@ -49,5 +50,6 @@ declare(
         expired=erasure.match_expired_cases,
         situation="situation",
     ),
+    Purge("health notes of victims", erasure.purge_health_notes),
 )
 declare_impersonal("cases", Case="distinct_ids lent", StatusUpdate="team counts")

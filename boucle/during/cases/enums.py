@@ -11,6 +11,7 @@ class CaseKind(models.TextChoices):
     HOUSEHOLD = "household", pgettext_lazy("party", "Household")
     SITE = "site", pgettext_lazy("party", "Site")
     ADDRESS = "address", pgettext_lazy("party", "Address")
+    VICTIM = "victim", pgettext_lazy("party", "Household")  # known only by its damage, and so on no crisis's list
 
 
 class CaseStatus(models.TextChoices):
@@ -67,10 +68,6 @@ class StatusSource(models.TextChoices):
     REQUEST = "request", pgettext_lazy("status source", "request for help")
     ORDER = "order", pgettext_lazy("status source", "new order")
     ROUND = "round", pgettext_lazy("status source", "new round")
-
-
-# Of the status of somebody who is to be told of the return: see `engine.standing.keep_own_word`.
-TO_TELL_SOURCES = (StatusSource.ORDER, StatusSource.SELF, StatusSource.SMS)
 
 
 class Instruction(models.TextChoices):

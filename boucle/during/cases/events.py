@@ -11,4 +11,5 @@ returning_home = Signal()  # case, user: sent before the news is saved
 reported = Signal()  # case, former_status, report, is_alarming
 linked = Signal()  # case: another row has just joined it
 linking = Signal()  # kept, merged, is_part: sent while the two cases are still apart
+erasing = Signal()  # case_ids: sent while they still have their words
 separated = Signal()  # case_ids: sent before their statuses are computed again

@@ -8,7 +8,6 @@ from django.db import models
 from boucle.during.cases.enums import (
     LIFTED,
     STATES,
-    TO_TELL_SOURCES,
     CaseKind,
     CaseState,
     CaseStatus,
@@ -24,7 +23,7 @@ from boucle.foundation.territories.models import Territory
 USER = settings.AUTH_USER_MODEL
 COMPUTED = (
     "status status_at source place expires_at rival headcount counts evacuated unanswered tried_at visit_at "
-    "is_displaced is_at_least"
+    "is_displaced is_at_least is_to_notify"
 ).split()
 # What `tally` groups by, then what else it reads. With this index, it neither sorts nor loads rows.
 GROUPED = "kind status instruction is_displaced source is_at_least is_uncompared headcount evacuated counts".split()
@@ -91,6 +90,7 @@ class Case(Addressed):
     tried_at = models.DateTimeField(null=True, blank=True)
     visit_at = models.DateTimeField(null=True, blank=True)  # when a visit is due: see `engine.visits`
     is_displaced = models.BooleanField(default=False)  # cannot return: their home is destroyed or unsafe
+    is_to_notify = models.BooleanField(default=False)  # nobody has spoken to them since their order was lifted
 
     class Meta:
         ordering = ["id"]
@@ -118,16 +118,7 @@ class Case(Addressed):
     @property
     def state(self) -> CaseState:
         """`queries.match_state` says the same in SQL."""
-        return CaseState.SAFE if self.is_returning else STATES[self._current_status]
-
-    @property
-    def is_returning(self) -> bool:
-        """They had all left, and their status only says whether they were told that they may go home."""
-        is_short = self.counts is not None and self.counts["left"] < self.headcount
-        have_left = not is_short and self.evacuated >= max(self.headcount, 1)
-        is_to_tell = self.status == CaseStatus.TO_WARN and self.source in TO_TELL_SOURCES
-        is_told = self._current_status == CaseStatus.WARNED
-        return self.instruction == Instruction.RETURN and have_left and (is_to_tell or is_told)
+        return STATES[self._current_status]
 
     @property
     def _current_status(self) -> str:
@@ -151,6 +142,10 @@ class Case(Addressed):
     def root_id(self) -> int:
         """The id of the row that stands for this one and for those linked to it."""
         return self.merged_into_id or self.pk
+
+    @property
+    def is_erased(self) -> bool:
+        return ":purged:" in self.key
 
     @property
     def origin(self) -> str:
@@ -189,6 +184,7 @@ class StatusUpdate(models.Model):
     may_wait = models.BooleanField(default=False)  # a lift that was asked where nobody had to leave
     asks_visit = models.BooleanField(default=False)
     is_displaced = models.BooleanField(null=True, blank=True)  # None: the update does not say
+    is_notified = models.BooleanField(null=True, blank=True)  # of the return. The return itself writes False.
 
     class Meta:
         ordering = ["at", "id"]

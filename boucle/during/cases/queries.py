@@ -5,17 +5,15 @@ from datetime import datetime
 from typing import Any
 
 from django.db.models import Case as Switch
-from django.db.models import Count, Exists, F, IntegerField, OuterRef, Q, QuerySet, Sum, Value, When
-from django.db.models.fields.json import KT
-from django.db.models.functions import Cast, Coalesce
+from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Sum, Value, When
+from django.db.models.functions import Coalesce
 
-from boucle.during.cases import engine
+from boucle.during.cases import engine, registry
 from boucle.during.cases.engine import matching, visits
 from boucle.during.cases.enums import (
     LIFTED,
     MUST_BE_FOUND,
     STATES,
-    TO_TELL_SOURCES,
     CaseKind,
     CaseState,
     CaseStatus,
@@ -31,6 +29,7 @@ from boucle.foundation.territories.addresses.values import Precision
 from boucle.foundation.territories.enums import GroupAccess
 from boucle.foundation.territories.queries import match_containing, match_granting
 
+UNMARKED = (CaseStatus.TO_WARN, CaseStatus.WARNED, CaseStatus.REFUSES)
 # Somebody who was told to evacuate is not accounted for until they have left.
 IS_OPEN = Q(current__in=(*engine.GRAVE, CaseStatus.TO_WARN)) | Q(
     current=CaseStatus.WARNED, instruction__in=MUST_BE_FOUND
@@ -38,13 +37,10 @@ IS_OPEN = Q(current__in=(*engine.GRAVE, CaseStatus.TO_WARN)) | Q(
 IN_EMERGENCY = Q(status__in=engine.EMERGENCIES)
 IS_ADDRESS = Q(kind=CaseKind.ADDRESS)
 IS_NAMED = Q(kind__in=(CaseKind.PERSON, CaseKind.HOUSEHOLD, CaseKind.SITE))  # not negated, so that it uses the index
+IS_UNLISTED = Q(kind=CaseKind.VICTIM)
 IS_REGISTERED = Q(kind=CaseKind.PERSON, key__startswith="register:")
-# Nobody can tell an empty house that it may come back: the alert does that. Its row stays, for marks sent late.
-IS_RELEASED = (
-    IS_ADDRESS
-    & Q(instruction=Instruction.RETURN, is_displaced=False)
-    & ~Q(status__in=(*engine.EMERGENCIES, *engine.CASUALTIES))
-)
+# A door that nobody need visit, and of which there is no news. Its row stays, for marks sent late.
+IS_RELEASED = IS_ADDRESS & Q(instruction=Instruction.RETURN, is_displaced=False, status__in=UNMARKED)
 # They had all left when a round asked for news again, or when their shelter was evacuated in its turn.
 HAS_LEFT = Q(status=CaseStatus.TO_WARN, evacuated__gt=0, evacuated__gte=F("headcount"))
 IS_NOT_OUT = Q(status__in=(*engine.GRAVE, CaseStatus.TO_WARN, CaseStatus.WARNED)) & ~HAS_LEFT
@@ -53,19 +49,12 @@ IS_AWAY = IS_NAMED & Q(instruction__in=LIFTED, is_displaced=False) & (~IS_STILL_
 # An evacuee's own "I am safe" does not say where they are.
 IS_HOME = Q(current=CaseStatus.WELL) & ~Q(source__in=engine.SELF_DECLARED, evacuated__gt=0)
 IS_NOT_HOME = IS_AWAY & ~IS_HOME & ~Q(current__in=engine.CASUALTIES)
-# See `Case.is_returning`.
-IS_TO_TELL = Q(status=CaseStatus.TO_WARN, source__in=TO_TELL_SOURCES)
-IS_RETURNING = (
-    Q(instruction=Instruction.RETURN, evacuated__gt=0, evacuated__gte=F("headcount"))
-    & (Q(counts__isnull=True) | Q(headcount__lte=Cast(KT("counts__left"), IntegerField())))
-    & (IS_TO_TELL | Q(current=CaseStatus.WARNED))
-)
+IS_TO_NOTIFY = Q(is_to_notify=True) & ~IN_EMERGENCY
 
 
 def match_state(*states: CaseState) -> Q:
     """Match the cases whose `state` is one of these. They need `current`."""
-    has_status = Q(current__in=[status for status, state in STATES.items() if state in states])
-    return has_status | IS_RETURNING if CaseState.SAFE in states else has_status & ~IS_RETURNING
+    return Q(current__in=[status for status, state in STATES.items() if state in states])
 
 
 def match_in_doubt() -> Q:
@@ -94,7 +83,7 @@ def _with_status_at(cases: QuerySet[Case], at: datetime | Coalesce) -> QuerySet[
 
 def select_all(situation: Situation) -> QuerySet[Case]:
     """Select every row of a crisis's list, with `current`."""
-    return with_current(Case.objects.filter(match_listed(situation)), situation)
+    return with_current(Case.objects.filter(match_listed(situation), ~IS_UNLISTED), situation)
 
 
 def match_latest(crisis_ids: Collection[int]) -> Q:
@@ -110,13 +99,13 @@ def match_latest(crisis_ids: Collection[int]) -> Q:
 
 def select_held(crisis_ids: Collection[int], at: datetime) -> QuerySet[Case]:
     """Select the rows that these crises hold, with `current`. News stops expiring when its crisis closes."""
-    held = Case.objects.filter(match_latest(crisis_ids), situation__in=crisis_ids)
+    held = Case.objects.filter(match_latest(crisis_ids), ~IS_UNLISTED, situation__in=crisis_ids)
     return _with_status_at(held, Coalesce("situation__closed_at", Value(at)))
 
 
 def _match_known(situation: Situation) -> Q:
     is_ours = Q(match_granting([situation.territory_id], GroupAccess.ACT), situation__in=select_overlapping(situation))
-    return match_listed(situation) | is_ours | _match_left_open(situation, IN_EMERGENCY)
+    return (match_listed(situation) | is_ours | _match_left_open(situation, IN_EMERGENCY)) & ~IS_UNLISTED
 
 
 def select_known(situation: Situation) -> QuerySet[Case]:
@@ -233,8 +222,7 @@ def is_open(status: str, instruction: str) -> bool:
 
 def is_released(status: str, instruction: str, is_displaced: bool) -> bool:
     """As `IS_RELEASED`, for a door."""
-    is_grave = status in (*engine.EMERGENCIES, *engine.CASUALTIES)
-    return instruction == Instruction.RETURN and not (is_displaced or is_grave)
+    return instruction == Instruction.RETURN and status in UNMARKED and not is_displaced
 
 
 def select_registered(situation: Situation) -> QuerySet[Case]:
@@ -255,9 +243,10 @@ def match_urgent_visit(path: str = "") -> Q:
 
 
 def select_to_call(situation: Situation) -> QuerySet[Case]:
-    """Select those of whom there is no news, and the vulnerable people of whom there is only their own word."""
+    """Select those without news, those to tell of the return, and the vulnerable who gave only their own word."""
     is_unchecked = Q(contact__isnull=False, source__in=engine.SELF_DECLARED) & ~Q(status__in=engine.GRAVITY)
-    waiting = select_cases(situation).filter(IS_NAMED, Q(current=CaseStatus.TO_WARN) | is_unchecked).exclude(phones="")
+    is_due = Q(current=CaseStatus.TO_WARN) | is_unchecked | IS_TO_NOTIFY
+    waiting = select_cases(situation).filter(IS_NAMED, is_due).exclude(phones="")
     # A call does not move the occupants of an evacuated shelter: its own entry is the emergency.
     return waiting.exclude(status=CaseStatus.TO_WARN, source=StatusSource.SHELTER)
 
@@ -361,3 +350,8 @@ def list_with_phone(situation: Situation, numbers: list[str]) -> list[Case]:
     people = people.exclude(key__startswith="message:sms:", similar_to__isnull=False)  # it waits to be one of them
     found = {case.pk: case for number in numbers for case in people.filter(phones__contains=number)}
     return [case for case in found.values() if not set(numbers).isdisjoint(case.phones.splitlines())]
+
+
+def match_followed() -> Q:
+    """Match the cases that outlive their crisis and their message, because a shelter or a recovery continues them."""
+    return Q(Q(pk__in=[]), *(match() for match in registry.STILL_FOLLOWED), _connector=Q.OR)

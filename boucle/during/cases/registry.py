@@ -5,9 +5,12 @@ from collections.abc import Callable, Collection, Mapping
 from django.db.models import Q
 
 from boucle.during.cases.engine.standing import Stay
+from boucle.foundation.situations.models import Situation
 
-# Each matches the cases that outlive their crisis, because a recovery continues them.
+# Each matches the cases that outlive their crisis, because a shelter or a recovery continues them.
 STILL_FOLLOWED: list[Callable[[], Q]] = []
+# Each matches the cases whose home a recovery holds to be unfit, even before staff have checked it.
+UNFIT_HOMES: list[Callable[[Situation], Q]] = []
 # By case id, its line in a shelter's register. None: a line that a later stay replaces.
 STAY_FINDERS: list[Callable[[Collection[int]], Mapping[int, Stay | None]]] = []
 # By situation id, the hours for which good news of a person counts.

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any
 
-from django.db.models import BooleanField, Count, Exists, ExpressionWrapper, F, Min, OuterRef, Q, QuerySet, Sum
+from django.db.models import Count, Exists, F, Min, OuterRef, Q, QuerySet, Sum
 from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine
@@ -19,7 +19,6 @@ from boucle.during.cases.queries import (
     IS_NOT_HOME,
     IS_REGISTERED,
     IS_RELEASED,
-    IS_RETURNING,
     is_open,
     is_released,
     match_listed,
@@ -31,7 +30,7 @@ from boucle.during.cases.queries import (
 from boucle.foundation.situations.models import Situation
 
 DOOR_COLUMNS = ("status", "instruction", "is_displaced")
-DOUBT_COLUMNS = "pk territory_id similar_to_id kind current headcount counts evacuated returning".split()
+DOUBT_COLUMNS = "pk territory_id similar_to_id kind current headcount counts evacuated".split()
 IS_EXPIRED = ~Q(current=F("status"))
 
 
@@ -47,7 +46,6 @@ class Tally:
     self_declared: int = 0  # among the safe people
     in_doubt: int = 0  # said to be safe, but perhaps counted already: they count as without news
     oldest_at: datetime | None = None  # of the good news that still counts, apart from shelters' registers
-    has_undated_news: bool = False  # an order replaced the date of some, so the oldest is not known
     uncompared: int = 0  # rows that wait for the worker
     uncounted: set[str] = field(default_factory=set)  # the statuses that have a household of unknown size
     shared: int = 0  # people whom another open crisis counts too
@@ -204,7 +202,6 @@ def _group_people(rows: QuerySet[Case], is_evacuated: Q, *keys: str) -> QuerySet
     groups: QuerySet[Any, Any] = named.values(*keys, *GROUPED).annotate(
         rows=Count("*"),
         expired=Count("pk", filter=IS_EXPIRED),
-        returning=Count("pk", filter=IS_RETURNING),
         not_home=Count("pk", filter=IS_NOT_HOME),
         similar=Count("similar_to"),
         gone=Sum("evacuated", filter=is_evacuated, default=0),
@@ -223,16 +220,11 @@ def _add_group(tally: Tally, group: Mapping[str, Any]) -> None:
     tally.evacuated += group["gone"]
     _add_age(tally, group)
     _add_heads(tally, group, CaseStatus.TO_WARN, group["expired"])
-    _add_heads(tally, group, CaseStatus.LEFT, group["returning"])
-    _add_heads(tally, group, group["status"], rows - group["expired"] - group["returning"])
+    _add_heads(tally, group, group["status"], rows - group["expired"])
 
 
 def _add_age(tally: Tally, group: Mapping[str, Any]) -> None:
-    if group["returning"] and group["source"] == StatusSource.ORDER:
-        tally.has_undated_news = True
-    if tally.has_undated_news:
-        tally.oldest_at = None
-    elif group["oldest_at"] and _has_ageing_news(group):
+    if group["oldest_at"] and _has_ageing_news(group):
         tally.oldest_at = min(tally.oldest_at or group["oldest_at"], group["oldest_at"])
 
 
@@ -270,8 +262,7 @@ def _list_doubtful(rows: QuerySet[Case]) -> list[Any]:
     questions = Case.objects.filter(similar_to__isnull=False).order_by()
     involved = questions.values("pk").union(questions.values("similar_to"), all=True)
     doubtful = cases.filter(pk__in=involved, is_uncompared=False)
-    flagged = doubtful.annotate(returning=ExpressionWrapper(IS_RETURNING, BooleanField()))
-    return list(flagged.values_list(*DOUBT_COLUMNS, named=True))
+    return list(doubtful.values_list(*DOUBT_COLUMNS, named=True))
 
 
 def _take_lower_reading(tally: Tally, doubtful: list[Any]) -> None:
@@ -283,10 +274,10 @@ def _take_lower_reading(tally: Tally, doubtful: list[Any]) -> None:
 
 
 def _describe_doubt(case: Any) -> doubts.Entry:
-    safe = case.headcount if case.returning else split_by_state(case)[CaseState.SAFE]
+    safe = split_by_state(case)[CaseState.SAFE]
     is_site = case.kind == CaseKind.SITE
     is_grave = case.current in engine.GRAVITY
-    people = _split_by_status(case.headcount, CaseStatus.LEFT if case.returning else case.current, case.counts)
+    people = _split_by_status(case.headcount, case.current, case.counts)
     return doubts.Entry(case.pk, case.similar_to_id, is_site, is_grave, safe, case.evacuated, people)
 
 

@@ -74,7 +74,7 @@ def _connect_subjects() -> None:
     from boucle.during.cases.models import Case
     from boucle.during.crisis import events
     from boucle.during.crisis.alerts.actions import outdated, publication
-    from boucle.during.crisis.orders.actions import address_base, approval, roll
+    from boucle.during.crisis.orders.actions import address_base, approval, occupants, roll
     from boucle.during.crisis.people.actions import calls, stays
     from boucle.during.crisis.subscribers.actions import dispatch
     from boucle.during.crisis.verification import actions as verification_actions
@@ -90,6 +90,7 @@ def _connect_subjects() -> None:
     events.shelter_closed.connect(stays.close_shelter)
     events.stays_changed.connect(stays.record_stays)
     events.zone_ended.connect(outdated.review_after_zone_end)
+    events.order_ended.connect(occupants.confine_shelters)
     events.order_ended.connect(publication.cancel_alerts_of_order)
     events.alert_approved.connect(approval.apply_proposal)
     events.alert_approved.connect(dispatch.start_dispatch)
@@ -138,6 +139,7 @@ def _connect_cases() -> None:
     from boucle.during.cases import events, registry
     from boucle.during.crisis.people.actions import room, stays
 
+    registry.STILL_FOLLOWED.append(stays.match_sheltered)
     registry.STAY_FINDERS.append(stays.find_stays)
     registry.ROUND_FINDERS.append(room.find_round_hours)
     events.list_changing.connect(room.lock_list)

@@ -20,13 +20,15 @@ shelter_closed = Signal()  # shelter, user
 stays_changed = Signal()  # situation, stays, user
 case_picked = Signal()  # household, user, pick: once the new stay has its own case
 
+crises_merging = Signal()  # duplicate, into. A receiver may raise NotAllowedError
+
 zone_ended = Signal()  # zone: no other zone holds any of it
 order_ended = Signal()  # zone, user
 
 alert_approved = Signal()  # alert, user, role; proposal: what it does to an order, if anything
 alert_text_changed = Signal()  # alert: a shelter that it names has closed or reopened
 
-alert_calls_added = Signal()  # situation, subscriber_ids
+alert_calls_added = Signal()  # situation, subscriber_ids, is_return
 alert_calls_dropped = Signal()  # situation, subscriber_ids
 
 # Sent with `subscriber` once a subscription is confirmed or enrolled, inside the transaction.

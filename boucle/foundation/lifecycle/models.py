@@ -252,7 +252,7 @@ class Contact(Addressed):
     """
 
     WORDS = "street"
-    TERRITORY_PATHS = ("contribution__territory", "registration__territory", "victim_file__recovery__territory")
+    TERRITORY_PATHS = ("contribution__territory", "registration__territory")
 
     contribution = models.ForeignKey(Contribution, models.CASCADE, null=True, blank=True, related_name="contacts")
     purpose = models.CharField(max_length=10, choices=Purpose.choices)

@@ -170,6 +170,19 @@ def list_archive_mentions(territory: Territory, terms: engine.Terms) -> list[str
     return keys
 
 
+def is_record(key: str) -> bool:
+    return key.partition(":")[0] in registry.ROLES
+
+
+def list_other_records(territory: Territory, keys: Sequence[str]) -> list[str]:
+    """Return the keys of the records that now belong to the same people as these."""
+    country = phones.get_region(territory.country, territory.code)
+    roles = [(source, rows) for source, rows in select_by_keys(keys) if isinstance(source, Role)]
+    wanted = {each.who for role, rows in roles for each in list_details(load_records(role, rows, country))}
+    records = list(islice(_find_records(territory, list(wanted)), MAX_RESULTS)) if wanted else []
+    return [each.key for person in _group(records) if any(each.key in keys for each in person) for each in person]
+
+
 def _find_records(territory: Territory, wanted: Sequence[Identity], done: Identity | None = None) -> Iterator[Result]:
     names = {frozenset(each.words) for each in wanted if each.words}
     numbers = {number for each in wanted for number in each.numbers}

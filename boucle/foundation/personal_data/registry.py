@@ -23,7 +23,7 @@ EMERGENCY = _("An emergency is open")
 
 @dataclass(frozen=True)
 class Hold:
-    """Delays the erasure of the rows that match. An emergency delays that of all the person's rows."""
+    """Delays the erasure of the rows that match. On a record, it delays that of all the person's rows."""
 
     match: Callable[[], Q]
     reason: Any = EMERGENCY

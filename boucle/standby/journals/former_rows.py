@@ -19,6 +19,7 @@ MOVED_MODELS = {
 }
 # A case's key still names its stay or subscriber, and its history has the calls.
 DROPPED_COLUMNS = {
+    "recovery.File": ("address_key",),
     "watch.Party": ("stay_id", "subscriber_id"),
     "watch.StatusUpdate": ("need_id",),
     "watch.Household": ("similar_to_id",),
@@ -29,18 +30,21 @@ ADDED_COLUMNS: dict[str, dict[str, Any]] = {
     "watch.Party": {"lent": "", "is_displaced": False}
     | dict.fromkeys(("distinct_ids", "split_from_id", "continued_as_id", "visit_at")),
     "watch.StatusUpdate": {"asks_visit": False, "is_displaced": None},
+    "cases.Case": dict.fromkeys(("is_at_least", "is_size_unknown", "is_uncompared", "is_to_notify"), False),
+    "cases.StatusUpdate": {"may_wait": False, "is_notified": None},
+    "recovery.File": {"counts_building": False, "undo": None},
     "watch.Zone": {"hazard": "", "shelter_id": None},
     "watch.PublicAlert": {"zone_id": None, "proposal": None},
     "watch.MunicipalOrder": {"zone_id": None},
     "watch.DoorTeam": {"merged_into_id": None},
-    "watch.Household": {"case_id": None, "replaced_by_id": None},
+    "watch.Household": {"case_id": None, "replaced_by_id": None, "left_behind": None},
     "watch.AlertCall": {"case_id": None, "due_since": None},
     "watch.Shelter": {"is_lent": False},
     "watch.ResourceRequest": {"variety": ""} | dict.fromkeys(("partner_id", "means_id", "refuge_id", "shelter_id")),
     "town.Refuge": {"is_offered": False},
     "watch.Signal": {"is_guessed": False},
     "watch.Message": {"case_id": None, "read_at": None},
-    "exchange.Need": {"case_id": None, "danger_declared_at": None},
+    "exchange.Need": {"case_id": None, "danger_declared_at": None, "is_compared": False, "is_own": None, "size": None},
     "exchange.Callee": {"case_id": None},
 }
 
@@ -55,7 +59,8 @@ def upgrade(label: str, row: dict[str, Any]) -> dict[str, Any]:
     if label == "watch.ResourceRequest" and "territory_id" not in row:
         sites = NeighbourSite.objects.filter(pk=row["neighbour_id"])
         kept["territory_id"] = sites.values_list("territory", flat=True).first()
-    return _list_address_columns(MOVED_MODELS.get(label, label)) | ADDED_COLUMNS.get(label, {}) | kept
+    current = MOVED_MODELS.get(label, label)
+    return _list_address_columns(current) | ADDED_COLUMNS.get(current, {}) | ADDED_COLUMNS.get(label, {}) | kept
 
 
 def add_teams(stored: list[Any]) -> list[Any]:

@@ -10,7 +10,8 @@ from boucle.after.recovery import exports
 from boucle.after.recovery.actions import survey
 from boucle.after.recovery.forms.town import HoursField, MoneyField
 from boucle.after.recovery.models import File
-from boucle.foundation.lifecycle.models import Contact
+from boucle.after.recovery.queries.files import list_at
+from boucle.during.cases.models import Case
 from boucle.foundation.territories.addresses import refresh
 from tests.during.crisis.people import town
 from tests.factories import recovery as factory
@@ -21,12 +22,11 @@ from tests.front import read_form
 def test_the_flats_of_a_house_are_one_building_and_one_door_even_after_an_upgrade(recovery):
     units = ("", " rez-de-chaussée", ", 1er étage gauche", " porte 4")
     files = File.objects.filter(pk__in=[factory.file(recovery, street=f"3 ch. de la Court{each}").pk for each in units])
-    door = recovery.doors.get(number=3)
-    assert {each.address_key for each in files} == {door.address_key}
-    files.update(address_key="3 chemin court")
-    Contact.objects.update(address_parts=None)
+    door = recovery.visits.get(door__number=3).door
+    assert list_at(recovery, door.location) == list(files)
+    Case.objects.update(address_parts=None)
     refresh.read_missing()
-    assert {each.address_key for each in files.all()} == {door.address_key}
+    assert list_at(recovery, door.location) == list(files)
 
 
 @pytest.mark.slow
@@ -48,7 +48,7 @@ def test_the_survey_has_an_evacuated_house_that_the_base_lacks(crew, recovery):
     case.address = "9 chemin de la Court, appt 2"
     case.save()
     survey.add_zones(recovery=recovery)
-    assert recovery.doors.get(number=9).address == "9 Chemin de la Court"
+    assert recovery.visits.get(door__number=9).door.address == "9 Chemin de la Court"
 
 
 def test_amounts_and_hours_are_read_with_their_unit():

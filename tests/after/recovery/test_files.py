@@ -17,11 +17,8 @@ from boucle.foundation.personal_data.actions.erasure import purge_expired
 from tests.during.crisis.people import town
 from tests.factories import recovery as factory
 from tests.factories import uploads
+from tests.factories.recovery import submit
 from tests.html_forms import read_form
-
-
-def submit(client, url, field, **changes):
-    return client.post(url, dict(read_form(client.get(url), field)) | changes)
 
 
 def test_a_household_that_cannot_return_has_a_file_and_shows_its_shelter(recovery, mayor, url):
@@ -41,7 +38,7 @@ def test_the_desk_opens_a_file_from_a_case_without_retyping(crew, recovery, mayo
     [case] = mayor.post(url("find"), {"q": "feraud"}).context["cases"]
     submit(mayor, f"{url('new_file')}?case={case.pk}", "name", damage="uninhabitable", lodging="relatives")
     file = case.files.get()
-    assert (file.title, file.contact.phone, file.owner) == ("Aimé Feraud", "06 39 98 00 01", crew.mayor)
+    assert (file.title, file.phone, file.owner) == ("Aimé Feraud", "06 39 98 00 01", crew.mayor)
     assert town.find(crew, "Feraud").is_displaced
 
 
@@ -68,7 +65,7 @@ def test_a_second_declaration_for_an_address_asks_staff_and_discloses_nothing(re
     mayor.post(url("file_command", upstairs.pk))
     kept = mayor.post(url("file_command", again.pk), {"same": first.pk}, follow=True).context["file"]
     assert (kept, kept.description, kept.lodging) == (first, "Cave\nCuisine", "nowhere")
-    assert client.get(again.private_path).context["file"].contact.phone == "06 39 98 00 11"
+    assert kept.phones == "06 39 98 00 11"
     assert files.count_files(recovery).items() >= {"victims": 3, "doubts": 0}.items()
 
 
@@ -129,7 +126,7 @@ def test_a_team_surveys_the_zone_on_its_own_link_and_sees_no_name(crew, recovery
     team = recovery.teams.get()
     page = client.get(team.path)
     assert "Modèle" not in page.text
-    one, three, five = (f"{team.path}survey/{each.pk}/" for each in page.context["survey"]["doors"])
+    one, three, five = (f"{team.path}survey/{each.pk}/" for each in page.context["survey"]["visits"])
     for door, mark in ((one, "uninhabitable"), (three, "none"), (five, "damaged"), (five, "none")):
         client.post(door, {"status": mark})
     client.post(one, {"status": "damaged", "address": "7"})
@@ -138,7 +135,7 @@ def test_a_team_surveys_the_zone_on_its_own_link_and_sees_no_name(crew, recovery
     waiting = recovery.files.filter(files.build_tabs()["check"], pk__gte=declared.pk)
     assert {each.title: each.damage for each in waiting} == {
         "Léa Modèle": "damaged",
-        "1 Chemin de la Court": "uninhabitable",
+        "Aimé Feraud": "uninhabitable",
         "7 Chemin de la Court": "damaged",
     }
     mayor.post(url("survey"), {"release": team.pk})
@@ -146,17 +143,17 @@ def test_a_team_surveys_the_zone_on_its_own_link_and_sees_no_name(crew, recovery
 
 
 def test_a_street_added_to_the_survey_gets_its_houses_once(crew, recovery):
-    before = set(recovery.doors.all())
+    before = set(recovery.visits.all())
     survey.add_places(recovery=recovery, user=crew.mayor, lines=["rue des Tilleuls", "2 rue des tilleuls", "Le Moulin"])
-    assert {each.address for each in set(recovery.doors.all()) - before} == {"2 Rue des Tilleuls", "Le Moulin"}
+    assert {each.door.address for each in set(recovery.visits.all()) - before} == {"2 Rue des Tilleuls", "Le Moulin"}
 
 
 def test_a_home_that_a_team_finds_unfit_is_to_rehouse_and_its_street_is_no_door(crew, recovery):
     file = factory.file(recovery, street="14 rue Basse")
     survey.add_places(recovery=recovery, user=crew.mayor, lines=["Rue Basse", "14 rue Basse"])
     team = survey.assign_streets(recovery=recovery, user=crew.mayor, name="Voirie", streets=["Rue Basse"])
-    [door] = recoveries.find_survey(team, "")["doors"]
-    survey.mark_door(door=door, damage="uninhabitable", team=team)
+    [visit] = recoveries.find_survey(team, "")["visits"]
+    survey.mark_door(visit=visit, damage="uninhabitable", team=team)
     assert file in recovery.files.filter(files.match_to_rehouse())
 
 

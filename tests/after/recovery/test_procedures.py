@@ -139,7 +139,7 @@ def test_the_paperwork_is_prefilled(crew, recovery, mayor, url):
 
 
 def test_an_erasure_keeps_the_count_of_buildings_and_leaves_no_doubt_behind(recovery, mayor, url):
-    alone = factory.file(recovery, name="Noé Témoin", street="9 rue Basse")
+    alone = factory.file(recovery, name="Noé Témoin", street="1 place Haute")
     first = factory.file(recovery)
     factory.file(recovery, name="Ana Voisine")
     erasure.empty_files(recovery.files.filter(pk__in=[alone.pk, first.pk]))
@@ -172,7 +172,7 @@ def test_costs_add_up_by_kind_and_keep_their_receipts(recovery, mayor, url):
 
 def test_a_recovery_does_not_end_while_a_file_is_open(recovery, mayor, url):
     assert mayor.post(url("close"), {"close": 1}, follow=True).context["recovery"].closed_at is None
-    mayor.post(url("close_file", recovery.files.get().pk), {"note": "Relogés", "seen": 1})
+    factory.submit(mayor, url("close_file", recovery.files.get().pk), "note", note="Relogés")
     assert mayor.post(url("close"), {"close": 1}, follow=True).context["recovery"].closed_at is not None
 
 

@@ -56,14 +56,14 @@ DETAILS = lifecycle_actions.ContactDetails(NAME, EMAIL, PHONE, ADDRESS)
 TRACE = re.compile(r"kwartz|xylophon|insulin|dialys|perroquet|39.?98.?77.?41|'987741'", re.IGNORECASE)
 
 
-def find_traces():
+def find_traces(pattern=TRACE):
     """Return a sample of what each table still holds, including the blocks of the full-text index."""
     found = {}
     with connection.cursor() as cursor:
         for table in set(connection.introspection.table_names()) - {"search_words"}:  # stored in search_words_data
             cursor.execute(f'SELECT * FROM "{table}"')
             dump = repr([bytes(cell) if isinstance(cell, memoryview) else cell for row in cursor for cell in row])
-            if trace := TRACE.search(dump):
+            if trace := pattern.search(dump):
                 found[table] = dump[max(0, trace.start() - 60) : trace.end() + 30]
     return found
 
@@ -142,7 +142,8 @@ def live_through_a_crisis(crew):
     IncomingSms.objects.create(number=E164, text="Mon perroquet va bien", received_at=now)
     jobs.process_outbox()
     started = recovery.start(room.situation, user)
-    recovery.file(started, **vars(DETAILS), description="La cage du perroquet", closed_at=now)
+    recovery.file(started, **vars(DETAILS), description="La cage du perroquet")
+    started.files.update(closed_at=now)
 
 
 def take_part_in_town_life(crew):

@@ -16,8 +16,10 @@ from typing import Any
 import pytest
 from django.apps import apps
 from django.db import DatabaseError, connection, transaction
+from django.db.models import Q
 from pytest_django import Settings
 
+from boucle.after.recovery.models import File, Visit
 from boucle.before.plans.models import Measure
 from boucle.before.town.models import HELD_MODELS, Holder, Person
 from boucle.before.town.records import types
@@ -107,6 +109,8 @@ def counts(tables: list[str], *, has_card_measures: bool) -> dict[str, int]:
         found["plans_measure"] -= Measure.objects.exclude(card=None).count()
     if "watch_doorteam" in found:  # a migration adds the teams that only members or tasks named
         found["watch_doorteam"] -= Team.objects.filter(streets=[]).count()
+    if "cases_case" in found:  # a migration gives a case to each file and surveyed door that had none
+        found["cases_case"] -= Case.objects.filter(Q(kind="victim") | Q(visits__isnull=False, zone=None)).count()
     if "running_storedsetting" in found:
         found["running_storedsetting"] -= StoredSetting.objects.filter(name__in=RESTORE_NOTICES).count()
     if "lifecycle_delivery" in found:
@@ -163,6 +167,17 @@ def check_restored(restored: restore.RestoreResult, *, has_card_measures: bool =
     assert (restored.broken, diagnostics.list_missing_migrations()) == ([], [])
     check_cases(had_cases=Listing._meta.db_table in rows)
     check_addresses()
+
+
+def check_victims(backed_up: Path) -> None:
+    """Each file keeps its name, number and address, and the survey its doors."""
+    with closing(sqlite3.connect(backed_up)) as old:
+        tables = "recovery_file f JOIN lifecycle_contact c ON c.id = contact_id"
+        files = set(old.execute(f"SELECT f.id, name, phone, street, email FROM {tables}"))
+        doors = set(old.execute("SELECT id, address, street, damage, team_id FROM recovery_door"))
+    kept = {(each.pk, each.title, each.phones, each.household.address, each.email) for each in File.objects.all()}
+    assert kept == files != set()
+    assert set(Visit.objects.values_list("pk", "door__address", "door__street", "damage", "team")) == doors != set()
 
 
 def check_addresses() -> None:
@@ -296,6 +311,8 @@ def test_the_whole_demo_of_each_release_is_restored(name: str, tmp_path: Path) -
     held = Person.objects.filter(contact__keep_until=date.max)
     listed = set(held.values_list("section", "function", "contact__name", "contact__phone", "contact__email"))
     assert listed == read_directory(folder / f"{name}.backup", tmp_path) != set()
+    if "recovery_file" in tables:
+        check_victims(tmp_path / "boucle.sqlite3")
     kinds = Contribution.objects.values_list("kind", "state").order_by("kind", "state")
     found: dict[str, int] = {}
     for kind, state in kinds:

@@ -31,11 +31,17 @@ def delete_cost(*, cost: Cost, user: User) -> None:
     cost.delete()
 
 
-def add_requisitions(*, recovery: Recovery) -> None:
+def follow_decree(*, instance: Decree, created: bool, **kwargs: Any) -> None:
+    """Add a requisition that is issued after the recovery has started. This receives `post_save`."""
+    for recovery in Recovery.objects.filter(situation=instance.room_id) if created else ():
+        add_requisitions(recovery=recovery, pk=instance.pk)
+
+
+def add_requisitions(*, recovery: Recovery, **lookup: Any) -> None:
     """List the requisitions that the commune's mayor ordered, for staff to price."""
-    orders = Decree.objects.filter(room=recovery.situation_id, kind=DecreeKind.REQUISITION)
+    decrees = Decree.objects.filter(room=recovery.situation_id, kind=DecreeKind.REQUISITION, **lookup)
     if recovery.situation.territory_id != recovery.territory_id:
-        orders = orders.filter(commune=recovery.territory.name)
-    for order in orders:
-        day = timezone.localdate(order.issued_at)
-        recovery.costs.create(kind=CostKind.REQUISITION, title=order.subject, on=day, form_key=ids.uuid7())
+        decrees = decrees.filter(commune=recovery.territory.name)
+    for decree in decrees:
+        day = timezone.localdate(decree.issued_at)
+        recovery.costs.create(kind=CostKind.REQUISITION, title=decree.subject, on=day, form_key=ids.uuid7())

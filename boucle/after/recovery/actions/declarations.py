@@ -9,7 +9,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from boucle.after.recovery import rules
-from boucle.after.recovery.actions import files, notices
+from boucle.after.recovery.actions import files, households, merges, notices
 from boucle.after.recovery.models import File, Recovery
 from boucle.after.recovery.queries import files as queries
 from boucle.foundation.accounts.models import User
@@ -40,22 +40,31 @@ def declare(
     file, is_new = files.open_file(recovery=recovery, form_key=key, values=values)
     if not is_new:
         return file
+    if not user:
+        files.add_note(file, "\n".join([*files.summarize(file), file.description]).strip(), is_from_household=True)
+    main = file
     if not is_suspect:
         notices.send_link(file=file)
+        main = households.join_known(file=file)
     if user:
-        files.update_case(file, user)
+        files.update_cases(main, user)
     else:
-        _alert_staff(file, file.description)
+        _alert_staff(main, file.description)
     return file
 
 
 @transaction.atomic
 def add_news(*, file: File, text: str, values: Mapping[str, Any]) -> None:
     """A household's news puts its file back before staff, even a closed one."""
-    file = files.reload(file)
-    files.add_note(file, text, is_from_household=True)
-    files.save_changes(file, {**values, "has_news": True, "closed_at": None}, "")
-    _alert_staff(file, text)
+    files.lock(file.recovery)
+    file.refresh_from_db()
+    main = files.reload(file.merged_into or file)
+    files.add_note(file, "\n".join([*files.summarize(File(**values)), text]).strip(), is_from_household=True)
+    values = {**values, "has_news": True, "closed_at": None}
+    files.save_values(file, values)
+    if file != main:
+        merges.lend(main, file, values)
+    _alert_staff(main, text)
 
 
 @site_language()

@@ -14,11 +14,12 @@ from boucle.after.recovery.actions import files
 from boucle.after.recovery.models import File, Notice, Recognition
 from boucle.after.recovery.queries import deadlines, recoveries
 from boucle.after.recovery.queries import files as queries
+from boucle.during.cases.enums import CaseStatus
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
 from boucle.foundation.core import clock
 from boucle.foundation.core.languages import site_language
-from boucle.foundation.messages.actions.notifier import Email, Notified, cancel_notifications, notify
+from boucle.foundation.messages.actions.notifier import Addressee, Email, Notified, cancel_notifications, notify
 
 BATCH_SIZE = 50  # households in one transaction, so that no form waits for the write lock
 BATCHES_PER_PASS = 10
@@ -51,7 +52,7 @@ def send_batch(*, recognition: Recognition) -> int:
     standing = next(each for each in deadlines.list_standings(recognition.recovery) if each.recognition == recognition)
     if not standing.recognition.decision:
         return 0
-    waiting = list(_select_waiting(recognition).select_related("contact")[:BATCH_SIZE])
+    waiting = list(queries.with_members(_select_waiting(recognition))[:BATCH_SIZE])
     for file in waiting:
         notice = file.notices.create(recognition=recognition)
         with translation.override(file.language or settings.LANGUAGE_CODE):
@@ -109,6 +110,21 @@ def _build_prefix(recognition: Recognition) -> str:
 
 
 def _notify(file: File, key: str, subject: str, text: str) -> Notified:
-    commune = file.recovery.territory
-    email = Email(subject=subject)
-    return notify(to=[file.household], key=key, territory=commune, text=text, path=file.private_path, email=email)
+    """Whoever declared gets the link of their own declaration. No message goes to the phone of the dead."""
+    everybody = Notified()
+    reached = {""}
+    for each in sorted(file.members, key=lambda each: not each.is_declared):
+        numbers = [] if each.household.status == CaseStatus.DECEASED else each.household.phones.splitlines()
+        phone = ", ".join(number for number in numbers if number not in reached)
+        notified = notify(
+            to=[Addressee(phone, None if each.email in reached else each.contact)],
+            key=key,
+            territory=file.recovery.territory,
+            text=text,
+            path=each.private_path,
+            email=Email(subject=subject),
+        )
+        reached.update(numbers, [each.email])
+        everybody.emails += notified.emails
+        everybody.sms += notified.sms
+    return everybody

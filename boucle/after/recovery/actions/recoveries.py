@@ -7,7 +7,7 @@ from typing import Any
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from boucle.after.recovery.actions import costs, files, notices, survey
+from boucle.after.recovery.actions import costs, files, households, notices, survey
 from boucle.after.recovery.engine.regimes import parse_delay
 from boucle.after.recovery.models import Recognition, Recovery
 from boucle.after.recovery.queries import deadlines
@@ -27,18 +27,18 @@ from boucle.foundation.territories.models import Territory
 def start_recovery(
     *, situation: Situation, commune: Territory, user: User, phenomena: Sequence[str], **values: Any
 ) -> Recovery:
-    """Take from the crisis its displaced households, its zones and its requisitions, and from the plan its steps."""
+    """Take from the crisis those who are not home, its zones and its requisitions, and from the plan its steps."""
     check_coordinate(user, commune.pk)
     can_start = queries.select_startable_communes(situation, user).contains(commune)
     recovery, is_new = Recovery.objects.get_or_create(situation=situation, territory=commune, defaults=values)
     if not is_new:
         return recovery
     if not can_start:
-        raise NotAllowedError(_("A recovery follows a real crisis of this commune, once it is closed."))
+        raise NotAllowedError(_("A recovery follows a real crisis of this commune."))
     update_recovery(recovery=recovery, user=user, phenomena=phenomena)
     _create_tasks(recovery, user)
-    for case in files_queries.select_cases(recovery).filter(is_displaced=True):
-        files.open_from_case(recovery=recovery, case=case)
+    households.follow_register(recovery=recovery)
+    households.open_displaced(recovery=recovery)
     survey.add_zones(recovery=recovery)
     costs.add_requisitions(recovery=recovery)
     return recovery
@@ -59,7 +59,7 @@ def update_recovery(*, recovery: Recovery, user: User, phenomena: Sequence[str],
 @transaction.atomic
 def set_closed(*, recovery: Recovery, user: User, is_closed: bool) -> None:
     _begin_change(recovery, user)
-    if is_closed and recovery.files.filter(closed_at=None).exists():
+    if is_closed and files_queries.select_files(recovery).filter(closed_at=None).exists():
         raise NotAllowedError(_("Some files are still open. Close each of them first."))
     decided = recovery.recognitions.exclude(decision="")
     if is_closed and any(files_queries.select_unnotified(each).exists() for each in decided):
@@ -100,6 +100,12 @@ def correct_deadline(
     has_moved = (due_on or deadline.computed_on) != deadline.due_on
     if has_moved and deadline.is_for_residents and deadline.recognition:
         _notify_victims(deadline.recognition)
+
+
+def follow_merge(*, duplicate: Situation, into: Situation, **kwargs: Any) -> None:
+    if duplicate.recoveries.filter(territory__in=into.recoveries.values("territory")).exists():
+        raise NotAllowedError(_("Each of these crises has its own follow-up of victims, so they cannot be merged."))
+    duplicate.recoveries.update(situation=into)
 
 
 def _notify_victims(recognition: Recognition) -> None:

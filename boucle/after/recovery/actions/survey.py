@@ -1,16 +1,19 @@
-"""List the doors to survey, give them to the crisis's teams, and record what the teams see."""
+"""Choose which of the crisis's doors to survey, give them to its teams, and record what the teams see."""
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from typing import Any
 
 from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.after.recovery import rules
-from boucle.after.recovery.actions import files
-from boucle.after.recovery.enums import Damage
-from boucle.after.recovery.models import Door, File, Recovery
+from boucle.after.recovery.actions import files, households
+from boucle.after.recovery.enums import Damage, get_worst
+from boucle.after.recovery.models import File, Recovery, Visit
+from boucle.after.recovery.queries import files as queries
+from boucle.during.cases.enums import CaseKind, Instruction
+from boucle.during.cases.models import Case
 from boucle.during.cases.queries import IS_NAMED
 from boucle.during.crisis import actions as crisis_actions
 from boucle.during.crisis.enums import ZoneKind
@@ -19,7 +22,8 @@ from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.team.actions import teams
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, ids
+from boucle.foundation.core import clock
+from boucle.foundation.core.actions import bulk_insert
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.territories.addresses import reader, street_lines, tokens
@@ -38,6 +42,13 @@ def add_zones(*, recovery: Recovery) -> None:
         )
 
 
+def follow_zone(*, instance: Zone, created: bool, update_fields: Collection[str] | None, **kwargs: Any) -> None:
+    """Survey a zone that is recorded or widened after the recovery has started. This receives `post_save`."""
+    if created or "streets" in (update_fields or ()):
+        for recovery in Recovery.objects.filter(situation=instance.room_id, closed_at=None):
+            add_zones(recovery=recovery)
+
+
 @transaction.atomic
 def add_places(*, recovery: Recovery, user: User, lines: Sequence[str]) -> None:
     """Each line is an address, or a street: the address base then gives its houses."""
@@ -50,7 +61,9 @@ def add_places(*, recovery: Recovery, user: User, lines: Sequence[str]) -> None:
         if stretch.is_in_base and not names_a_house:
             _add_houses(recovery, Area(commune, (stretch,)).houses)
         else:
-            _add_door(recovery, address, _name_street(address) or line)
+            _add_door(
+                recovery, address, addresses.Doors(recovery.situation).name_street(address) if address.street else line
+            )
 
 
 @transaction.atomic
@@ -61,7 +74,7 @@ def assign_streets(*, recovery: Recovery, user: User, name: str, streets: Sequen
     if situation.territory_id != recovery.territory_id:  # a village must not obtain the link of another's team
         name = name.removesuffix(suffix) + suffix
     team = teams.get_or_create_team(situation=situation, name=name)
-    recovery.doors.filter(street__in=streets).update(team=team)
+    recovery.visits.filter(door__street__in=streets).update(team=team)
     recovery.teams.add(team)
     with site_language():
         teams.text_streets(team, _("Damage survey, %(team)s: %(streets)s."), streets)
@@ -71,91 +84,99 @@ def assign_streets(*, recovery: Recovery, user: User, name: str, streets: Sequen
 @transaction.atomic
 def release_team(*, recovery: Recovery, user: User, team_id: int) -> None:
     rules.check_operate(recovery, user)
-    recovery.doors.filter(team=team_id).update(team=None)
+    recovery.visits.filter(team=team_id).update(team=None)
     recovery.teams.remove(team_id)
 
 
 @transaction.atomic
-def mark_new_door(*, neighbour: Door, address: str, damage: str, team: Team) -> None:
+def mark_new_door(*, neighbour: Visit, address: str, damage: str, team: Team) -> None:
     """Mark a house that the list lacks. A bare number is in the neighbour's street."""
     if BARE_NUMBER.fullmatch(address):
-        address = f"{address} {neighbour.street}"
+        address = f"{address} {neighbour.door.location.street or neighbour.door.street}"
     house = reader.read_address(address, neighbour.recovery.territory)
-    mark_door(door=_add_door(neighbour.recovery, house, neighbour.street), damage=damage, team=team)
+    mark_door(visit=_add_door(neighbour.recovery, house, neighbour.door.street), damage=damage, team=team)
 
 
 @transaction.atomic
 @site_language()
-def mark_door(*, door: Door, damage: str, team: Team) -> None:
-    """Damage at an address without a file opens one. A mark may worsen a household's file, never improve it."""
-    files.lock(door.recovery)
-    is_latest = Door.objects.filter(pk=door.pk).exclude(visited_at__gt=clock.acted_at())
+def mark_door(*, visit: Visit, damage: str, team: Team) -> None:
+    """Damage opens the files of those who live there. A mark may worsen what somebody said, never improve it."""
+    files.lock(visit.recovery)
+    is_latest = Visit.objects.filter(pk=visit.pk).exclude(visited_at__gt=clock.acted_at())
     if not is_latest.update(damage=damage, visited_at=clock.acted_at()):
         return
     note = _("Visit by %(team)s: %(damage)s.") % {"team": team.name, "damage": Damage(damage).label}
-    key = fit(File, "address_key", door.location.key)
-    there = list(door.recovery.files.filter(address_key=key).exclude(contact=None))
-    if not there and damage != Damage.NONE:
-        values = {"street": door.address, "location": door.location, "damage": damage}
-        there = [files.open_file(recovery=door.recovery, form_key=ids.uuid7(), values=values)[0]]
-    for file in there:
+    if damage != Damage.NONE:
+        households.open_at_door(recovery=visit.recovery, door=visit.door)
+    for file in queries.list_at(visit.recovery, visit.door.location):
         if file.damage == damage:
             files.add_note(file, note)
         elif _rests_on_marks_alone(file):
             _correct(file, damage, note)
         else:
-            worst = max(file.damage, damage, key=Damage.values.index)
-            files.save_changes(file, {"damage": worst, "is_checked": False, "closed_at": None}, note)
-
-
-def follow_addresses(*, ids: Sequence[int], **kwargs: Any) -> None:
-    """Give their new key to doors that were read again. Of two that prove to be one house, both marks are kept."""
-    for door in Door.objects.filter(pk__in=ids):
-        key = fit(Door, "address_key", door.location.key)
-        if not Door.objects.filter(recovery=door.recovery_id, address_key=key).exists():
-            Door.objects.filter(pk=door.pk).update(address_key=key, number=door.location.number)
+            files.save_changes(
+                file, {"damage": get_worst(file.damage, damage), "is_checked": False, "closed_at": None}, note
+            )
 
 
 def _rests_on_marks_alone(file: File) -> bool:
-    return file.version == 1 and not file.case_id and not file.household.name
+    return file.version == 1 and not (file.is_declared or file.is_checked)
 
 
 def _correct(file: File, damage: str, note: str) -> None:
     stored = File.objects.filter(pk=file.pk)
-    stored.update(damage=damage, closed_at=clock.now() if damage == Damage.NONE else None)
+    is_over = damage == Damage.NONE and not file.lodging
+    stored.update(damage=damage, closed_at=clock.now() if is_over else None)
     files.add_note(file, note)
 
 
 def _add_houses(recovery: Recovery, houses: Iterable[Address]) -> None:
-    doors = []
-    for house in (each for each in houses if each.commune == recovery.territory.code):
-        street = _name_street(house) or house.words
-        doors.append(_build_door(recovery, house._replace(words=addresses.format_house(house, street)), street))
-    _save_doors(recovery, doors)
+    names = addresses.Doors(recovery.situation)
+    own = (each for each in houses if each.commune == recovery.territory.code)
+    _add_visits(recovery, [(each, names.name_street(each) if each.street else each.words) for each in own])
 
 
-def _name_street(address: Address) -> str:
-    return addresses.format_street(address.street, address.locality)
+def _add_door(recovery: Recovery, address: Address, street: str) -> Visit:
+    return _add_visits(recovery, [(address._replace(unit=""), street)])[address.key]
 
 
-def _add_door(recovery: Recovery, address: Address, street: str) -> Door:
-    door = _build_door(recovery, address, street)
-    _save_doors(recovery, [door])
-    return recovery.doors.get(address_key=door.address_key)
+def _add_visits(recovery: Recovery, houses: list[tuple[Address, str]]) -> dict[str, Visit]:
+    """Add each (house, its street) once, and return every visit by `Address.key`.
+
+    A new door takes the spelling and the team of its street.
+    """
+    files.lock(recovery)
+    visits = {each.door.location.key: each for each in recovery.visits.select_related("door")}
+    teams = {each.door.street: each.team_id for each in visits.values()}
+    spellings = {tokens.build_street_key(street): street for street in teams}
+    drafts = {
+        house.key: _build_door(recovery, house, spellings.get(tokens.build_street_key(street), street))
+        for house, street in houses
+        if house.key not in visits
+    }
+    listed = list(queries.select_listed(recovery).filter(key__startswith="address:")) if drafts else []
+    known = {key: door for door in listed for key in (door.key, door.location.key)}
+    doors = {key: known.get(key) or known.setdefault(draft.key, draft) for key, draft in drafts.items()}
+    bulk_insert([draft for key, draft in drafts.items() if doors[key] is draft])
+    new = {key: Visit(recovery=recovery, door=door, team_id=teams.get(door.street)) for key, door in doors.items()}
+    bulk_insert(list(new.values()))
+    return visits | new
 
 
-def _build_door(recovery: Recovery, address: Address, street: str) -> Door:
-    door = Door(
-        recovery=recovery, address_key=fit(Door, "address_key", address.key), street=street, number=address.number
+def _build_door(recovery: Recovery, house: Address, street: str) -> Case:
+    """No order holds it, so it counts in none of the crisis's figures: see `cases.queries.IS_RELEASED`."""
+    name = street if tokens.build_street_key(house.street) in tokens.build_street_key(street) else house.street
+    words = addresses.format_house(house, name) if house.street else house.words
+    return Case(
+        situation_id=recovery.situation_id,
+        territory_id=recovery.territory_id,
+        key=fit(Case, "key", addresses.build_door_key(house) if house.street else f"address:{words}"),
+        kind=CaseKind.ADDRESS,
+        instruction=Instruction.RETURN,
+        size=0,
+        headcount=0,
+        street=street,
+        number=house.number,
+        door=addresses.identify_door(house),
+        **Case.build_columns(house._replace(words=fit(Case, "address", words))),
     )
-    door.location = address._replace(words=fit(Door, "address", address.words))
-    return door
-
-
-def _save_doors(recovery: Recovery, doors: list[Door]) -> None:
-    """A new door takes the spelling and the team of its street."""
-    listed = recovery.doors.order_by().values_list("street", "team").distinct()
-    known = {tokens.build_street_key(street): (street, team_id) for street, team_id in listed}
-    for door in doors:
-        door.street, door.team_id = known.get(tokens.build_street_key(door.street), (door.street, None))
-    Door.objects.bulk_create(doors, ignore_conflicts=True)

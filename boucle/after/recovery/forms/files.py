@@ -131,6 +131,11 @@ class EditForm(FileForm):
 
 
 class NewsForm(EditForm, LodgingFields):
+    """It starts blank, because the file's lodging may have come from staff or from another declaration."""
+
+    lodging = forms.ChoiceField(
+        label=_("Where the household sleeps"), choices=[("", _("No change")), *Lodging.choices], required=False
+    )
     note = TextField(label=_("Your message"), max_length=5000, required=False, widget=textarea(3))
 
 
@@ -151,6 +156,7 @@ class FollowUpForm(EditForm, StateFields):
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
+        self.adjust("damage", required=bool(self.initial.get("damage")))
         self.adjust("owner", queryset=recoveries.select_staff(self.recovery))
 
 

@@ -1,25 +1,36 @@
 """Select, rank, count and compare victims' files."""
 
-from datetime import timedelta
+from collections.abc import Sequence
+from datetime import datetime, timedelta
 from typing import Any
 
 from django.db.models import Case as Switch
-from django.db.models import Count, F, Q, QuerySet, When
+from django.db.models import Count, F, Prefetch, Q, QuerySet, When
+from django.db.models.functions import Coalesce
 
-from boucle.after.recovery.enums import AWAY, SETTLED, Damage, Lodging
-from boucle.after.recovery.models import File, Notice, Recognition, Recovery
+from boucle.after.recovery.enums import AWAY, SETTLED, STRICKEN, Damage, Lodging
+from boucle.after.recovery.models import File, Notice, Recognition, Recovery, Visit
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.engine import matching
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Household
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, person_names
+from boucle.foundation.situations.enums import PUBLIC_NATURES
+from boucle.foundation.situations.models import Situation
 from boucle.foundation.sms.enums import Status
 from boucle.foundation.territories.addresses import stored
+from boucle.foundation.territories.addresses.values import Address
+from boucle.foundation.territories.enums import GroupAccess
+from boucle.foundation.territories.queries import match_granting
 
 LODGING_NOTICE = timedelta(days=7)  # the time that staff get to find the next roof
 MAX_FOUND = 20
+MAIN = Coalesce("merged_into", "pk")
+ROOT = Coalesce("case__merged_into", "case")
 IS_OPEN = Q(closed_at=None)
-IS_VICTIM = ~Q(damage=Damage.NONE)
+IS_VICTIM = Q(damage__in=STRICKEN)
+IS_TO_ASSESS = IS_OPEN & Q(damage="")
+MAY_BE_VICTIM = IS_VICTIM | IS_TO_ASSESS
 IS_TO_CHECK = Q(is_checked=False) | Q(has_news=True) | Q(may_be_duplicate=True)
 IS_DISPLACED = Q(lodging__in=AWAY) | (Q(damage=Damage.UNINHABITABLE) & ~Q(lodging__in=SETTLED))
 HAS_NO_LODGING = Q(lodging=Lodging.NOWHERE) | Q(damage=Damage.UNINHABITABLE, lodging__in=("", Lodging.HOME))
@@ -30,6 +41,26 @@ IS_NOTIFIED = Q(is_settled=True) | Q(email__sent_at__isnull=False) | HAS_SENT_SM
 
 def select_files(recovery: Recovery) -> QuerySet[File]:
     return recovery.files.filter(merged_into=None)
+
+
+def with_households(files: QuerySet[File]) -> QuerySet[File]:
+    return files.select_related("contact", "case__merged_into")
+
+
+def with_members(files: QuerySet[File]) -> QuerySet[File]:
+    """Load what `File.phones` and `File.emails` read."""
+    return with_households(files).prefetch_related(Prefetch("merged", with_households(File.objects.all())))
+
+
+def match_members(file: File) -> Q:
+    """Match the notes or photos of a file, and of those merged into it."""
+    return Q(file__in=File.objects.filter(Q(pk=file.pk) | Q(merged_into=file)))
+
+
+def select_by_cases(root_ids: Sequence[int]) -> QuerySet[File]:
+    """Select the files, of any event, that stand for these cases."""
+    rows = Case.objects.filter(Q(pk__in=root_ids) | Q(merged_into__in=root_ids))
+    return File.objects.filter(pk__in=File.objects.filter(case__in=rows).values_list(MAIN))
 
 
 def match_roofless() -> Q:
@@ -54,6 +85,7 @@ def build_tabs() -> dict[str, Q]:
 def count_files(recovery: Recovery) -> dict[str, int]:
     conditions = build_tabs() | {
         "victims": IS_VICTIM,
+        "unassessed": IS_TO_ASSESS,
         "displaced": IS_OPEN & IS_DISPLACED,
         "roofless": IS_OPEN & match_roofless(),
         "doubts": Q(may_be_duplicate=True),
@@ -65,49 +97,105 @@ def rank(files: QuerySet[File]) -> QuerySet[File]:
     gravity = Switch(
         When(lodging=Lodging.NOWHERE, then=0),
         When(match_roofless(), then=1),
-        When(match_to_rehouse(), then=2),
-        default=3,
+        When(lodging=Lodging.SHELTER, then=2),
+        When(match_to_rehouse(), then=3),
+        default=4,
     )
     dates = (F(name).asc(nulls_last=True) for name in ("next_on", "lodging_until"))
-    return files.prefetch_related("contact", "owner").order_by(gravity, *dates, "pk")
+    return files.prefetch_related("contact", "owner", "case__merged_into").order_by(gravity, *dates, "pk")
 
 
 def search(files: QuerySet[File], typed: str) -> QuerySet[File]:
-    """Select by name, address, phone or number of the file."""
+    """Select by the name, address, phone or number of a file, or of one that is merged into it."""
     wanted = matching.Query(typed)
-    rows = files.exclude(contact=None).values_list(
-        "pk", "contact__name", stored.build_search_text("street", "contact__"), "contact__phone"
-    )
-    return files.filter(pk__in=[pk for pk, *described in rows if str(pk) == typed or wanted.finds(*described)])
+    members = File.objects.filter(Q(pk__in=files) | Q(merged_into__in=files))
+    found = set()
+    for path in ("case__", "case__merged_into__"):
+        described = (f"{path}name", stored.build_search_text("address", path), f"{path}phones")
+        rows = members.filter(**{f"{path}isnull": False}).values_list(MAIN, "pk", *described)
+        found |= {main for main, pk, *details in rows if str(pk) == typed or wanted.finds(*details)}
+    return files.filter(pk__in=found)
 
 
 def select_commune_files(recovery: Recovery) -> QuerySet[File]:
-    files = File.objects.filter(recovery__territory=recovery.territory_id, contact__isnull=False)
-    return files.select_related("contact", "recovery__situation")
+    files = File.objects.filter(recovery__territory=recovery.territory_id, contact__isnull=False, merged_into=None)
+    return with_households(files).select_related("recovery__situation", "recovery__territory")
 
 
 def select_lookalikes(file: File) -> QuerySet[File]:
     """Select the commune's other files, of any event, that share the building, the name, the phone or the email."""
-    details = {
-        "address_key": file.address_key,
-        "contact__name__iexact": file.household.name,
-        "contact__phone": file.household.phone,
-        "contact__email__iexact": file.household.email,
-    }
-    is_alike = Q(pk__in=[])
-    for lookup, value in details.items():
-        if value:
-            is_alike |= Q((lookup, value))
-    return select_commune_files(file.recovery).filter(is_alike).exclude(pk=file.pk)
+    household = file.household
+    is_alike = _match_building(household.location)
+    if household.name:
+        is_alike |= Q(case__name_key=household.name_key) | Q(case__name=household.name)
+    for number in household.phones.splitlines():
+        is_alike |= Q(case__phones__contains=number)
+    if file.email:
+        is_alike |= Q(contact__email__iexact=file.email)
+    alike = File.objects.filter(is_alike, recovery__territory=file.recovery.territory_id)
+    return select_commune_files(file.recovery).filter(pk__in=alike.values_list(MAIN)).exclude(pk=file.pk)
+
+
+def list_duplicates(file: File) -> list[File]:
+    """Return the lookalikes in the same event, except those that the crisis has told apart."""
+    others = select_lookalikes(file).filter(recovery=file.recovery_id)
+    return [each for each in others if each.household.pk not in (file.household.distinct_ids or ())]
+
+
+def find_twin(file: File) -> File | None:
+    others = list_duplicates(file) if file.may_be_duplicate and file.household.phones else []
+    twins = (other for other in others for each in other.members if is_same_household(each.household, file.household))
+    return next(twins, None)
+
+
+def is_same_household(one: Case, other: Case) -> bool:
+    """It takes the name, the phone and the home. Anything less is a question for staff."""
+    has_name = bool(one.name and other.name) and person_names.may_be_same(one.name, other.name)
+    has_phone = not set(one.phones.splitlines()).isdisjoint(other.phones.splitlines())
+    return has_name and has_phone and one.location.is_same_home(other.location)
+
+
+def list_at(recovery: Recovery, house: Address) -> list[File]:
+    return list(with_households(select_files(recovery).filter(_match_building(house))))
+
+
+def _match_building(address: Address) -> Q:
+    lookup, value = (
+        ("address_parts__house", address.house_key) if address.house_key else ("address__iexact", address.words)
+    )
+    if not value:
+        return Q(pk__in=[])
+    return Q((f"case__{lookup}", value)) | Q((f"case__merged_into__{lookup}", value))
+
+
+def get_building(file: File) -> str:
+    """Return the key of a file's building, unless it is not identified."""
+    address = file.household.location
+    return "" if address.is_doubtful else address.key
+
+
+def match_living_at(house: Address) -> Q:
+    """Match a house's households. Somebody who is followed apart, or whom nobody identified, is not one more."""
+    if not house.house_key:
+        return Q(pk__in=[])
+    is_household = cases_queries.IS_NAMED & Q(split_from=None) & ~Q(name="", phones="")
+    return is_household & Q(address_parts__house=house.house_key)
 
 
 def select_listed(recovery: Recovery) -> QuerySet[Case]:
-    return cases_queries.select_cases(recovery.situation).filter(territory=recovery.territory_id)
+    """Select the commune's cases in the crisis, even if another now follows them.
+
+    Those whose commune a group does not know go to the commune that shelters them.
+    """
+    roots = cases_queries.select_roots(cases_queries.select_all(recovery.situation))
+    hosted = Household.objects.filter(shelter__territory=recovery.territory_id, case__isnull=False).values_list(ROOT)
+    is_own = Q(territory=recovery.territory_id) | Q(territory=recovery.situation.territory_id, pk__in=hosted)
+    return cases_queries.select_roots(roots).filter(is_own).exclude(key__contains=":purged:")
 
 
 def select_cases(recovery: Recovery) -> QuerySet[Case]:
     """Select the commune's cases in the crisis that still have their name, and have no file yet."""
-    return select_listed(recovery).exclude(key__contains=":purged:").exclude(files__recovery=recovery)
+    return select_listed(recovery).exclude(pk__in=recovery.files.exclude(case=None).values_list(ROOT))
 
 
 def search_cases(recovery: Recovery, *typed: str) -> list[Case]:
@@ -119,23 +207,51 @@ def search_cases(recovery: Recovery, *typed: str) -> list[Case]:
 
 
 def attach_shelters(files: list[Any]) -> None:
-    """Set each file's `shelter`: where the register has its case now, if anywhere."""
-    ids = [file.case_id for file in files if file.case_id]
-    stays = Household.objects.filter(Q(case__in=ids) | Q(case__merged_into__in=ids), left_at=None)
-    shelters = {root or pk: name for pk, root, name in stays.values_list("case", "case__merged_into", "shelter__name")}
+    """Set each file's `shelter`: where the register has one of its cases now, if anywhere."""
+    members = dict(
+        File.objects.filter(Q(pk__in=[each.pk for each in files]) | Q(merged_into__in=files)).values_list(ROOT, MAIN)
+    )
+    stays = Household.objects.filter(Q(case__in=members) | Q(case__merged_into__in=members), left_at=None)
+    shelters = {members[root]: name for root, name in stays.values_list(ROOT, "shelter__name")}
     for file in files:
-        file.shelter = shelters.get(file.case_id, "")
+        file.shelter = shelters.get(file.pk, "")
+
+
+def list_arrivals(recovery: Recovery) -> dict[int, datetime]:
+    """Return, by case, when those who are in a shelter last checked in."""
+    present = Household.objects.filter(left_at=None, case__isnull=False).order_by("arrived_at")
+    arrivals = dict(present.values_list(ROOT, "arrived_at"))
+    return {pk: arrivals[pk] for pk in select_listed(recovery).filter(pk__in=arrivals).values_list("pk", flat=True)}
+
+
+def list_departed(recovery: Recovery) -> list[File]:
+    """Return the files that say "in a shelter", although the register has checked them out since their last note."""
+    said = select_files(recovery).filter(IS_OPEN, lodging=Lodging.SHELTER)
+    members = dict(recovery.files.filter(Q(pk__in=said) | Q(merged_into__in=said)).values_list(ROOT, MAIN))
+    stays = Household.objects.filter(Q(case__in=members) | Q(case__merged_into__in=members))
+    rows = stays.order_by(F("left_at").asc(nulls_last=True)).values_list(ROOT, "left_at")
+    latest = {members[root]: left_at for root, left_at in rows}
+    left = said.filter(pk__in=[pk for pk, left_at in latest.items() if left_at])
+    return [each for each in left if not each.notes.filter(at__gt=latest[each.pk]).exists()]
 
 
 def match_followed_cases() -> Q:
-    followed = File.objects.filter(IS_OPEN, case__isnull=False).values("case")
-    return Q(pk__in=followed) | Q(merged_into__in=followed)
+    followed = File.objects.filter(case__isnull=False).values_list(ROOT)
+    return Q(pk__in=followed) | Q(merged_into__in=followed) | Q(pk__in=Visit.objects.values("door"))
+
+
+def match_unfit_cases(situation: Situation) -> Q:
+    """A home that an earlier event made unfit counts too, while its file is open."""
+    granted = File.objects.filter(match_granting([situation.territory_id], GroupAccess.ACT, "recovery__territory"))
+    unfit = granted.filter(IS_OPEN, damage=Damage.UNINHABITABLE, merged_into=None).exclude(lodging__in=SETTLED)
+    members = File.objects.filter(Q(pk__in=unfit) | Q(merged_into__in=unfit))
+    return Q(pk__in=members.values("case") if situation.nature in PUBLIC_NATURES else [])
 
 
 def select_victims(recognition: Recognition) -> QuerySet[File]:
     """A closed file counts too: a household that is back home still has its claim to make."""
     is_concerned = Q(recognition=None) | Q(recognition=recognition)
-    return select_files(recognition.recovery).filter(IS_VICTIM, is_concerned)
+    return select_files(recognition.recovery).filter(MAY_BE_VICTIM, is_concerned)
 
 
 def select_unnotified(recognition: Recognition) -> QuerySet[File]:

@@ -16,7 +16,7 @@ from boucle.foundation.open_items.registry import Facts, Kind, Watch, name_colum
 
 
 def list_kinds() -> list[Kind]:
-    opened = File.objects.filter(files.IS_OPEN, recovery=OuterRef("pk"))
+    opened = File.objects.filter(files.IS_OPEN, recovery=OuterRef("pk"), merged_into=None)
     waiting = opened.filter(files.NEEDS_LODGING | files.IS_TO_CHECK)
     lodged = opened.filter(lodging_until__isnull=False).order_by("lodging_until")
     kind = Kind(

@@ -6,7 +6,7 @@ from urllib.parse import urlencode
 from django.db.models import Count, F, Prefetch, Q, QuerySet, Sum
 
 from boucle.after.recovery.enums import CostKind, Damage
-from boucle.after.recovery.models import Cost, Door, Receipt, Recovery
+from boucle.after.recovery.models import Cost, Receipt, Recovery, Visit
 from boucle.after.recovery.queries import files
 from boucle.before.plans.entries.presets import ACTIVE_STATES
 from boucle.before.plans.models import Return
@@ -43,9 +43,9 @@ def list_under_way(place: Territory) -> QuerySet[Recovery]:
 
 
 def select_startable_communes(situation: Situation, user: User) -> QuerySet[Territory]:
-    """Select the communes of a closed real crisis that the user coordinates, and that have no recovery from it."""
+    """Select the communes of a real crisis that the user coordinates, and that have no recovery from it."""
     communes = accounts_queries.list_coordinated_territories(user).filter(level=Level.COMMUNE)
-    if not situation.is_closed or situation.merged_into_id or situation.nature not in PUBLIC_NATURES:
+    if situation.merged_into_id or situation.nature not in PUBLIC_NATURES:
         return communes.none()
     started = situation.recoveries.values("territory")
     return communes.filter(match_within([situation.territory_id], "pk")).exclude(pk__in=started).order_by("name")
@@ -53,8 +53,8 @@ def select_startable_communes(situation: Situation, user: User) -> QuerySet[Terr
 
 def list_startable(user: User) -> list[Situation]:
     places = accounts_queries.list_coordinated_territories(user)
-    closed = Situation.objects.public().filter(territory__inward__inside__in=places).exclude(closed_at=None)
-    latest = closed.select_related("territory").distinct()[:MAX_OFFERED]
+    crises = Situation.objects.public().filter(territory__inward__inside__in=places)
+    latest = crises.select_related("territory").distinct()[:MAX_OFFERED]
     return [each for each in latest if select_startable_communes(each, user).exists()]
 
 
@@ -70,20 +70,20 @@ def select_staff(recovery: Recovery) -> QuerySet[User]:
     return User.objects.filter(pk__in=scopes.values("user"), is_active=True).order_by("name", "pk")
 
 
-def exclude_bare_streets(doors: QuerySet[Door]) -> QuerySet[Door]:
+def exclude_bare_streets(visits: QuerySet[Visit]) -> QuerySet[Visit]:
     """A street that the address base lacks stands as one door, until one of its houses is listed."""
-    with_houses = doors.exclude(address=F("street")).values("street")
-    return doors.exclude(address=F("street"), visited_at=None, street__in=with_houses)
+    with_houses = visits.exclude(door__address=F("door__street")).values("door__street")
+    return visits.exclude(door__address=F("door__street"), visited_at=None, door__street__in=with_houses)
 
 
 def count_doors(recovery: Recovery) -> dict[str, int]:
-    return exclude_bare_streets(recovery.doors.all()).aggregate(total=Count("pk"), visited=Count("visited_at"))
+    return exclude_bare_streets(recovery.visits.all()).aggregate(total=Count("pk"), visited=Count("visited_at"))
 
 
-def list_streets(doors: QuerySet[Door]) -> list[dict[str, Any]]:
+def list_streets(visits: QuerySet[Visit]) -> list[dict[str, Any]]:
     rows = (
-        exclude_bare_streets(doors)
-        .values("street", "team__name")
+        exclude_bare_streets(visits)
+        .values("team__name", street=F("door__street"))
         .annotate(total=Count("pk"), remaining=Count("pk", filter=Q(visited_at=None)))
     )
     return [dict(each) for each in rows.order_by("street")]
@@ -91,8 +91,8 @@ def list_streets(doors: QuerySet[Door]) -> list[dict[str, Any]]:
 
 def find_survey(team: Team, wanted_street: str) -> dict[str, Any]:
     """Return what a team's page shows of the survey: its streets, and the doors of one. Empty if it has none."""
-    doors = team.survey_doors.filter(recovery__closed_at=None)
-    streets = list_streets(doors)
+    visits = team.visits.filter(recovery__closed_at=None)
+    streets = list_streets(visits)
     if not streets:
         return {}
     street = next((each for each in streets if each["street"] == wanted_street), streets[0])
@@ -102,7 +102,7 @@ def find_survey(team: Team, wanted_street: str) -> dict[str, Any]:
     return {
         "template": "recovery/team.html",
         "streets": streets,
-        "doors": list(exclude_bare_streets(doors).filter(street=street["street"])),
+        "visits": list(exclude_bare_streets(visits).filter(door__street=street["street"]).select_related("door")),
         "marks": Damage.choices,
         "offline_urls": " ".join(each["url"] for each in streets),
     }

@@ -21,13 +21,16 @@ def public_recoveries(place: Territory, situation: Situation | None = None) -> d
 
 @register.inclusion_tag("recovery/staff_links.html")
 def staff_recoveries(user: User, situation: Situation | None = None) -> dict[str, Any]:
-    """List the member's recoveries and those that they may start: all of them, or those of one closed crisis."""
+    """List the member's recoveries and those that they may start: all of them, or those of one crisis."""
     if situation is None:
         return {"recoveries": recoveries.select_operated(user), "startable": recoveries.list_startable(user)}
-    if not situation.is_closed:
-        return {}
     startable = [situation] if recoveries.select_startable_communes(situation, user).exists() else []
     return {"recoveries": recoveries.select_operated(user).filter(situation=situation), "startable": startable}
+
+
+@register.simple_tag
+def can_follow_victims(user: User, situation: Situation) -> bool:
+    return any(staff_recoveries(user, situation).values())
 
 
 register.filter("amount", formatting.format_amount)

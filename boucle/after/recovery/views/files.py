@@ -12,10 +12,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext_lazy
 
 from boucle.after.recovery import exports, rules
-from boucle.after.recovery.actions import declarations
+from boucle.after.recovery.actions import declarations, households, merges
 from boucle.after.recovery.actions import files as actions
 from boucle.after.recovery.forms.files import CloseForm, DeskForm, FileForm, FollowUpForm, IdentityForm
-from boucle.after.recovery.models import File, Recovery
+from boucle.after.recovery.models import File, Note, Photo, Recovery
 from boucle.after.recovery.queries import deadlines, recoveries
 from boucle.after.recovery.queries import files as queries
 from boucle.after.recovery.views import lookups, uploads
@@ -153,7 +153,7 @@ def close_file(request: MemberRequest, number: int, pk: int) -> HttpResponse:
 
 @member_view("POST")
 def file_command(request: MemberRequest, number: int, pk: int) -> HttpResponse:
-    """Add photos, answer whether a lookalike is the same household, or link a file to its case."""
+    """Add photos, answer whether a lookalike is the same household, undo a merge, or link a file to its case."""
     file = _get_file(request, number, pk)
     user = request.user
     saved = _("Your changes are saved.")
@@ -162,12 +162,18 @@ def file_command(request: MemberRequest, number: int, pk: int) -> HttpResponse:
     elif other_id := params.get_post_int(request, "same"):
         other = get_object_or_404(file.recovery.files.exclude(pk=pk), pk=other_id)
         run_with_message(
-            request, _("The files are merged."), lambda: actions.merge_files(file=file, other=other, user=user)
+            request, _("The files are merged."), lambda: merges.merge_files(file=file, other=other, user=user)
         )
+    elif part_id := params.get_post_int(request, "separate"):
+        part = get_object_or_404(file.recovery.files, pk=part_id)
+        run_with_message(
+            request, _("The files are separate again."), lambda: merges.separate_files(part=part, user=user)
+        )
+    elif case_id := params.get_post_int(request, "case"):
+        case = get_object_or_404(queries.select_listed(file.recovery), pk=case_id)
+        run_with_message(request, saved, lambda: households.link_case(file=file, case=case, user=user))
     else:
-        values: dict[str, Any] = {"may_be_duplicate": False}
-        if case_id := params.get_post_int(request, "case"):
-            values = {"case": get_object_or_404(queries.select_listed(file.recovery), pk=case_id)}
+        values = {"may_be_duplicate": False}
         run_with_message(
             request, saved, lambda: actions.update_file(file=file, user=user, seen=file.version, values=values)
         )
@@ -178,7 +184,7 @@ def file_command(request: MemberRequest, number: int, pk: int) -> HttpResponse:
 def photo(request: MemberRequest, number: int, pk: int, photo: int) -> HttpResponse:
     """Show a photo of a file."""
     file = get_object_or_404(lookups.get_recovery(request, number).files, pk=pk)
-    return uploads.send_upload(get_object_or_404(file.photos, pk=photo))
+    return uploads.send_upload(get_object_or_404(Photo, queries.match_members(file), pk=photo))
 
 
 @member_view("GET")
@@ -195,13 +201,15 @@ def export_victims(request: MemberRequest, number: int) -> HttpResponse:
     """Download the list of victims."""
     recovery = lookups.get_recovery(request, number)
     accounts_rules.check_right(request.user, Right.EXPORT, territory_id=recovery.territory_id, theme_id=None)
-    victims = queries.select_files(recovery).filter(queries.IS_VICTIM).select_related("contact", "recognition")
+    victims = queries.with_members(queries.select_files(recovery).filter(queries.MAY_BE_VICTIM)).select_related(
+        "recognition"
+    )
     lookups.log_access(request, victims)
     return uploads.send_spreadsheet("sinistres", exports.iter_victim_rows(victims))
 
 
 def _get_file(request: MemberRequest, number: int, pk: int) -> File:
-    file = get_object_or_404(lookups.get_recovery(request, number).files.select_related("contact"), pk=pk)
+    file = get_object_or_404(queries.with_members(lookups.get_recovery(request, number).files.all()), pk=pk)
     return _show(request, [file])[0]
 
 
@@ -212,11 +220,7 @@ def _show(request: MemberRequest, files: list[File]) -> list[File]:
 
 
 def _build_form(request: MemberRequest, form: type[FileForm], file: File) -> FileForm:
-    initial = (
-        model_to_dict(file)
-        | model_to_dict(file.household)
-        | {"seen": file.version, "location": file.household.location}
-    )
+    initial = model_to_dict(file) | _describe_household(file) | {"seen": file.version}
     return form(get_post_data(request), recovery=file.recovery, initial=initial)
 
 
@@ -234,15 +238,28 @@ def _edit(request: MemberRequest, file: File, form: FileForm, values: dict[str, 
 def _prefill(request: MemberRequest, recovery: Recovery) -> dict[str, Any]:
     if case := queries.select_cases(recovery).filter(pk=params.parse_int(request.GET.get("case"), 0)).first():
         access.log_access(situation=recovery.situation, cases=[case], user=request.user)
-        return actions.describe_case(case) | {"case": case.pk}
+        return (
+            households.describe_case(case) | _describe_household(File(recovery=recovery, case=case)) | {"case": case.pk}
+        )
     if (
         earlier := queries.select_commune_files(recovery)
         .filter(pk=params.parse_int(request.GET.get("file"), 0))
         .first()
     ):
         lookups.log_access(request, [earlier])
-        return model_to_dict(earlier, ["size", "tenure", "insurer"]) | model_to_dict(earlier.household)
+        return model_to_dict(earlier, ["size", "tenure", "insurer"]) | _describe_household(earlier)
     return {}
+
+
+def _describe_household(file: File) -> dict[str, Any]:
+    case = file.household
+    return {
+        "name": case.name,
+        "street": case.address,
+        "location": case.location,
+        "phone": file.phone,
+        "email": file.email,
+    }
 
 
 def _describe(request: MemberRequest, file: File) -> dict[str, Any]:
@@ -250,7 +267,8 @@ def _describe(request: MemberRequest, file: File) -> dict[str, Any]:
     lookalikes = _show(request, list(queries.select_lookalikes(file)[: queries.MAX_FOUND]))
     name = Name(file.household.name)
     lookalikes.sort(key=lambda each: name.spellings.isdisjoint(Name(each.household.name).words))  # namesakes first
-    cases = [] if file.case_id else queries.search_cases(recovery, file.household.name, file.household.phone)
+    listed = next((each for each in file.members if each.case_id and not each.is_declared), None)
+    cases = [] if listed else queries.search_cases(recovery, file.household.name, file.phone)
     access.log_access(situation=recovery.situation, cases=cases, user=request.user)
     return {
         "file": file,
@@ -258,9 +276,10 @@ def _describe(request: MemberRequest, file: File) -> dict[str, Any]:
         "lookalikes": [each for each in lookalikes if each.recovery_id == recovery.pk],
         "other_events": [each for each in lookalikes if each.recovery_id != recovery.pk],
         "cases": cases,
-        "can_read_case": file.case_id and can_operate(recovery.situation.room, request.user),
-        "notes": file.notes.select_related("user"),
-        "photos": file.photos.defer("content"),
+        "listed": listed if listed and can_operate(recovery.situation.room, request.user) else None,
+        "parts": file.members[1:],
+        "notes": Note.objects.filter(queries.match_members(file)).select_related("user"),
+        "photos": Photo.objects.filter(queries.match_members(file)).defer("content"),
         "can_certify": rules.can_certify(file),
         "can_erase": accounts_rules.can_coordinate(request.user, recovery.territory_id),
         "erased_on": file.closed_at and file.closed_at + rules.RETENTION,

@@ -19,7 +19,7 @@ from boucle.after.recovery.views import lookups
 from boucle.before.plans.models import Activation
 from boucle.foundation.accounts.rules import can_coordinate
 from boucle.foundation.accounts.views.current_user import MemberRequest, member_view
-from boucle.foundation.core import formatting, params
+from boucle.foundation.core import clock, formatting, params
 from boucle.foundation.core.form_pages import form_page
 from boucle.foundation.core.shortcuts import or_404
 from boucle.foundation.documents.responses import send_document
@@ -30,7 +30,7 @@ from boucle.foundation.situations.models import Situation
 
 @member_view("GET", "POST")
 def start(request: MemberRequest, number: int) -> HttpResponse:
-    """Start a commune's recovery from a closed crisis."""
+    """Start a commune's recovery from a crisis, which may still be open."""
     situation = get_object_or_404(Situation, pk=number)
     communes = recoveries.select_startable_communes(situation, request.user)
     if not communes:
@@ -39,7 +39,7 @@ def start(request: MemberRequest, number: int) -> HttpResponse:
     activation = Activation.objects.filter(situation=situation).first()  # staff may have dated it back
     dates = {
         "starts_at": activation.started_at if activation else situation.activated_at,
-        "ends_at": situation.closed_at,
+        "ends_at": situation.closed_at or clock.now(),
     }
     return form_page(
         request,
@@ -153,7 +153,7 @@ def call_list(request: MemberRequest, number: int, pk: int) -> HttpResponse:
         file = get_object_or_404(recovery.files.exclude(contact=None), pk=params.get_post_int(request, "file"))
         notices.record_call(file=file, recognition=recognition, user=request.user)
         return redirect(request.get_full_path())
-    waiting = files.select_unnotified(recognition).select_related("contact").order_by("contact__email", "pk")
+    waiting = files.with_members(files.select_unnotified(recognition)).order_by("contact__email", "pk")
     page = Paginator(waiting, lookups.PAGE_SIZE).get_page(request.GET.get("page"))
     lookups.log_access(request, page)
     queued = recognition.notices.filter(file__in=list(page)).select_related("email", "sms")

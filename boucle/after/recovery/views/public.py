@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from django.forms import model_to_dict
 from django.http import Http404, HttpRequest, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.utils.translation import gettext as _
@@ -69,10 +68,10 @@ def follow(request: HttpRequest, key: str) -> HttpResponseBase:
     """Show a household its file and its deadlines. It can add photos and news."""
     file = _get_own_file(request, key)
     if "add_photos" in request.POST:
-        if count := uploads.save_photos(request, file):
+        if count := uploads.save_photos(request, file, is_from_household=True):
             declarations.add_news(file=file, text=_("Photos added: %(count)d.") % {"count": count}, values={})
         return redirect(request.path)
-    form = NewsForm(get_post_data(request), recovery=file.recovery, initial=model_to_dict(file))
+    form = NewsForm(get_post_data(request), recovery=file.recovery)
     response = form_page(
         request,
         form,
@@ -81,9 +80,10 @@ def follow(request: HttpRequest, key: str) -> HttpResponseBase:
         next_url=request.path,
         template="recovery/follow.html",
         file=file,
+        main=file.merged_into or file,
         recovery=file.recovery,
         standings=deadlines.list_own_standings(file),
-        photos=file.photos.defer("content"),
+        photos=file.photos.filter(is_from_household=True).defer("content"),
         notes=file.notes.filter(is_from_household=True)[:MAX_SHOWN_MESSAGES],
     )
     return page_cache.mark_private(response)
@@ -92,7 +92,9 @@ def follow(request: HttpRequest, key: str) -> HttpResponseBase:
 @require_safe
 def own_photo(request: HttpRequest, key: str, photo: int) -> HttpResponseBase:
     """Show a household a photo of its file."""
-    return page_cache.mark_private(uploads.send_upload(get_object_or_404(_get_own_file(request, key).photos, pk=photo)))
+    return page_cache.mark_private(
+        uploads.send_upload(get_object_or_404(_get_own_file(request, key).photos, pk=photo, is_from_household=True))
+    )
 
 
 def _get_recovery(request: HttpRequest, slug: str, number: int) -> Recovery:
@@ -100,9 +102,8 @@ def _get_recovery(request: HttpRequest, slug: str, number: int) -> Recovery:
 
 
 def _get_own_file(request: HttpRequest, key: str) -> File:
-    found = get_object_or_404(File, link_key=key)
-    file = found.merged_into or found
-    if file.contact is None:
+    file = get_object_or_404(File, link_key=key)
+    if (file.merged_into or file).contact is None:
         raise Http404
     layout.set_page_territory(request, file.recovery.territory)
     return file

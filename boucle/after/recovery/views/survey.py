@@ -11,7 +11,7 @@ from django.views.decorators.http import require_POST
 
 from boucle.after.recovery.actions import survey
 from boucle.after.recovery.forms.town import MarkForm, PlacesForm, TeamForm
-from boucle.after.recovery.models import Door
+from boucle.after.recovery.models import Visit
 from boucle.after.recovery.queries import recoveries
 from boucle.after.recovery.views import lookups
 from boucle.during.crisis.team.queries import select_teams
@@ -28,7 +28,7 @@ def street_list(request: MemberRequest, number: int) -> HttpResponse:
     if team_id := params.get_post_int(request, "release"):
         survey.release_team(recovery=recovery, user=request.user, team_id=team_id)
         return redirect(request.path)
-    streets = recoveries.list_streets(recovery.doors.all())
+    streets = recoveries.list_streets(recovery.visits.all())
     return form_page(
         request,
         TeamForm,
@@ -68,12 +68,12 @@ def mark_door(request: HttpRequest, pk: int, key: str, door: int) -> HttpRespons
     if team is None:
         return render_closed(request)
     # A mark that waited on a phone is accepted even if its street has since gone to another team.
-    found = get_object_or_404(Door, recovery__teams=team, pk=door)
+    found = get_object_or_404(Visit, recovery__teams=team, pk=door)
     mark = MarkForm.parse(request)
     if not mark["status"] or ("address" in request.POST and not mark["address"]):
         raise BadRequest
     if mark["address"]:
         survey.mark_new_door(neighbour=found, address=mark["address"], damage=mark["status"], team=team)
     else:
-        survey.mark_door(door=found, damage=mark["status"], team=team)
-    return redirect(f"{recoveries.build_street_path(team, found.street)}#door-{door}")
+        survey.mark_door(visit=found, damage=mark["status"], team=team)
+    return redirect(f"{recoveries.build_street_path(team, found.door.street)}#door-{door}")

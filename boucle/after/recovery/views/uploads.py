@@ -14,7 +14,7 @@ from boucle.after.recovery.models import File, Upload
 from boucle.foundation.core import attachments, downloads, xlsx_writer
 
 
-def save_photos(request: HttpRequest, file: File) -> int:
+def save_photos(request: HttpRequest, file: File, *, is_from_household: bool = False) -> int:
     """Keep each photo that can be read, name the others, and return how many were kept."""
     uploads = request.FILES.getlist("photos")
     photos = []
@@ -23,7 +23,7 @@ def save_photos(request: HttpRequest, file: File) -> int:
             photos.append(attachments.clean_image(upload))
         except ValidationError as error:
             messages.warning(request, error.message)
-    unsaved = files.add_photos(file=file, photos=photos)
+    unsaved = files.add_photos(file=file, photos=photos, is_from_household=is_from_household)
     left_out = [each.name for each in unsaved] + [str(each.name) for each in uploads[attachments.MAX_FILES :]]
     if left_out:
         limits = {"names": ", ".join(left_out), "once": attachments.MAX_FILES, "total": rules.MAX_PHOTOS}

@@ -4,29 +4,54 @@ from django.db import models
 from django.db.models import CharField, Q, QuerySet, Value
 from django.db.models.functions import Cast, Concat, StrIndex, Substr
 
-from boucle.during.cases import registry
-from boucle.during.cases.models import Case
+from boucle.during.cases import events, queries
+from boucle.during.cases.actions import links
+from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.cases.rules import NAME_RETENTION
 from boucle.foundation.core import clock
+from boucle.foundation.personal_data.actions.erasure import mask_in_archives
+from boucle.foundation.personal_data.registry import ROLES
 
 
 def match_expired_cases() -> Q:
-    is_old = Q(situation__closed_at__lt=clock.now() - NAME_RETENTION) & ~Q(key__contains=":purged:")
-    return Q(is_old, *(~match() for match in registry.STILL_FOLLOWED))
+    return _match_old() & ~queries.match_followed()
+
+
+def purge_health_notes() -> int:
+    """A case that a victim's file keeps loses, on time, all but its name, phones and address."""
+    kept = Case.objects.filter(_match_old(), queries.IS_NAMED, queries.match_followed()).exclude(queries.IN_EMERGENCY)
+    mask_in_archives([(ROLES["listed"], kept)])
+    StatusUpdate.objects.filter(case__in=kept).exclude(note="", place="").update(note="", place="")
+    blank = {"remarks": "", "place": "", "is_fragile": False, "contact": None}
+    return kept.exclude(**blank).update(**blank)
 
 
 def erase_cases(cases: QuerySet[Case]) -> None:
+    """Blank these rows and their dated copies. Every update stays, so no status changes."""
+    ids = list(cases.values_list("pk", flat=True))
+    copies = [f"{case.origin}:kept:{case.pk}" for case in cases]
+    ids += Case.objects.filter(continued_as__isnull=False, key__in=copies).values_list("pk", flat=True)
+    cases = Case.objects.filter(pk__in=ids)
+    events.erasing.send(Case, case_ids=ids)
+    for row in cases.exclude(merged_into=None).exclude(merged_into__in=ids).exclude(lent=""):
+        links.withdraw_phones(row)
     _detach_channels(cases)
+    StatusUpdate.objects.filter(case__in=ids).update(place="", note="")
+    cases.filter(situation__closed_at=None).update(similar_to=None)  # nobody could answer it any more
     origin = Substr("key", 1, StrIndex("key", Value(":")))
     key = Concat(origin, Value("purged:"), Cast("pk", CharField()))
     emptied = dict.fromkeys(("name", "name_key", "phones", "address", "street", "door", "remarks", "place"), "")
-    unlinked = dict.fromkeys(("contact", "similar_to", "address_parts", "lat", "lon"))
+    unlinked = dict.fromkeys(("contact", "address_parts", "lat", "lon"))
     cases.update(key=key, number=0, is_fragile=False, **emptied, **unlinked)
 
 
+def _match_old() -> Q:
+    return Q(situation__closed_at__lt=clock.now() - NAME_RETENTION) & ~Q(key__contains=":purged:")
+
+
 def _detach_channels(cases: QuerySet[Case]) -> None:
-    """A stay or a message is kept for its own time, and would still say who the case was."""
+    """A message is kept for its own time, and would still say who the case was. A stay is part of its status."""
     for relation in Case._meta.related_objects:
-        if relation.on_delete is models.SET_NULL and relation.related_model is not Case:
+        if relation.on_delete is models.SET_NULL and relation.related_model is not Case and relation.name != "stays":
             name = relation.field.name
             relation.related_model._base_manager.filter(**{f"{name}__in": cases}).update(**{name: None})

@@ -179,11 +179,22 @@ def _give_back(kept: Case, merged: Case) -> None:
     if ADDRESS in lent:
         kept.location = NO_ADDRESS
     kept.is_fragile = kept.is_fragile and FRAGILE not in lent
-    numbers = {number for at, number in enumerate(merged.phones.splitlines()) if f"{PHONE}{at}" in lent}
-    kept.phones = "\n".join(number for number in kept.phones.splitlines() if number not in numbers)
+    kept.phones = _omit_lent_phones(kept, merged)
     merged.merged_into_id = None
     merged.lent = ""
     bulk_update([kept, merged], [*BORROWED, "merged_into", "lent"])
+
+
+def withdraw_phones(row: Case) -> None:
+    """Take the numbers that a row lent off the case to which it stays linked."""
+    root = Case.objects.filter(pk=row.root_id)
+    root.update(phones=_omit_lent_phones(root.get(), row))
+
+
+def _omit_lent_phones(kept: Case, merged: Case) -> str:
+    lent = merged.lent.split()
+    numbers = {number for at, number in enumerate(merged.phones.splitlines()) if f"{PHONE}{at}" in lent}
+    return "\n".join(number for number in kept.phones.splitlines() if number not in numbers)
 
 
 @transaction.atomic

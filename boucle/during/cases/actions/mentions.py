@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from django.db import transaction
 from django.db.models import Q, QuerySet
 
-from boucle.during.cases import engine, events
+from boucle.during.cases import engine, events, queries
 from boucle.during.cases.actions import erasure, links, status
 from boucle.during.cases.engine.statuses import RESETS
 from boucle.during.cases.enums import MESSAGE, REQUEST, StatusSource
@@ -24,7 +24,7 @@ def lift_alarm(*, rows: QuerySet[Case]) -> None:
     alarms.update(status="", note=site_gettext("False alarm."))
     status.refresh(row.pk for row in found)
     unnamed = Case.objects.filter(IS_MENTION, pk__in=[row.pk for row in found], name="", phones="")
-    for row in unnamed.filter(status_at=None).order_by("-pk"):
+    for row in unnamed.filter(~queries.match_followed(), status_at=None).order_by("-pk"):
         if not _has_other_news(row) and not row.merged.exists():
             _delete(row)
 
@@ -52,20 +52,36 @@ def detach(*, row: Case) -> None:
 
 @transaction.atomic
 def forget(*, rows: Iterable[Case]) -> None:
-    """Remove the rows of erased messages or requests. One that has other news stays for the counts, without a name."""
+    """Blank the rows of erased messages or requests. What they said of a status stays."""
     for pk in [row.pk for row in rows]:
         row = Case.objects.get(pk=pk)
-        if not _has_other_news(row):
-            detach(row=row)
+        if _is_empty(row):
             _delete(row)
             continue
-        others = list(row.merged.all())
         erasure.erase_cases(Case.objects.filter(pk=pk))
-        row.updates.update(place="", note="")
-        row.merged.update(merged_into=None)
-        for other in others:
-            links.link(case=row, other=other)
-        status.refresh([pk])
+        _pass_name_on(row)
+        status.announce(row.situation_id)
+
+
+def _is_empty(row: Case) -> bool:
+    """Only its author's withdrawn request listed it: without its words, staff would look for nobody in particular."""
+    has_news = row.updates.exclude(status="").exclude(source__in=RESETS).exists()
+    return not (has_news or row.situation.is_closed or row.merged_into_id or row.merged.exists())
+
+
+def _pass_name_on(row: Case) -> None:
+    """Let another of its rows stand for a case, so that staff still know who it is."""
+    heir = min(row.merged.exclude(key__contains=":purged:"), key=links.rank_as_root, default=None)
+    if heir is None:
+        return
+    links.copy_order(row, heir)
+    heir.merged_into_id = None
+    heir.lent = ""
+    heir.is_fragile |= row.is_fragile
+    heir.save(update_fields=["merged_into", "lent", "is_fragile", *links.ORDER_FIELDS])
+    Case.objects.filter(queries.match_group(row)).update(merged_into=heir, lent="")
+    Case.objects.filter(similar_to=row).exclude(pk=heir.pk).update(similar_to=heir)
+    status.refresh([heir.pk])
 
 
 def _has_other_news(row: Case) -> bool:

@@ -31,6 +31,7 @@ class Report:
     asks_visit: bool = False
     counts: dict[str, int] | None = None
     is_displaced: bool | None = None
+    is_notified: bool | None = None
 
 
 @transaction.atomic
@@ -45,7 +46,7 @@ def record(*, case: Case, report: Report) -> Case:
     if report.status == CaseStatus.WELL and root.is_lifted and not root.is_displaced:
         events.returning_home.send(Case, case=root, user=report.user)
     report = _keep_site_counts(root, replace(report, seen_at=_find_seen_at(root, report)))
-    report = _settle_return(root, report)
+    report = _read_as_notified(root, report)
     updates = build_updates(row, root, report)
     is_alarming = len(updates) > 1
     [saved] = status.add_updates(updates)
@@ -95,12 +96,14 @@ def _keep_site_counts(case: Case, report: Report) -> Report:
     return replace(report, status="", details=f"{report.details} {note}".strip())
 
 
-def _settle_return(case: Case, report: Report) -> Report:
-    """Those who had left and cannot return are no longer to be told that they may: they stay where they went."""
-    is_to_notify = case.instruction == Instruction.RETURN and case.status in (CaseStatus.TO_WARN, CaseStatus.WARNED)
-    if not (report.is_displaced and is_to_notify and case.evacuated) or report.status:
+def _read_as_notified(case: Case, report: Report) -> Report:
+    """After the return, "warned" says that they were told of it, which does not undo what is known of them."""
+    if not case.is_lifted or report.status != CaseStatus.WARNED or case.status == CaseStatus.TO_WARN:
         return report
-    return replace(report, status=CaseStatus.LEFT, place=report.place or case.place)
+    is_confirmed = case.status in engine.OUT and case.source != StatusSource.SHELTER and not case.counts
+    if is_confirmed:
+        return replace(report, status=case.status, place=report.place or case.place, is_notified=True)
+    return replace(report, status="", is_notified=True)
 
 
 def _is_alarming(case: Case, report: Report) -> bool:

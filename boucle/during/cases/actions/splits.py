@@ -8,7 +8,7 @@ from django.utils.translation import gettext as _
 
 from boucle.during.cases import events, queries
 from boucle.during.cases.actions import links, listing, reports, sharing, status
-from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
+from boucle.during.cases.enums import CaseKind, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.foundation.lifecycle.rules import NotAllowedError
 
@@ -83,11 +83,10 @@ def _detach(root: Case, member: Case, rows: list[Case]) -> tuple[Case, Case]:
 def _keep_standing(before: Case, part: Case) -> Case:
     """The news was of the whole household, whichever of its rows received it."""
     [now] = status.refresh([part.pk])
+    if before.is_to_notify and not now.is_to_notify:
+        [now] = status.record_return([part.pk])
     if before.status_at is None or (now.status, now.status_at) == (before.status, before.status_at):
         return now
     source = StatusSource.STAFF if before.source in ("", StatusSource.SHELTER) else before.source
     known = {"status": before.status, "place": before.place, "at": before.status_at, "seen_at": now.status_at}
-    if before.is_returning and before.status == CaseStatus.TO_WARN:  # it is the return's doing, whoever spoke last
-        source = StatusSource.ORDER
-        known["at"] = before.since or before.status_at
     return status.add_updates([StatusUpdate(case=now, source=source, **known)])[0]

@@ -124,6 +124,14 @@ def ask_again(*, cases: QuerySet[Case], source: StatusSource) -> list[Case]:
     )
 
 
+def record_return(case_ids: Iterable[int]) -> list[Case]:
+    """Record that these cases are to be told that their order is lifted. No status changes."""
+    now = clock.now()
+    return add_updates(
+        [StatusUpdate(case_id=pk, source=StatusSource.ORDER, at=now, is_notified=False) for pk in case_ids]
+    )
+
+
 def expire_statuses() -> int:
     """Make the next round's calls due. Pages and figures do not wait for this."""
     due = Case.objects.filter(expires_at__lte=clock.now(), situation__closed_at=None, merged_into=None)

@@ -21,6 +21,7 @@ class Update(Protocol):
     is_unanswered: Any
     asks_visit: Any
     is_displaced: Any
+    is_notified: Any
 
 
 @dataclass
@@ -52,6 +53,8 @@ def resolve(updates: Iterable[Update], since: datetime | None) -> Resolution:
             state.visit_asked_at = update.at
         if update.status and not (is_reset(update) and state.is_lasting):
             _apply(state, update)
+        if update.is_notified:
+            state.missed = []
         if update.is_unanswered or update.asks_visit:
             state.tried_at = update.at
     if state.current and since and state.current.at < since and not state.is_lasting:

@@ -3,11 +3,11 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from itertools import accumulate
+from itertools import accumulate, takewhile
 
 from boucle.during.cases.engine import history, visits
 from boucle.during.cases.engine.history import Update
-from boucle.during.cases.engine.statuses import GRAVITY, OUT, SAFE, SELF_DECLARED
+from boucle.during.cases.engine.statuses import CASUALTIES, GRAVITY, OUT, SAFE, SELF_DECLARED, SPOKEN
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -73,24 +73,27 @@ class Standing:
     tried_at: datetime | None = None
     visit_at: datetime | None = None
     is_displaced: bool = False
+    is_to_notify: bool = False
 
 
 def compute_standing(facts: Facts, updates: Sequence[Update], now: datetime) -> Standing:
     """Apply each rule in turn. `updates` are in the order in which they happened."""
     own = list_own_updates(facts, updates)
+    returned_at = find_return(facts, updates)
     state = history.resolve(own, find_last_question(facts))
     standing = _start_from(state, facts)
     standing = keep_last_place(standing, facts, own)
     standing = forget_place_after_check_out(standing, facts, updates)
-    standing = treat_well_as_warned(standing, facts)
+    standing = treat_well_as_warned(standing, facts, returned_at)
     standing = preserve_departures(standing, facts)
     standing = add_sheltered_by_head(standing, facts, now)
     if not state.is_lasting:
-        standing = let_good_news_expire(standing, facts)
+        standing = let_good_news_expire(standing, facts, returned_at)
     standing = count_evacuated(standing, facts)
     standing = ask_for_visit(standing, facts, state)
-    standing = keep_own_word(standing, facts, own)
-    standing = replace(standing, is_displaced=is_displaced(updates))
+    standing = replace(
+        standing, is_displaced=is_displaced(updates), is_to_notify=is_to_notify(standing, facts, updates)
+    )
     return distrust_unsafe_shelter(standing, facts)
 
 
@@ -131,15 +134,9 @@ def find_last_question(facts: Facts) -> datetime | None:
     return max(filter(None, [facts.since, *told]), default=None)
 
 
-def is_asked_again(standing: Standing, facts: Facts) -> bool:
-    """Return whether the status was only reset: by a round during an evacuation, or by the order to return."""
-    return standing.source == ("order" if facts.instruction == "return" else "round")
-
-
 def keep_last_place(standing: Standing, facts: Facts, updates: Sequence[Update]) -> Standing:
     """Somebody who is asked again is probably still where they went."""
-    is_reset = standing.source == "round" or is_asked_again(standing, facts)
-    if not (facts.instruction and is_reset):
+    if not (facts.instruction and standing.source == "round"):
         return standing
     places = [each.place for each in updates if each.status and each.place]
     return replace(standing, place=places[-1] if places else "")
@@ -157,31 +154,31 @@ def forget_place_after_check_out(standing: Standing, facts: Facts, updates: Sequ
     return standing
 
 
-def is_returning(standing: Standing, facts: Facts) -> bool:
-    """They had all left, and their status only says whether they were told that they may go home."""
-    have_left = not standing.counts and facts.evacuated >= standing.headcount
-    is_to_tell = standing.status == "to_warn" and is_asked_again(standing, facts)
-    return facts.instruction == "return" and have_left and (is_to_tell or standing.status == "warned")
+def find_return(facts: Facts, updates: Sequence[Update]) -> datetime | None:
+    """Return when their order was lifted, unless another holds them since."""
+    if not facts.instruction or facts.must_leave:
+        return None
+    return max((each.at for each in updates if each.is_notified is False), default=None)
 
 
-def keep_own_word(standing: Standing, facts: Facts, updates: Sequence[Update]) -> Standing:
-    """The return checks nobody's word: those to tell of it stay self-declared, as of the date on which they spoke."""
-    if facts.instruction != "return" or standing.status != "to_warn":
-        return standing
-    if standing.source in SELF_DECLARED:  # somebody else has no news of them, which must not pass for their word
-        return replace(standing, source="signal")
-    news = [each for each in updates if each.status and not history.is_reset(each)]
-    if standing.source != "order" or not news:
-        return standing
-    word = news[-1]
-    if word.status in OUT and word.source in SELF_DECLARED:
-        return replace(standing, source=word.source, status_at=word.at)
-    return standing
+def is_to_notify(standing: Standing, facts: Facts, updates: Sequence[Update]) -> bool:
+    """The return is something to tell, not a status. A casualty without a phone has nobody to tell."""
+    if find_return(facts, updates) is None or (standing.status in CASUALTIES and not facts.has_phone):
+        return False
+    since_return = takewhile(lambda each: each.is_notified is not False, reversed(updates))
+    return not any(map(has_notified, since_return))
 
 
-def treat_well_as_warned(standing: Standing, facts: Facts) -> Standing:
-    """Under an order to leave, being well at home is not being safe."""
-    if standing.status == "well" and facts.must_leave:
+def has_notified(update: Update) -> bool:
+    """Whoever takes somebody's news after the return has its script before them."""
+    is_news = update.status in (*SAFE, "warned", "refuses") or (update.is_displaced and update.source == "call")
+    return bool(update.is_notified or (is_news and update.source in SPOKEN))
+
+
+def treat_well_as_warned(standing: Standing, facts: Facts, returned_at: datetime | None = None) -> Standing:
+    """Under an order to leave, being well at home is not being safe. The return does not make it so afterwards."""
+    is_before_return = returned_at and standing.status_at and standing.status_at < returned_at
+    if standing.status == "well" and (facts.must_leave or is_before_return):
         return replace(standing, status="warned")
     return standing
 
@@ -203,38 +200,43 @@ def is_displaced(updates: Sequence[Update]) -> bool:
 
 def add_sheltered_by_head(standing: Standing, facts: Facts, now: datetime) -> Standing:
     """Those who are in a shelter's register have left and arrived. The others keep the case's status."""
-    if not facts.is_counted_by_head or not facts.present:
+    registered = count_registered(standing, facts)
+    if not facts.is_counted_by_head or not registered:
         return standing
-    if is_returning(standing, facts):
-        return replace(standing, counts={"left": standing.headcount, "arrived": facts.present, "missing": 0})
     has_left = standing.status in OUT
     known = standing.counts or {"left": standing.headcount if has_left else 0, "arrived": 0, "missing": 0}
     arrived = standing.headcount if standing.status == "arrived" else max(known["arrived"], facts.present)
-    counts = {**known, "arrived": arrived, "left": max(known["left"], arrived)}
+    counts = {**known, "arrived": arrived, "left": max(known["left"], arrived, registered)}
     if standing.status in GRAVITY and not is_lift_over(standing, facts):
         return replace(standing, counts=counts)
     status = history.get_site_status(standing.headcount, counts, standing.status)
     return replace(standing, counts=counts, status=status, status_at=standing.status_at or now)
 
 
+def count_registered(standing: Standing, facts: Facts) -> int:
+    """Once they may go home, leaving the shelter does not make them unaccounted for."""
+    return facts.sheltered if facts.instruction == "return" and standing.source != "round" else facts.present
+
+
 def is_lift_over(standing: Standing, facts: Facts) -> bool:
     """The last of them have reached a shelter since transport was asked for."""
     last_arrival = max(filter(None, (stay.arrived_at for stay in facts.stays)), default=None)
     is_later = bool(last_arrival and standing.status_at and last_arrival >= standing.status_at)
-    return standing.status == "transport" and facts.present >= standing.headcount and is_later
+    return standing.status == "transport" and count_registered(standing, facts) >= standing.headcount and is_later
 
 
-def let_good_news_expire(standing: Standing, facts: Facts) -> Standing:
-    """News of a person who stays at home lasts one round, or half a round on life support."""
+def let_good_news_expire(standing: Standing, facts: Facts, returned_at: datetime | None = None) -> Standing:
+    """News of a person at home lasts one round, or half on life support, from the return at the earliest."""
     if facts.kind != "person" or facts.must_leave or standing.status_at is None or standing.status == "to_warn":
         return standing
     hours = facts.round_hours / 2 if facts.is_fragile else facts.round_hours
-    return replace(standing, expires_at=standing.status_at + timedelta(hours=hours))
+    start = max(standing.status_at, returned_at or standing.status_at)
+    return replace(standing, expires_at=start + timedelta(hours=hours))
 
 
 def count_evacuated(standing: Standing, facts: Facts) -> Standing:
     """Count those who left on an order, or came to a shelter. Neither a round nor the return lowers the count."""
-    if facts.instruction == "return" or (facts.must_leave and is_asked_again(standing, facts)):
+    if facts.instruction == "return" or (facts.must_leave and standing.source == "round"):
         return replace(standing, evacuated=facts.evacuated)
     shares = history.split_site(standing.headcount, standing.status, standing.counts)
     gone = sum(shares[status] for status in (*OUT, "hospital")) if facts.instruction else 0

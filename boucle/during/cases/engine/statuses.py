@@ -12,6 +12,7 @@ CASUALTIES = ("deceased", "hospital")
 OUT = ("left", "arrived")
 SAFE = (*OUT, "well")
 SELF_DECLARED = ("self", "sms")
+SPOKEN = ("call", "door", "staff")
 RESETS = ("order", "round")
 # In folded remarks of the register, in French, Dutch and German.
 CANNOT_LEAVE_ALONE = re.compile(

@@ -19,11 +19,12 @@ from boucle.foundation.territories.addresses.values import Stretch
 from boucle.foundation.territories.models import Territory
 
 SHELTER, FULL_SHELTER, EVACUATED_SHELTER = "shelter", "full shelter", "evacuated shelter"
+CONFINED_SHELTER = "confined shelter"
 
 
 @dataclass(frozen=True)
 class Change:
-    kind: str  # a ZoneKind, or one of the three above
+    kind: str  # a ZoneKind, or one of the four above
     name: str
     at: datetime
     instead: str = ""  # a shelter that has room
@@ -33,6 +34,7 @@ class Change:
             SHELTER: _("Since %(day)s at %(time)s, this shelter is closed: %(name)s."),
             FULL_SHELTER: _("This shelter is now full: %(name)s."),
             EVACUATED_SHELTER: _("This shelter is being evacuated: %(name)s. Do not go there."),
+            CONFINED_SHELTER: _("Do not go to this shelter: %(name)s. If you are there, stay indoors."),
             ZoneKind.ROAD: _("Since %(day)s at %(time)s, this road is open again: %(name)s."),
             ZoneKind.FLOOD: _("Since %(day)s at %(time)s, this zone is no longer reported as flooded: %(name)s."),
             ZoneKind.EVACUATED: _("Since %(day)s at %(time)s, the evacuation of this zone has ended: %(name)s."),
@@ -71,7 +73,9 @@ def list_named_places(alert: PublicAlert, zone: Zone) -> list[str]:
 def _name_unavailability(shelter: Shelter) -> str:
     if shelter.closed_at:
         return SHELTER
-    return EVACUATED_SHELTER if shelter.is_evacuated else FULL_SHELTER
+    if shelter.is_evacuated:
+        return EVACUATED_SHELTER
+    return CONFINED_SHELTER if shelter.is_confined else FULL_SHELTER
 
 
 @territories_queries.cache_by_revision

@@ -16,7 +16,7 @@ from boucle.during.crisis.alerts import changes, named_shelters, queries
 from boucle.during.crisis.alerts.engine import paste_texts, phrases, responses
 from boucle.during.crisis.enums import CapMessageType, CapStatus
 from boucle.during.crisis.maps.engine import areas
-from boucle.during.crisis.models import PublicAlert
+from boucle.during.crisis.models import PublicAlert, Shelter
 from boucle.during.crisis.shelters.queries import list_real_shelters
 from boucle.foundation.core import clock, formatting, sms
 from boucle.foundation.core.text import tokenize
@@ -290,7 +290,7 @@ def _list_exclusions(alert: PublicAlert, language: str) -> list[str]:
 
 
 def _correct_steps(alert: PublicAlert, steps: Sequence[str], language: str) -> list[str]:
-    """Mark each instruction that names a closed or evacuated shelter, after one that names another if there is one.
+    """Mark each instruction that names a shelter that is closed or under an order, after one that names another.
 
     The published alert itself never changes.
     """
@@ -298,7 +298,9 @@ def _correct_steps(alert: PublicAlert, steps: Sequence[str], language: str) -> l
     corrected = []
     shelters = list_real_shelters(place)
     # Ignore shelters that closed before the alert was written: the alert may be announcing their closure.
-    lost = [each for each in shelters if (each.closed_at >= alert.written_at if each.closed_at else each.is_evacuated)]
+    lost = [
+        each for each in shelters if (each.closed_at >= alert.written_at if each.closed_at else each.is_under_order)
+    ]
     for step in steps:
         named = named_shelters.search(named_shelters.normalize(step), shelters) if lost else []
         # A one-word name, such as École, is also a common word in instructions that still hold.
@@ -312,10 +314,16 @@ def _correct_steps(alert: PublicAlert, steps: Sequence[str], language: str) -> l
             corrected.append(phrases.join_with_colon(label, other, language))
         if not (named_shelters.find_replacement(place) and tokenize(step)[: len(start)] == start):
             with _use_language(language):
-                closed = _("DO NOT GO TO %(name)s, which has closed. The instruction was:")
-                evacuated = _("DO NOT GO TO %(name)s, which is being evacuated. The instruction was:")
-            corrected.append(f"{(closed if shelter.closed_at else evacuated) % {'name': shelter.name}} « {step} »")
+                corrected.append(f"{_get_warning(shelter) % {'name': shelter.name}} « {step} »")
     return list(dict.fromkeys(corrected))
+
+
+def _get_warning(shelter: Shelter) -> str:
+    if shelter.closed_at:
+        return _("DO NOT GO TO %(name)s, which has closed. The instruction was:")
+    if shelter.is_evacuated:
+        return _("DO NOT GO TO %(name)s, which is being evacuated. The instruction was:")
+    return _("DO NOT GO TO %(name)s, where people must stay indoors. The instruction was:")
 
 
 def summarize(alert: PublicAlert) -> str:

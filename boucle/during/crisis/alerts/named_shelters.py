@@ -15,7 +15,7 @@ def list_unavailable(alert: PublicAlert) -> list[Shelter]:
 
 
 def is_unavailable(shelter: Shelter) -> bool:
-    return bool(shelter.closed_at or shelter.is_evacuated or shelter.is_full)
+    return bool(shelter.closed_at or shelter.is_under_order or shelter.is_full)
 
 
 def find_replacement(territory: Territory, steps: Iterable[str] = ()) -> str:
@@ -25,7 +25,8 @@ def find_replacement(territory: Territory, steps: Iterable[str] = ()) -> str:
     named = (search(normalize(step), shelters) for step in steps)
     if not available or any(each and not any(map(is_unavailable, each)) for each in named):
         return ""
-    shelter = min(available, key=lambda each: each.territory_id != territory.pk)
+    exposed = shelters_queries.list_exposed_ids(territory) if len(available) > 1 else []
+    shelter = min(available, key=lambda each: (each.pk in exposed, each.territory_id != territory.pk))
     return ", ".join(filter(None, [shelter.name, shelters_queries.format_address(shelter, territory)]))
 
 
@@ -37,7 +38,7 @@ def list_named(alert: PublicAlert) -> list[Shelter]:
     shelters = (
         room.shelters.all() if is_exercise(room) else shelters_queries.select_real_shelters(room.situation.territory)
     )
-    return search(build_search_text(alert), shelters_queries.with_evacuation(shelters))
+    return search(build_search_text(alert), shelters_queries.with_orders(shelters))
 
 
 def search(words: str, shelters: Iterable[Shelter]) -> list[Shelter]:

@@ -139,6 +139,17 @@ def add_stay_steps(texts: list[dict[str, Any]], order: Zone, kept_streets: Seque
     return texts
 
 
+def name_what_ends(end: PublicAlert, order: Zone) -> None:
+    """The end of an order says "the alert is over" only if no other alert or order holds in its area."""
+    staying = [each for each in list_orders(end.room, ZoneKind.CONFINED) if each != order and _overlaps(order, each)]
+    is_held = bool(queries.list_overlapping(end)) or any(not each.alerts.exists() for each in staying)
+    partial = f"{order.kind}_over"
+    wrong, right = ("over", partial) if is_held else (partial, "over")
+    for text in end.texts:
+        former, new = (phrases.get_phrase(each, text["language"]) for each in (wrong, right))
+        text["headline"] = text["headline"].replace(former, new, 1)
+
+
 def list_orders(room: Room, kind: ZoneKind) -> list[Zone]:
     zones = Zone.objects.filter(kind=kind, ended_at=None).select_related("room__situation__territory")
     if is_exercise(room):

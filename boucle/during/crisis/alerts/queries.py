@@ -14,7 +14,7 @@ from boucle.during.crisis.alerts.engine import phrases, responses
 from boucle.during.crisis.enums import ORDER_KINDS, CapMessageType, CapSeverity, CapStatus, Topic, ZoneKind
 from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.models import LogEntry, Notice, PublicAlert, Room, Shelter, Zone
-from boucle.during.crisis.shelters.queries import match_evacuated
+from boucle.during.crisis.shelters.queries import match_under_order
 from boucle.during.crisis.sources.queries import list_warnings
 from boucle.foundation.core import clock, tiles
 from boucle.foundation.situations import queries as situations_queries
@@ -52,7 +52,8 @@ def list_overlapping(alert: PublicAlert) -> dict[PublicAlert, bool]:
     Two alerts conflict if one says to evacuate and the other says to shelter.
     """
     is_end = alert.type == CapMessageType.CANCEL
-    if is_end and alert.zone_id is None:  # the end of an order sends people home, where other alerts may apply
+    is_of_order = alert.zone_id or (is_end and alert.follows and alert.follows.zone_id)
+    if is_end and not is_of_order:  # the end of an order sends people home, where other alerts may apply
         return {}
     if alert.status == CapStatus.ACTUAL:
         shown = list_shown(alert.room.situation.territory)
@@ -178,13 +179,13 @@ def find_first_version(alert: PublicAlert) -> PublicAlert:
 def _match_possibly_outdated() -> Q:
     """Match the alerts that may be out of date, as a cheap filter before `changes.list_changes`.
 
-    An alert matches if any shelter is full or evacuated. It also matches if any shelter, zone or road
+    An alert matches if any shelter is full or under an order. It also matches if any shelter, zone or road
     closure has an end time after the start of the crisis.
     """
     start = OuterRef("room__situation__activated_at")
     is_full = Q(is_declared_full=True) | Q(occupancy__gte=F("capacity"))
     return (
-        Q(Exists(Shelter.objects.filter(Q(closed_at__gte=start) | Q(is_full | Q(match_evacuated()), closed_at=None))))
+        Q(Exists(Shelter.objects.filter(Q(closed_at__gte=start) | Q(is_full | match_under_order(), closed_at=None))))
         | Q(Exists(Zone.objects.filter(ended_at__gte=start)))
         | Q(Exists(Notice.objects.filter(topic=Topic.ROAD, until__gte=start)))
     )

@@ -17,12 +17,11 @@ from boucle.during.cases import tally as cases_tally
 from boucle.during.cases.enums import CaseState
 from boucle.during.crisis.group.queries import Event
 from boucle.during.crisis.models import Room
-from boucle.during.crisis.orders.addresses import select_evacuated_zones
+from boucle.during.crisis.orders import destinations
 from boucle.during.crisis.people.figures import KeyFigure, build_state_figures, describe_doubt, join_notes
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.reports import people
 from boucle.during.crisis.shelters import queries as shelters_queries
-from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import Campaign, RegisteredPerson
 
 MAX_PREPARED_SHELTERS = 4
@@ -31,7 +30,7 @@ MAX_PREPARED_SHELTERS = 4
 @dataclass(frozen=True)
 class FirstSteps:
     registered_count: int  # vulnerable people to call; 0 once welfare calls begin
-    refuges: list[Refuge]  # not opened yet
+    refuges: list[tuple[Refuge, str]]  # not opened yet
 
     def __bool__(self) -> bool:
         return bool(self.registered_count or self.refuges)
@@ -94,16 +93,8 @@ def _list_shelter_figures(room: Room) -> list[KeyFigure]:
     return [KeyFigure(present.own, total, _("people checked in at shelters"), url, note)] if shelters else []
 
 
-def _list_safe_refuges(room: Room) -> list[Refuge]:
-    """A shelter inside an evacuated zone is not ready to use."""
-    refuges = shelters_queries.list_unopened_refuges(room)
-    for impact in map(Impact, select_evacuated_zones(room.situation) if refuges else ()):
-        refuges = [each for each in refuges if not impact.contains(each.location)]
-    return refuges
-
-
 def get_first_steps(room: Room) -> FirstSteps:
     has_calls = is_exercise(room) or Campaign.objects.filter(situation=room.pk).exists()
     registered = RegisteredPerson.objects.filter(territory=room.situation.territory_id)
-    refuges = [] if room.situation.is_closed else _list_safe_refuges(room)[:MAX_PREPARED_SHELTERS]
-    return FirstSteps(0 if has_calls else registered.count(), list(refuges))
+    refuges = {} if room.situation.is_closed else destinations.list_usable_refuges(room)
+    return FirstSteps(0 if has_calls else registered.count(), list(refuges.items())[:MAX_PREPARED_SHELTERS])

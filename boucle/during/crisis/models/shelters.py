@@ -35,7 +35,9 @@ class Shelter(Addressed):
     closed_at = models.DateTimeField(null=True, blank=True)
     form_key = models.UUIDField(null=True, blank=True, unique=True)  # idempotency key
 
-    is_evacuated: bool  # inside an evacuated zone; set by `with_evacuation`
+    # Set by `with_orders`.
+    is_evacuated: bool
+    is_confined: bool
 
     class Meta:
         ordering = ["id"]
@@ -48,6 +50,11 @@ class Shelter(Addressed):
         if self.is_declared_full:
             return 0
         return None if self.capacity is None else max(0, self.capacity - self.occupancy)
+
+    @property
+    def is_under_order(self) -> bool:
+        """Nobody may be sent there."""
+        return self.is_evacuated or self.is_confined
 
     @property
     def is_full(self) -> bool:

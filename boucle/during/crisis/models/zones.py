@@ -26,6 +26,8 @@ class Zone(StreetList):
     is_drawn = models.BooleanField(default=False)
     hazard = models.CharField(max_length=40, blank=True, default="")  # of an order: an event in data/alert_words.json
     shelter = models.ForeignKey(Shelter, models.SET_NULL, null=True, blank=True, related_name="+")  # of an evacuation
+    # The shelters inside an order to stay in, while it holds. An order to leave lists them as cases instead.
+    confined_shelters = models.ManyToManyField(Shelter, blank=True, related_name="confinements")
     service = models.ForeignKey(Service, models.SET_NULL, null=True, blank=True, related_name="+")
     notice = models.OneToOneField(Notice, models.SET_NULL, null=True, blank=True, related_name="zone")
     created_at = models.DateTimeField()

@@ -126,15 +126,16 @@ def _is_order(announcement: Announcement) -> bool:
 
 
 def _add_shelter(answer: Answer) -> Answer:
-    """Choose the nearest shelter that has room, outside every zone under an order to leave."""
+    """Choose the nearest shelter that has room, outside every order and, if possible, the hazard's zone."""
     home = answer.home
     place = answer.place
-    orders = [each for each in _list_in_force(place) if each.zone.is_evacuation]
+    orders = _list_in_force(place)
     shelters = [
         each
         for each in list_public_shelters(place)
         if not each.is_full and not any(order.area.contains(each.location) for order in orders)
     ]
+    shelters = [each for each in shelters if not each.is_exposed] or shelters
     distances = [(_measure(home, each), each) for each in shelters]
     metres, shelter = min(distances, key=lambda each: each[0], default=(math.inf, None))
     return replace(answer, shelter=shelter, metres=metres if math.isfinite(metres) else None)

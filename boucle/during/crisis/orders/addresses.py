@@ -124,9 +124,11 @@ def select_evacuated_zones(situation: Situation) -> QuerySet[Zone]:
     return zones.select_related("room__situation__territory")
 
 
-def select_orders_in_force(situation: Situation, kind: ZoneKind = ZoneKind.EVACUATED) -> QuerySet[Zone]:
-    """Select the orders of every crisis that overlaps this one. Closing a crisis does not lift its orders."""
-    zones = Zone.objects.filter(kind=kind, ended_at=None).select_related("room__situation__territory")
+def select_orders_in_force(situation: Situation, *kinds: ZoneKind) -> QuerySet[Zone]:
+    """Select the orders, by default to leave, of every crisis that overlaps this one, even a closed one."""
+    zones = Zone.objects.filter(kind__in=kinds or [ZoneKind.EVACUATED], ended_at=None).select_related(
+        "room__situation__territory"
+    )
     if situation.nature not in PUBLIC_NATURES:
         return zones.filter(room=situation.pk)
     real = Situation.objects.public().filter(match_overlapping(situation.territory_id))

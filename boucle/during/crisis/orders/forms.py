@@ -19,6 +19,7 @@ from boucle.during.crisis.forms import KeyedForm
 from boucle.during.crisis.maps import areas as maps_areas
 from boucle.during.crisis.maps.engine import areas, shapes
 from boucle.during.crisis.models import Room, Shelter, Zone
+from boucle.during.crisis.orders import destinations
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.foundation.territories import queries as territories_queries
 from boucle.foundation.territories.addresses.areas import Area
@@ -49,21 +50,23 @@ class OrderForm(AlertForm):
         if zone is not None:
             self.initial["kind"] = zone.kind
             self.fields["kind"].disabled = True
-        self.shelters = self.load_shelters()
-        self.set_choices("shelter", [*self.list_shelter_choices(), (NO_SHELTER, _("None for now"))])
+        warnings = destinations.list_destinations(room)
+        self.shelters = {f"{each._meta.model_name}-{each.pk}": each for each in warnings}
+        self.set_choices("shelter", self.list_shelter_choices(warnings))
         self.fields["shelter"].is_conditional = True  # type: ignore[attr-defined]  # hides “optional”
 
-    def load_shelters(self) -> dict[str, Shelter | Refuge]:
-        opened = {f"shelter-{each.pk}": each for each in shelters_queries.list_available(self.room)}
-        refuges = [] if self.room.situation.is_closed else shelters_queries.list_unopened_refuges(self.room)
-        return {**opened, **{f"refuge-{each.pk}": each for each in refuges}}
-
-    def list_shelter_choices(self) -> list[tuple[str, str]]:
+    def list_shelter_choices(self, warnings: dict[Shelter | Refuge, str]) -> list[tuple[str, str]]:
+        """A shelter in the hazard's zone comes after "none", so that it is never chosen by default."""
         to_open = _("%(name)s (opens with this order)")
-        return [
-            (key, each.name if isinstance(each, Shelter) else to_open % {"name": each.name})
-            for key, each in self.shelters.items()
-        ]
+        safe = []
+        exposed = []
+        for key, each in self.shelters.items():
+            label = each.name if isinstance(each, Shelter) else to_open % {"name": each.name}
+            if warnings[each]:
+                exposed.append((key, f"{label} · {warnings[each]}"))
+            else:
+                safe.append((key, label))
+        return [*safe, (NO_SHELTER, _("None for now")), *exposed]
 
     def set_area_choices(self) -> None:
         """An order is for part of the town. Streets widen streets, and a drawing widens a drawing."""

@@ -6,7 +6,7 @@ from boucle.during.crisis.alerts import proposals
 from boucle.during.crisis.enums import CapMessageType
 from boucle.during.crisis.maps import places
 from boucle.during.crisis.models import PublicAlert, Shelter, Zone
-from boucle.during.crisis.shelters.queries import select_shelters
+from boucle.during.crisis.shelters.queries import select_exposed
 from boucle.during.crisis.zones.drafts import build_zone
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.territories.addresses import geocoder
@@ -19,7 +19,7 @@ class Preview:
     impact: Impact
     door_count: int | None  # None: no address base is loaded
     streets: list[tuple[Stretch, int]]  # with the number of addresses
-    shelters: list[Shelter]  # open, and inside
+    shelters: dict[Shelter, bool]  # open, with whether each is surely inside
     map: places.Map | None
 
 
@@ -30,12 +30,12 @@ def build_preview(alert: PublicAlert) -> Preview | None:
     zone = build_zone(alert.room, proposals.build_zone_draft(alert, proposal.kind))
     zone.pk = alert.zone_id or 0  # the map links to it
     impact = Impact(zone)
-    opened = select_shelters(alert.room).filter(closed_at=None) if zone.is_evacuation else ()
+    verdicts = {each: impact.contains(each.location) for each in select_exposed(alert.room)}
     return Preview(
         zone=zone,
         impact=impact,
         door_count=len(impact.list_houses()) if geocoder.has_addresses(impact.territory) else None,
         streets=[(each, impact.area.count_houses(each)) for each in zone.list_stretches()],
-        shelters=[each for each in opened if impact.contains(each.location)],
+        shelters={each: bool(verdict) for each, verdict in verdicts.items() if verdict is not False},
         map=places.build_zone_map(zone),
     )

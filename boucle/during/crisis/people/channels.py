@@ -4,6 +4,7 @@ from typing import Any
 
 from boucle.during.cases import engine
 from boucle.during.cases.enums import CaseKind, CaseStatus
+from boucle.during.cases.losses import Losses
 from boucle.during.cases.models import Case
 from boucle.during.cases.queries import match_group, select_history
 from boucle.during.crisis.alerts.display import AlertText, build_alert_texts
@@ -35,7 +36,9 @@ def describe_calls(case: Case) -> dict[str, Any]:
     languages = {call.subscriber.language for call in calls}
     has_left = case.kind == CaseKind.PERSON and case.evacuated > 0
     order = case.zone if case.is_evacuating and not has_left else None
+    losses = Losses(case.situation).find(case.key, case.phones.splitlines(), case.location) if case.is_lifted else []
     return {
+        "losses": losses,
         "callee": read_case(callee) if callee else None,
         "alerts": [text for alert in to_read for text in _list_texts(alert, languages)],
         "awaits_alert": bool(calls),

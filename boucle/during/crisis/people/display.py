@@ -25,7 +25,8 @@ CHECK_OUTCOMES = ("well", "left", "missing", "help", UNANSWERED)
 RETURN_OUTCOMES = ("warned", "well", DISPLACED, "transport", "help", UNANSWERED)
 ROUND_OUTCOMES = ("well", "arrived", "help", UNANSWERED)
 ALERT_OUTCOMES = ("warned", "well", "help", UNANSWERED)
-AWAY_OUTCOMES = ("left", "arrived", "help", UNANSWERED)
+CASUALTY_OUTCOMES = ("warned", DISPLACED, UNANSWERED)
+AWAY_OUTCOMES = ("warned", "left", "arrived", "help", UNANSWERED)
 PLAIN_STATUSES = (CaseStatus.HELP, CaseStatus.TRANSPORT, CaseStatus.TO_WARN)  # they add nothing to their state
 TONES = {
     CaseState.RESCUE: "danger",
@@ -119,9 +120,9 @@ class Row:
         return (self.case.status, self.case.source) == (CaseStatus.TO_WARN, StatusSource.SHELTER)
 
     @property
-    def is_to_tell(self) -> bool:
-        """That they may go home."""
-        return bool(self.case.is_returning and self.case.status == CaseStatus.TO_WARN)
+    def is_to_notify(self) -> bool:
+        """Of the return."""
+        return bool(self.case.is_to_notify) and not self.is_emergency
 
     @property
     def is_emergency(self) -> bool:
@@ -188,6 +189,8 @@ def list_outcomes(case: Case) -> tuple[list[tuple[str, str]], list[tuple[str, st
     usual = by_order.get(case.instruction, ALERT_OUTCOMES if case.origin == "subscriber" else ROUND_OUTCOMES)
     if case.is_displaced and case.is_lifted:
         usual = AWAY_OUTCOMES
+    elif case.is_lifted and case.status in engine.CASUALTIES:
+        usual = CASUALTY_OUTCOMES
     unfit = CaseStatus.WELL if case.is_evacuating else CaseStatus.REFUSES
     others = [*CaseStatus.values, HABITABLE if case.is_displaced else DISPLACED]
     rare = [each for each in others if each not in (*usual, unfit)]

@@ -24,7 +24,7 @@ REFUSAL_DELAY = timedelta(hours=2)  # before somebody must go back
 LIFT_DELAY = timedelta(minutes=15)  # to read a request for transport where nobody has to leave
 IS_WAITING = Q(merged_into=None) & (
     Q(instruction__in=MUST_BE_FOUND, status__in=(CaseStatus.TO_WARN, CaseStatus.WARNED))
-    | (Q(instruction=Instruction.RETURN, status=CaseStatus.TO_WARN) & queries.IS_NAMED & ~Q(source=StatusSource.ROUND))
+    | Q(queries.IS_TO_NOTIFY, instruction=Instruction.RETURN)
 )
 ECHOES = (StatusSource.SIGNAL, StatusSource.REQUEST)
 NEXT_STEPS: dict[str, Any] = {
@@ -130,7 +130,8 @@ def _describe_case(case: Case) -> Words:
 
 
 def _describe_next_step(case: Case) -> str:
-    if case.status == CaseStatus.REFUSES and case.is_lifted:
+    has_asked_nothing = case.status == CaseStatus.REFUSES or case.source == StatusSource.ORDER
+    if has_asked_nothing and case.is_lifted:
         return _("go and see how they are")
     return str(NEXT_STEPS.get(case.status, ""))
 

@@ -37,7 +37,7 @@ class Event:
 
 def list_events(case: Case) -> list[Event]:
     """Two crises of an earlier release each have the same update, which is shown once."""
-    updates = queries.select_history(case)
+    updates = queries.select_history(case).exclude(is_notified=False)
     if case.zone and case.is_lifted:  # the orders are events of their own, and say nothing of the people
         updates = updates.exclude(status=CaseStatus.TO_WARN, source=StatusSource.ORDER, seen_at=None)
     events = [_describe_update(each) for each in updates[:MAX_EVENTS]]
@@ -62,6 +62,8 @@ def list_needs(row: Row) -> list[str]:
 
 def _describe_update(update: StatusUpdate) -> Event:
     title = _("No answer") if update.is_unanswered else update.get_status_display()
+    if update.is_notified:
+        title = _("Told that the order is lifted")
     if update.is_displaced is not None:
         home = get_label(DISPLACED if update.is_displaced else HABITABLE)
         title = " · ".join(filter(None, [home, title]))

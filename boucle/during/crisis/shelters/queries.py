@@ -25,8 +25,9 @@ from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.engine import matching
 from boucle.during.cases.enums import Instruction
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Household, Room, Shelter
+from boucle.during.crisis.models import Household, Room, Shelter, Zone
 from boucle.during.crisis.queries import is_exercise
+from boucle.during.crisis.shelters.exposure import HazardAreas
 from boucle.foundation.core import text
 from boucle.foundation.core.person_names import build_name_key
 from boucle.foundation.situations.enums import PUBLIC_NATURES
@@ -52,6 +53,7 @@ class PublicShelter:
     is_full: bool
     url: str  # of its fiche
     location: Address
+    is_exposed: bool  # see `HazardAreas`
 
 
 def select_real_shelters(territory: Territory) -> QuerySet[Shelter]:
@@ -61,24 +63,28 @@ def select_real_shelters(territory: Territory) -> QuerySet[Shelter]:
 
 
 def list_public_shelters(territory: Territory) -> list[PublicShelter]:
-    """Return the open shelters, even if their crisis is closed, except those inside an evacuated zone.
+    """Return the open shelters, even if their crisis is closed, except those under an order.
 
-    Full shelters come last. Otherwise, the territory's own shelters come before those of other territories.
+    Full shelters come last, after those in the hazard's zone. Otherwise, the territory's own come first.
     """
-    shelters = [each for each in list_real_shelters(territory) if not (each.closed_at or each.is_evacuated)]
+    shelters = [each for each in list_real_shelters(territory) if not (each.closed_at or each.is_under_order)]
+    exposed = list_exposed_ids(territory) if len(shelters) > 1 else []
     return [
         PublicShelter(
             name=each.name,
             address=format_address(each, territory),
             point=(each.lat, each.lon) if each.lat is not None and each.lon is not None else None,
             location=each.location,
+            is_exposed=each.pk in exposed,
             phone=each.phone,
             occupancy=each.occupancy,
             free_places=each.free_places,
             is_full=each.is_full,
             url=reverse("initiatives:fiche", args=[each.fiche.reference]) if each.fiche else "",
         )
-        for each in sorted(shelters, key=lambda each: (each.is_full, each.territory_id != territory.pk))
+        for each in sorted(
+            shelters, key=lambda each: (each.is_full, each.pk in exposed, each.territory_id != territory.pk)
+        )
     ]
 
 
@@ -94,7 +100,19 @@ def _get_shelter_area(shelter: Shelter) -> list[int]:
 
 @cache_by_group(_get_shelter_area)
 def list_real_shelters(territory: Territory) -> QuerySet[Shelter]:
-    return with_evacuation(select_real_shelters(territory)).select_related("fiche", "room__situation", "territory")
+    return with_orders(select_real_shelters(territory)).select_related("fiche", "room__situation", "territory")
+
+
+def list_exposed_ids(territory: Territory) -> list[int]:
+    """Return the open shelters that lie in the zone of their crisis's hazard."""
+    return [each.pk for each in _list_in_hazard_zones(territory)]
+
+
+@cache_by_group(_get_shelter_area)
+def _list_in_hazard_zones(territory: Territory) -> list[Shelter]:
+    shelters = [each for each in list_real_shelters(territory) if not each.closed_at]
+    areas = {each.room_id: HazardAreas(each.room) for each in shelters}
+    return [each for each in shelters if areas[each.room_id].find(each)]
 
 
 def select_shelters(room: Room) -> QuerySet[Shelter]:
@@ -122,16 +140,28 @@ def select_exposed(room: Room) -> QuerySet[Shelter]:
 
 def list_available(room: Room) -> list[Shelter]:
     """Return the shelters to which people may be sent."""
-    return [each for each in select_shelters(room).filter(~match_evacuated(), closed_at=None) if not each.is_full]
+    opened = select_shelters(room).filter(~match_under_order(), closed_at=None)
+    return HazardAreas(room).sort(each for each in opened if not each.is_full)
 
 
-def with_evacuation(shelters: QuerySet[Shelter]) -> QuerySet[Shelter]:
-    annotations = {"is_evacuated": match_evacuated()}
+def with_orders(shelters: QuerySet[Shelter]) -> QuerySet[Shelter]:
+    annotations = {"is_evacuated": match_evacuated(), "is_confined": _match_confined()}
     return shelters.annotate(**annotations)
 
 
-def is_evacuated(shelter: Shelter) -> bool:
-    return Shelter.objects.filter(match_evacuated(), pk=shelter.pk).exists()
+def load_orders(shelter: Shelter) -> Shelter:
+    """Set on one shelter what `with_orders` does, and return it."""
+    stored = Shelter.objects.filter(pk=shelter.pk).values_list(match_evacuated(), _match_confined())
+    shelter.is_evacuated, shelter.is_confined = stored.get()
+    return shelter
+
+
+def match_under_order() -> Q:
+    return Q(match_evacuated()) | Q(_match_confined())
+
+
+def _match_confined() -> Exists:
+    return Exists(Zone.confined_shelters.through.objects.filter(shelter=OuterRef("pk")))
 
 
 def match_evacuated() -> Exists:
@@ -167,9 +197,9 @@ def is_same_place(shelter: Shelter, refuge: Refuge) -> bool:
 
 
 def list_alternatives(shelter: Shelter) -> list[Shelter]:
-    """Return the other open shelters outside evacuated zones, starting with those that have free places."""
-    others = select_shelters(shelter.room).filter(~match_evacuated(), closed_at=None).exclude(pk=shelter.pk)
-    return sorted(others, key=lambda each: each.is_full)
+    """Return the other open shelters outside every order, starting with those that have free places."""
+    others = select_shelters(shelter.room).filter(~match_under_order(), closed_at=None).exclude(pk=shelter.pk)
+    return sorted(HazardAreas(shelter.room).sort(others), key=lambda each: each.is_full)
 
 
 def find_duplicate_shelter(shelter: Shelter) -> Shelter | None:

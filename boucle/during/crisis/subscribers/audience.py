@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from django.db.models import Q, QuerySet
 
+from boucle.during.cases.losses import Losses
 from boucle.during.crisis.alerts import display, proposals
 from boucle.during.crisis.alerts import queries as alerts_queries
 from boucle.during.crisis.alerts.evacuations import Exclusion
@@ -130,8 +131,17 @@ class Audience:
         self.told = _list_notified(alert) if is_end else set()
         self.holding = [*self.area.excluded, *_list_other_evacuations(alert)] if is_end and alert.zone_id else []
         self.texts = {each.language: each for each in display.build_alert_texts(alert)}
+        self.losses = Losses(alert.room.situation) if is_end and alert.zone and alert.zone.is_evacuation else None
 
     def includes(self, recipient: Recipient) -> bool:
+        return self.concerns(recipient) and not self.is_withheld(recipient)
+
+    def is_withheld(self, recipient: Recipient) -> bool:
+        """Staff phone a bereaved or homeless household instead of sending it the return."""
+        key = f"subscriber:{recipient.id}"
+        return bool(self.losses and self.losses.find(key, [recipient.destination], recipient.location))
+
+    def concerns(self, recipient: Recipient) -> bool:
         if self.leaves_out(recipient):
             return False
         was_told = recipient.destination in self.told and recipient.territory_id in self.area.territory_ids
@@ -212,6 +222,7 @@ class Preview:
     segments: int = 0  # billed SMS
     unlocated: int = 0
     left_out: int = 0  # subscribers in the evacuated areas that the alert leaves out
+    withheld: int = 0  # see `Audience.is_withheld`
     dropped: int = 0  # subscribers who were in the previous version's area but are not in this one
 
     @property
@@ -252,12 +263,14 @@ def preview_audience(alert: PublicAlert) -> Preview:
         recipients, after = load_subscribers(after)
         to_call = []
         for recipient in recipients:
-            if not audience.includes(recipient):
+            if not audience.concerns(recipient):
                 is_left_out = audience.leaves_out(recipient)
                 preview.left_out += is_left_out
                 preview.dropped += not is_left_out and any(
                     each.includes(recipient) for each in audience.earlier_areas[:1]
                 )
+            elif audience.is_withheld(recipient):
+                preview.withheld += 1
             elif (channel := get_channel(recipient, prefix)) == AlertChannel.CALL:
                 to_call.append(recipient)
             elif recipient.destination not in skipped:

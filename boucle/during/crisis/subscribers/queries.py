@@ -10,7 +10,8 @@ from django.urls import reverse
 from django.utils.crypto import salted_hmac
 
 from boucle.during.cases import engine
-from boucle.during.cases.enums import CaseStatus, StatusSource
+from boucle.during.cases.engine.statuses import SPOKEN
+from boucle.during.cases.enums import CaseStatus
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.during.crisis.alerts.queries import select_to_pass_on
 from boucle.during.crisis.enums import AlertChannel
@@ -35,7 +36,6 @@ from boucle.foundation.territories.models import Territory
 
 CODE_VALIDITY = timedelta(days=1)
 DELIVERY_RETENTION = timedelta(days=29)  # the SMS queue is purged after that
-SPOKEN = (StatusSource.CALL, StatusSource.DOOR, StatusSource.STAFF)
 PENDING_SIGNER = tokens.TokenSigner("boucle.alerts.pending", CODE_VALIDITY)
 MANAGE_SIGNER = tokens.TokenSigner("boucle.alerts.manage")
 
@@ -101,7 +101,7 @@ def select_waiting_calls() -> QuerySet[AlertCall]:
     """Select the calls still to make: nobody has spoken to the case since, and it is not known to be elsewhere."""
     is_in_group = Q(case=OuterRef("root")) | Q(case__in=Case.objects.filter(merged_into=OuterRef(OuterRef("root"))))
     news = StatusUpdate.objects.filter(is_in_group, source__in=SPOKEN, at__gte=OuterRef("due_since"))
-    news = news.exclude(status__in=("", CaseStatus.TO_WARN, CaseStatus.MISSING))
+    news = news.filter(Q(is_notified=True) | ~Q(status__in=("", CaseStatus.TO_WARN, CaseStatus.MISSING)))
     calls = AlertCall.objects.filter(case__isnull=False, due_since__isnull=False)
     at_home = calls.exclude(case__status__in=(*engine.OUT, *engine.CASUALTIES))
     waiting: QuerySet[AlertCall] = at_home.annotate(root=Coalesce("case__merged_into", "case")).filter(~Exists(news))

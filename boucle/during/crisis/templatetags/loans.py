@@ -69,11 +69,10 @@ def room_offers(context: template.Context, room: Room, request_type: str) -> dic
 
 @register.simple_tag
 def list_evacuated_offers(listed: Sequence[offers.Offer], is_played: bool) -> list[Refuge]:
-    return list_evacuated_refuges([each.record for each in listed if isinstance(each.record, Refuge)], is_played)
+    return _list_evacuated_refuges([each.record for each in listed if isinstance(each.record, Refuge)], is_played)
 
 
-@register.simple_tag
-def list_evacuated_refuges(refuges: Sequence[Refuge], is_played: bool) -> list[Refuge]:
+def _list_evacuated_refuges(refuges: Sequence[Refuge], is_played: bool) -> list[Refuge]:
     """Return the refuges that lie under an order to leave: a real one, or that of a running exercise."""
     towns = {each.town_id for each in refuges}
     zones = Zone.objects.filter(kind=ZoneKind.EVACUATED, ended_at=None)

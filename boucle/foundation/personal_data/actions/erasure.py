@@ -69,7 +69,7 @@ def purge_expired() -> int:
         for role in reversed(registry.ROLES.values())
         if role.expired
     ]
-    _mask_in_archives(due)
+    mask_in_archives(due)
     count = 0
     for role, rows in due:
         ids = [] if role.has_own_purge else list(rows.values_list("pk", flat=True))
@@ -123,27 +123,45 @@ def _build_stored_terms(found: queries.Findings, chosen: Collection[str]) -> dic
 
 
 def _advance(pending: PendingErasure) -> int:
-    holds = queries.find_holds([*pending.keys, *pending.watched])
-    if any(reason is registry.EMERGENCY for reason in holds.values()):
-        return 0  # rescuers may need any of the person's records
+    """Erase all of a person's records at once, or none: one that remained could bring the others back."""
+    if _must_wait(pending):
+        return 0
+    _add_newer(pending)
+    if _must_wait(pending):
+        return 0
+    holds = queries.find_holds(pending.keys)
     kept = queries.find_kept(pending.keys)
     ready = [key for key in pending.keys if key not in holds and key not in kept]
     if ready:
-        mentions = queries.list_archive_mentions(pending.territory, engine.Terms(**pending.terms["own"]))
-        newer = sorted(set(mentions) - {*pending.keys, *pending.terms["unticked"]})
-        holds |= queries.find_holds(newer)
-        pending.keys += newer
-        ready += [key for key in newer if key not in holds]
         _erase(ready, engine.Terms(**pending.terms["masked"]))
         territories_actions.bump_revision(territory_id=pending.territory_id)
         log_access(territory=pending.territory, user=pending.user, operation=Operation.ERASE, count=len(ready))
     pending.keys = [key for key in pending.keys if key in holds]
-    if not pending.keys:
+    if pending.keys:
+        pending.save(update_fields=["keys"])
+    else:
         pending.delete()
-        return len(ready)
-    pending.save(update_fields=["keys"])
-    # Erasing one record may release another, as a caller's message does their entry on the list of people.
-    return len(ready) + _advance(pending) if ready else 0
+    return len(ready)
+
+
+def _must_wait(pending: PendingErasure) -> bool:
+    """Rescuers may need any of the person's records, even one that is not to be erased."""
+    holds = queries.find_holds([*pending.keys, *pending.watched])
+    has_emergency = any(reason is registry.EMERGENCY for reason in holds.values())
+    held = [key for key in pending.keys if key in holds]
+    return has_emergency or any(map(queries.is_record, held)) or 0 < len(held) == len(pending.keys)
+
+
+def _add_newer(pending: PendingErasure) -> None:
+    """Add the person's records, and the texts about them, that were written while the erasure waited."""
+    own = engine.Terms(**pending.terms["own"])
+    found = queries.list_archive_mentions(pending.territory, own)
+    if pending.watched:  # a replay does not know what was left unticked
+        found += queries.list_other_records(pending.territory, pending.keys)
+    if newer := sorted(set(found) - {*pending.keys, *pending.terms["unticked"]}):
+        _record_ending(pending.territory, newer, own)
+        pending.keys += newer
+        pending.save(update_fields=["keys"])
 
 
 def _erase(keys: Sequence[str], terms: engine.Terms) -> None:
@@ -184,7 +202,7 @@ def _erase_records(role: Role, rows: registry.Rows) -> int:
     return len(ids)
 
 
-def _mask_in_archives(due: Sequence[tuple[Role, registry.Rows]]) -> None:
+def mask_in_archives(due: Sequence[tuple[Role, registry.Rows]]) -> None:
     people: dict[Any, list[engine.Details]] = defaultdict(list)
     for role, rows in due:
         if role.situation:

@@ -1,11 +1,11 @@
-"""The shelters that are open now, with their occupancy."""
+"""The shelters that are open now and under no order, with their occupancy."""
 
 from collections.abc import Iterator
 
 from django.db.models import Max
 from django.utils.translation import gettext_lazy as _
 
-from boucle.during.crisis.shelters.queries import select_real_shelters
+from boucle.during.crisis.shelters.queries import match_under_order, select_real_shelters
 from boucle.foundation.territories.models import Territory
 from boucle.site.catalogue import engine
 from boucle.site.catalogue.engine import Field, Row, Selection, Summary
@@ -31,7 +31,11 @@ def iter_rows(territory: Territory, selection: Selection) -> Iterator[Row]:
 
 
 def _list_rows(territory: Territory) -> Iterator[Row]:
-    for shelter in select_real_shelters(territory).filter(closed_at=None).select_related("fiche", "territory"):
+    for shelter in (
+        select_real_shelters(territory)
+        .filter(~match_under_order(), closed_at=None)
+        .select_related("fiche", "territory")
+    ):
         values = {
             "id": f"shelter-{shelter.pk}",
             "name": shelter.name,
@@ -46,7 +50,7 @@ def _list_rows(territory: Territory) -> Iterator[Row]:
 
 def summarize(territory: Territory) -> Summary:
     shelters = select_real_shelters(territory)
-    opened = list(shelters.filter(closed_at=None).values_list("opened_at", flat=True))
+    opened = list(shelters.filter(~match_under_order(), closed_at=None).values_list("opened_at", flat=True))
     timestamp_fields = ("opened_at", "closed_at", "households__arrived_at", "households__left_at", "fiche__verified_at")
     latest = shelters.aggregate(*map(Max, timestamp_fields)).values()
     return Summary(len(opened), min(opened, default=None), max(filter(None, latest), default=None))

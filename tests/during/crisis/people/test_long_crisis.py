@@ -108,7 +108,7 @@ def test_the_return_lists_who_is_not_home_yet_until_the_crisis_closes(crew, mayo
     page = read_main(mayor.get(reverse("crisis:people", args=[crew.room.pk]), {"show": "return"}))
     assert len(page.all("row")) == 2 and "Morvan" in page.text
     assert (tally(crew).safe, tally(crew).open_people) == (3, 303)
-    assert "En sécurité (chez sa fille)" in page.text and "à prévenir du retour" in page.text
+    assert "En sécurité arrivé (chez sa fille)" in page.text and "à prévenir du retour" in page.text
     say(mayor, find(crew, "Morvan"), "well")
     assert (find(crew, "Morvan").status, Shelter.objects.get().occupancy) == ("well", 0)
     assert "evacuation" in [group.kind for group in load_open_inventory(crew.room).frozen]

@@ -192,7 +192,7 @@ def test_those_who_stay_open_are_closed_by_news_or_by_a_reason(crew, mayor):
     zone = evacuate(crew)
     count_campers(mayor, crew, 236)
     order_return(mayor, zone)
-    assert (Row(find(crew, "Aimé")).label, Row(find(crew, "Félix")).label) == ("Sans nouvelles",) * 2
+    assert (Row(find(crew, "Aimé")).label, Row(find(crew, "Félix")).label) == ("Sans nouvelles", "À transporter")
     count_campers(mayor, crew, 236, expected=236)
     say(mayor, find(crew, "Aimé"), "well")
     say(mayor, find(crew, "Ehpad"), "left")
@@ -201,7 +201,7 @@ def test_those_who_stay_open_are_closed_by_news_or_by_a_reason(crew, mayor):
     assert mayor.post(page, {"streets": "Chemin de la Court"}).status_code == 422
     mayor.post(page, {"streets": "Chemin de la Court", "reason": "Vu par les pompiers"})
     left = load_unaccounted(crew.room.situation, limit=9)
-    assert ([row.title for row in left.rows], left.streets) == (["Félix Daumas"], [("Route de Grimaud", 1)])
+    assert ([row.title for row in left.rows], left.streets) == (["Félix Daumas"] * 2, [("Route de Grimaud", 1)])
     door = crew.room.situation.held_cases.get(kind="address", number=3)
     assert door.updates.values_list("user", "note").get() == (crew.mayor.pk, "Vu par les pompiers")
     rounds.start_round(room=crew.room, user=crew.mayor)
@@ -216,7 +216,7 @@ def test_a_household_that_cannot_return_is_never_told_that_it_may(crew, mayor):
         say(mayor, find(crew, name), "displaced", note="Maison détruite par l’explosion" * (name == "Aimé"))
     case = find(crew, "Aimé")
     assert (case.is_displaced, case.status, case.place) == (True, "left", "Chez sa fille")
-    assert Row(find(crew, "Félix")).label == "Sans nouvelles"  # a burnt house says nothing of its people
+    assert Row(find(crew, "Félix")).label == "À transporter"  # a burnt house says nothing of its people
     assert (tally(crew).rows["displaced"], tally(crew).rows["return"]) == (2, 0)
     assert "vous pouvez rentrer" not in read_main(mayor.get(url(case))).text
     say(mayor, case, "habitable")

@@ -45,12 +45,11 @@ class Crisis:
     def order_return(self):
         if zone := Zone.objects.filter(ended_at=None).first():
             zones_actions.end_zone(zone=zone, user=self.crew.mayor)
-            self.ask(zone.cases.filter(merged_into=None))
 
     def start_round(self):
         is_for_all = self.rng.random() < 0.5
         rounds.start_round(room=self.crew.room, user=self.crew.mayor, is_for_all=is_for_all)
-        cases = Case.objects.filter(merged_into=None)
+        cases = Case.objects.filter(merged_into=None).exclude(kind="address", instruction="return")
         self.ask(cases if is_for_all else cases.filter(kind="person"))
 
     def report(self):
@@ -115,7 +114,8 @@ class Crisis:
             elif root.current in engine.SAFE:
                 heard = max(self.heard[row.pk] for row in group if row.pk in self.heard)
                 assert all(heard >= self.asked.get(row.pk, heard) for row in group)
-                assert root.kind != "person" or root.is_evacuating or clock.now() - heard < timedelta(hours=24)
+                start = max(heard, root.zone.ended_at) if root.is_lifted else heard
+                assert root.kind != "person" or root.is_evacuating or clock.now() - start < timedelta(hours=24)
         grave_doors = [row for row in roots if row.kind == "address" and row.status in engine.GRAVITY]
         assert tally.total == total + len(grave_doors)
 

@@ -64,7 +64,7 @@ def test_their_own_word_stays_a_doubt_until_somebody_reaches_them(crew, mayor, e
     order_return(crew)
     case = find(crew, "Aimé")
     assert (tally(crew).safe, tally(crew).self_declared) == (1, 1)
-    assert Row(case).is_to_tell and case in select_to_phone(crew.room.situation)
+    assert Row(case).is_to_notify and case in select_to_phone(crew.room.situation)
     assert "Sans nouvelles" not in [each.title for each in timeline.list_events(case)]
     say(mayor, case, "warned")
     assert (tally(crew).safe, tally(crew).self_declared) == (1, 0)
@@ -101,7 +101,7 @@ def test_a_household_is_not_shown_in_the_shelter_that_it_left(crew, mayor, evacu
     news.check_in(crew, "Dupont", 2, address="1 chemin de la Court")
     check_out(mayor, crew)
     order_return(crew)
-    assert read_status(crew, "Dupont") == "En sécurité"
+    assert read_status(crew, "Dupont") == "En sécurité, parti"
 
 
 @pytest.mark.parametrize("said", ["", "Gymnase"])
@@ -111,7 +111,7 @@ def test_a_site_is_not_shown_in_the_shelter_that_it_left(crew, mayor, evacuation
     order_return(crew)
     assert "62 sur 62 en centre d’accueil" in open_not_home(mayor, crew).get("row", "Ehpad").text
     check_out(mayor, crew)
-    assert (read_status(crew, "Ehpad"), tally(crew).safe) == ("En sécurité", 62)
+    assert (read_status(crew, "Ehpad"), tally(crew).safe) == ("En sécurité, parti", 62)
 
 
 @pytest.mark.parametrize("order", [1, -1])
@@ -129,11 +129,11 @@ def test_a_parted_family_keeps_both_its_places_and_then_its_address(crew, mayor,
     places = "(en centre d’accueil : 3, à Verviers : 2)"
     assert read_status(crew, "Julie") == f"En sécurité, parti {places}"
     order_return(crew)
-    assert (read_status(crew, "Julie"), tally(crew).safe) == (f"En sécurité {places}", 5)
+    assert (read_status(crew, "Julie"), tally(crew).safe) == (f"En sécurité, parti {places}", 5)
     assert find(crew, "Julie").name in read_main(mayor.get(news.route(crew, "people"), {"show": "safe"})).text
     check_out(mayor, crew)
     case = find(crew, "Julie")
-    assert (case.address, case.phones, read_status(crew, "Julie")) == (HOME, "+33639980077", "En sécurité")
+    assert (case.address, case.phones, read_status(crew, "Julie")) == (HOME, "+33639980077", "En sécurité, parti")
 
 
 def test_the_split_form_does_not_call_its_name_optional(crew, mayor):

@@ -26,6 +26,7 @@ class News:
     is_unanswered: bool = False
     asks_visit: bool = False
     is_displaced: bool | None = None
+    is_notified: bool | None = None
 
     @property
     def at(self):
@@ -200,7 +201,7 @@ def test_a_home_is_unfit_until_somebody_says_otherwise(answers, expected):
 
 @pytest.mark.parametrize(
     ("instruction", "source", "place"),
-    [("return", "order", "hôtel"), ("return", "round", "hôtel"), ("leave", "order", ""), ("", "round", "")],
+    [("return", "round", "hôtel"), ("leave", "order", ""), ("", "round", "")],
 )
 def test_the_last_place_is_kept_only_while_they_should_be_away(instruction, source, place):
     moves = (News(1, "left", place="gare"), News(2, "left", place="hôtel"))

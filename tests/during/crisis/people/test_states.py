@@ -71,7 +71,7 @@ def test_being_told_of_the_return_changes_no_state(crew, mayor, evacuation):
     assert (find(crew, "Aimé").state, tally(crew).safe) == (CaseState.SAFE, 1)
     for name in ("Aimé", "Félix"):  # he was never seen to leave
         say(mayor, find(crew, name), "warned")
-    assert (find(crew, "Félix").state, tally(crew).safe) == (CaseState.NO_NEWS, 1)
+    assert (find(crew, "Félix").state, tally(crew).safe) == (CaseState.TRANSPORT, 1)
     assert open_tab(mayor, crew, "safe").get("row", "Aimé")
 
 

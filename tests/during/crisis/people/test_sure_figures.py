@@ -76,7 +76,7 @@ def test_the_return_is_no_contact_and_leaves_the_list_readable(flood):
     record_departures(flood, list_site(flood, "Camping", 12), 12)
     helpers.tell(flood, "safe", name="Anne Dewez", size=1, address="Rue de la Fenderie 3")
     mentions.catch_up()
-    assert helpers.count(flood).oldest_at is not None
+    oldest_at = helpers.count(flood).oldest_at
     zones_actions.end_zone(zone=Zone.objects.get(), user=flood.mayor)
-    assert helpers.count(flood).oldest_at is None
+    assert helpers.count(flood).oldest_at == oldest_at is not None
     assert "Pas encore rentrés" in client_for(flood.mayor).get(helpers.route(flood, "people")).text

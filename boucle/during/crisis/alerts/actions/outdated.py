@@ -20,7 +20,7 @@ from boucle.foundation.core.languages import site_language
 def review_after_shelter_change(shelter: Shelter, **kwargs: Any) -> None:
     """Update the queued messages of every alert that names this shelter.
 
-    If the shelter is full, evacuated or closed, also ask staff to update those alerts.
+    If the shelter is full, under an order or closed, also ask staff to update those alerts.
     """
     if is_exercise(shelter.room):
         alerts = [each for each in queries.list_room_alerts(shelter.room) if queries.is_in_force(each)]
@@ -67,7 +67,11 @@ def review_diverging_versions(room: Room) -> None:
 def list_open_questions(alert: PublicAlert) -> list[LogEntry]:
     """Return the unresolved log entries that ask staff to update this alert."""
     shelters = named_shelters.list_named(alert)
-    uids = [_build_shelter_uid(alert, each, state) for each in shelters for state in ("closed", "evacuated", "full")]
+    uids = [
+        _build_shelter_uid(alert, each, state)
+        for each in shelters
+        for state in ("closed", "evacuated", "confined", "full")
+    ]
     uids += [_build_zone_uid(alert, pk) for pk in alert.room.zones.exclude(ended_at=None).values_list("pk", flat=True)]
     uids.append(uuid5(alert.uid, "diverged"))
     return list(LogEntry.objects.filter(uid__in=uids, settled_by=None, strike=None))
@@ -88,13 +92,16 @@ def _ask_for_update(alert: PublicAlert, shelter: Shelter) -> None:
     elif shelter.is_evacuated:
         text = _("The alert “%(headline)s” still sends people to %(name)s, which is being evacuated: update it.")
         state = "evacuated"
+    elif shelter.is_confined:
+        text = _("The alert “%(headline)s” still sends people to %(name)s, where people must stay in: update it.")
+        state = "confined"
     else:
         text = _("The alert “%(headline)s” still sends people to %(name)s, which is full: update it.")
         state = "full"
     uid = _build_shelter_uid(alert, shelter, state)
     _log_question(alert, text % {"headline": alert.texts[0]["headline"], "name": shelter.name}, uid)
     if shelter.closed_at:  # one question per alert and shelter: the closing replaces the others
-        earlier = [_build_shelter_uid(alert, shelter, each) for each in ("evacuated", "full")]
+        earlier = [_build_shelter_uid(alert, shelter, each) for each in ("evacuated", "confined", "full")]
         for question in LogEntry.objects.filter(uid__in=earlier, settled_by=None, strike=None):
             text = _("%(name)s has closed since.") % {"name": shelter.name}
             entries.create_entry(room=alert.room, draft=entries.EntryDraft(text, settles=question, is_follow_up=True))

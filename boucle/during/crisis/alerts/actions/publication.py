@@ -280,7 +280,8 @@ def _log_publication(alert: PublicAlert, user: User, role: str) -> None:
 def _format_publication(alert: PublicAlert) -> str:
     headline = alert.texts[0]["headline"]
     language = alert.texts[0]["language"]
-    if alert.type == CapMessageType.CANCEL and headline.startswith(phrases.get_phrase("over", language)):
+    names_its_end = alert.zone_id or headline.startswith(phrases.get_phrase("over", language))
+    if alert.type == CapMessageType.CANCEL and names_its_end:
         return str(headline)
     template = {
         CapMessageType.ALERT: _("Alert to the public: %(what)s"),
@@ -316,7 +317,7 @@ def _save_draft(alert: PublicAlert, user: User, draft: AlertDraft) -> PublicAler
     alert.communes.set(reach.keep_reachable(alert, draft.communes))
     if proposal := _prepare_order(alert, draft.proposal):
         alert.proposal = proposal.serialize()
-        alert.save(update_fields=["zone", "proposal", "exclusions"])
+        alert.save(update_fields=["zone", "proposal", "exclusions", "texts"])
     reach.check_order(alert)
     live_actions.broadcast(alert.room.channel, what="alert", id=alert.pk)
     return alert
@@ -326,10 +327,14 @@ def _prepare_order(alert: PublicAlert, proposal: Proposal | None) -> Proposal | 
     """Find the order that a draft is about, and whom it must leave out. Both may change while it waits."""
     alert.zone = queries.find_order(alert.follows or alert)
     if alert.type == CapMessageType.CANCEL and alert.zone is None:
+        if alert.follows and alert.follows.zone:  # the order was ended from the map
+            proposals.name_what_ends(alert, alert.follows.zone)
         return None
     proposal = proposal or proposals.infer_proposal(alert)
     if proposal is not None:
         alert.exclusions = proposals.list_exclusions(alert, proposal)
+    if alert.type == CapMessageType.CANCEL and alert.zone is not None:
+        proposals.name_what_ends(alert, alert.zone)
     return proposal
 
 

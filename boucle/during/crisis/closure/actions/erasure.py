@@ -12,6 +12,7 @@ from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.signals import queries as signals_queries
 from boucle.during.crisis.signals import queue
 from boucle.during.crisis.signals.actions import membership, quotations
+from boucle.during.crisis.team.queries import SURVEY_FINDERS
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.actions import expiry
 from boucle.foundation.lifecycle.actions.contact import RETENTION_AFTER_SITUATION
@@ -79,5 +80,6 @@ def purge_access_logs() -> int:
     limit = clock.now() - ACCESS_LOG_RETENTION
     # A member is found through their team, for as long as their contact details are kept.
     teams = Team.objects.filter(situation__closed_at__lt=clock.now() - NAME_RETENTION, members=None)
+    teams = teams.exclude(pk__in=[team.pk for team in teams if any(find(team, "") for find in SURVEY_FINDERS)])
     old = (teams, CaseAccess.objects.filter(at__lt=limit), RegisterAccess.objects.filter(at__lt=limit))
     return sum(rows.delete()[0] for rows in old)

@@ -10,7 +10,7 @@ from django.utils.translation import gettext as _
 from boucle.before.plans.models import Activation
 from boucle.commons.moderation.actions import close
 from boucle.during.cases.actions import crises
-from boucle.during.crisis import actions, models
+from boucle.during.crisis import actions, events, models
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import LogEntry, LogFile, Room
 from boucle.during.crisis.open_items.duplicate_crises import select_mergeable
@@ -50,6 +50,7 @@ def merge_situations(*, duplicate: Situation, into: Situation, user: User) -> Si
     kept = rooms[into.pk]
     if old.situation.is_closed or not select_mergeable(duplicate).filter(pk=into.pk).exists():
         raise NotAllowedError(_("Only two open crises of the same territory and nature can be merged."))
+    events.crises_merging.send(Situation, duplicate=duplicate, into=into)
     with site_language():
         text = _("“%(old)s” is merged into “%(kept)s”, and its log is copied there.")
         text %= {"old": duplicate.name, "kept": into.name}

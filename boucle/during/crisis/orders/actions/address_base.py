@@ -13,7 +13,7 @@ from boucle.during.cases.models import DOOR_FIELDS, Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.models import PublicAlert, Team, Zone
 from boucle.during.crisis.orders import addresses
-from boucle.during.crisis.orders.actions import roll
+from boucle.during.crisis.orders.actions import occupants, roll
 from boucle.foundation.core import clock
 from boucle.foundation.core.actions import bulk_update
 from boucle.foundation.situations.actions.situation import invalidate_pages
@@ -83,6 +83,7 @@ def _save_area(zone: Zone) -> None:
     bulk_update([zone], ["streets", "stretches", "geometry"])
     if is_in_force:
         invalidate_pages(situation)
+        occupants.confine_shelters(zone=zone)
     # `list_earlier_evacuations` lists an order that has no case at all.
     if (
         is_in_force

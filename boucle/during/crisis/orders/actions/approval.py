@@ -13,9 +13,9 @@ from boucle.during.crisis import rules
 from boucle.during.crisis.alerts import proposals, queries
 from boucle.during.crisis.alerts.engine import phrases
 from boucle.during.crisis.alerts.proposals import Proposal
-from boucle.during.crisis.enums import CapMessageType
+from boucle.during.crisis.enums import CapMessageType, ZoneKind
 from boucle.during.crisis.models import PublicAlert, Room, Shelter, Zone
-from boucle.during.crisis.orders.actions import returns, roll
+from boucle.during.crisis.orders.actions import occupants, returns, roll
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.zones import actions as zones_actions
@@ -55,6 +55,8 @@ def restore_announced_orders(*, room: Room) -> None:
                 queries.is_widening(alert) if draft.is_drawn else list(draft.streets) != alert.zone.list_stretches()
             )
             _restore_order(zone=alert.zone, draft=draft if is_wider else None)
+    for zone in room.zones.filter(kind=ZoneKind.CONFINED):
+        occupants.confine_shelters(zone=zone)
 
 
 def _end_order(alert: PublicAlert, proposal: Proposal, user: User, role: str) -> None:
@@ -103,6 +105,7 @@ def _split_order(*, zone: Zone, kept: ZoneDraft, released: ZoneDraft) -> Zone:
     part.created_at = zone.created_at
     part.save()
     _set_area(zone, kept)
+    occupants.confine_shelters(zone=zone)
     if zone.is_evacuation:
         returns.share_out_cases(zone=zone, part=part)
     return part

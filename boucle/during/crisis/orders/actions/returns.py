@@ -1,11 +1,11 @@
-"""Lift an order to leave, without dropping anybody who was not accounted for."""
+"""Lift an order to leave, without changing anybody's state."""
 
 from collections.abc import Sequence
 
 from django.db import transaction
 from django.db.models import Q
 
-from boucle.during.cases import queries
+from boucle.during.cases import engine, queries
 from boucle.during.cases.actions import sharing, status
 from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
@@ -13,7 +13,7 @@ from boucle.during.crisis import rules
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room, Zone
 from boucle.during.crisis.orders import addresses
-from boucle.during.crisis.orders.actions import occupants, roll
+from boucle.during.crisis.orders.actions import occupants
 from boucle.during.crisis.zones.impact import Impact
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -21,13 +21,12 @@ from boucle.foundation.core.actions import bulk_insert, bulk_update
 from boucle.foundation.core.languages import site_gettext
 
 IS_SHELTER = Q(key__startswith="shelter:")
-# Nobody asks them to leave any more: what remains is that they were never seen.
 HAS_PRESUMED_LIFT = Q(status=CaseStatus.TRANSPORT, source=StatusSource.ORDER)
 
 
 @transaction.atomic
 def order_return(*, zone: Zone) -> bool:
-    """Lift a zone's order. Those who left are to be told that they may go home; the others stay open.
+    """Lift a zone's order. Its people keep their state, and are to be told.
 
     Those whom another zone holds, even in a closed crisis, pass to that zone. Return whether there are any.
     """
@@ -40,11 +39,10 @@ def order_return(*, zone: Zone) -> bool:
         rows.filter(instruction=Instruction.LEAVE).update(instruction=Instruction.RETURN)
     cases = rows.filter(merged_into=None)
     lifted = {"status": CaseStatus.TO_WARN, "source": StatusSource.ORDER, "at": clock.now()}
-    lapsed = [StatusUpdate(case=each, seen_at=each.status_at, **lifted) for each in cases.filter(HAS_PRESUMED_LIFT)]
-    away = cases.filter(queries.IS_NAMED, instruction=Instruction.RETURN, is_displaced=False)
-    status.ask_again(cases=away, source=StatusSource.ORDER)
+    spared = cases.filter(IS_SHELTER, HAS_PRESUMED_LIFT)  # buildings that need no longer be emptied
+    lapsed = [StatusUpdate(case=each, seen_at=each.status_at, **lifted) for each in spared]
     status.add_updates(lapsed)
-    status.refresh(cases.filter(queries.IS_NAMED, instruction=Instruction.CHECK).values_list("pk", flat=True))
+    status.record_return(cases.filter(queries.IS_NAMED).values_list("pk", flat=True))
     status.announce(situation.pk)
     return any(held)
 
@@ -55,7 +53,7 @@ def undo_return(*, zone: Zone) -> None:
     with occupants.follow_shelters(zone.room):
         rows.update(instruction=Instruction.LEAVE)
     named = rows.filter(queries.IS_NAMED, merged_into=None)
-    status.ask_again(cases=named.filter(queries.IS_TO_TELL), source=StatusSource.ROUND)
+    status.ask_again(cases=named.filter(is_to_notify=True, status__in=engine.OUT), source=StatusSource.ROUND)
     status.refresh(named.values_list("pk", flat=True))
 
 
@@ -78,7 +76,7 @@ def _add_stays(zone: Zone) -> None:
 def _pass_cases(zone: Zone, other: Zone) -> int:
     impact = Impact(other)
     doors = set(map(addresses.identify_door, impact.list_houses()))
-    shelters = {f"shelter:{shelter.pk}" for shelter in roll.list_shelters(impact)}
+    shelters = {f"shelter:{shelter.pk}" for shelter in occupants.list_shelters(impact)}
     held = [
         case
         for case in zone.cases.filter(continued_as=None).prefetch_related("territory")

@@ -16,7 +16,6 @@ from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Room, Shelter, Zone
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.orders.actions import occupants, residents
-from boucle.during.crisis.shelters.queries import select_exposed
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
@@ -38,6 +37,7 @@ def list_cases(*, zone: Zone) -> None:
         order_evacuation(zone=zone)
     elif zone.kind == ZoneKind.CONFINED:
         order_confinement(zone=zone)
+        occupants.confine_shelters(zone=zone)
 
 
 @transaction.atomic
@@ -121,8 +121,10 @@ def place_shelter(*, shelter: Shelter, user: User, **kwargs: Any) -> None:
     lists = [shelter.room.situation, *queries.select_overlapping(shelter.room.situation)]
     if shelter.is_lent and shelter.room.situation.nature in PUBLIC_NATURES:
         lists += [each for each in list_overlapping(shelter.territory) if each not in lists]
+    for zone in {zone for each in lists for zone in addresses.select_orders_in_force(each, ZoneKind.CONFINED)}:
+        occupants.confine_shelters(zone=zone)
     zones = [zone for each in lists for zone in addresses.select_evacuated_zones(each)]
-    holders = [zone for zone in zones if shelter in list_shelters(Impact(zone))]
+    holders = [zone for zone in zones if shelter in occupants.list_shelters(Impact(zone))]
     for zone in holders:
         with occupants.follow_shelters(zone.room):
             order_cases(zone, [(_build_shelter(zone.room, shelter), True)], [])
@@ -231,16 +233,11 @@ def _iter_door_rows(situation: Situation, houses: Collection[Address]) -> Iterat
 def _build_named_cases(room: Room, impact: Impact) -> list[residents.Found]:
     return [
         *residents.iter_sites(impact, impact.list_sites()),
-        *((_build_shelter(room, shelter), True) for shelter in list_shelters(impact)),
+        *((_build_shelter(room, shelter), True) for shelter in occupants.list_shelters(impact)),
         *residents.iter_people(impact, impact.select_near_people()),
         *residents.iter_subscribers(impact, impact.select_near_subscribers()),
         *residents.iter_known(impact),
     ]
-
-
-def list_shelters(impact: Impact) -> list[Shelter]:
-    shelters = select_exposed(impact.zone.room)
-    return [each for each in shelters if impact.contains(each.location)]
 
 
 def _build_shelter(room: Room, shelter: Shelter) -> Case:

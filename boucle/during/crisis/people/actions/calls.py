@@ -51,7 +51,9 @@ def claim(*, case: Case, user: User) -> None:
     status.announce(case.situation_id)
 
 
-def add_alert_calls(*, situation: Situation, subscriber_ids: Sequence[int], **kwargs: Any) -> None:
+def add_alert_calls(
+    *, situation: Situation, subscriber_ids: Sequence[int], is_return: bool = False, **kwargs: Any
+) -> None:
     """List the subscribers who must be phoned about an alert. A new alert must be phoned again."""
     subscribers = AlertSubscriber.objects.filter(pk__in=subscriber_ids)
     drafts = [residents.build_subscriber(situation, each) for each in subscribers]
@@ -61,18 +63,20 @@ def add_alert_calls(*, situation: Situation, subscriber_ids: Sequence[int], **kw
     for call in new:
         call.case = by_subscriber[call.subscriber_id]
     bulk_update(new, ["case"])
-    if at_home := [each.root_id for each in cases if each.status in ("warned", "well")]:
+    at_home = [each.root_id for each in cases if each.status in ("warned", "well")]
+    if at_home and not is_return:
         status.ask_again(cases=Case.objects.filter(pk__in=at_home), source=StatusSource.ORDER)
 
 
 def drop_alert_calls(*, situation: Situation, subscriber_ids: Iterable[int], **kwargs: Any) -> None:
     """Take off the list those who were only on it for a call that is no longer needed."""
     unused = Case.objects.filter(situation=situation, instruction="", updates=None, merged=None, merged_into=None)
+    unused = unused.exclude(queries.match_followed())
     unused.filter(key__in=[f"subscriber:{pk}" for pk in subscriber_ids], alert_calls=None, listings=None).delete()
 
 
 def record_alert_call(*, case: Case, user: User, is_reached: bool) -> None:
     """Passing an alert on does not bring back somebody who has left."""
-    new = CaseStatus.WARNED if is_reached and case.status not in engine.OUT else ""
+    new = CaseStatus.WARNED if is_reached and (case.is_lifted or case.status not in engine.OUT) else ""
     report = reports.Report(source=StatusSource.CALL, status=new, user=user, is_unanswered=not is_reached)
     reports.record(case=case, report=report)

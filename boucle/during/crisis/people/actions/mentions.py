@@ -209,9 +209,9 @@ def follow_transfer(*, rows: QuerySet[Case], situation: Situation) -> None:
 
 
 def forget_erased(*, case_ids: Sequence[int | None] | None = None, **kwargs: Any) -> int:
-    """Remove the rows whose message or request was erased or withdrawn, and return how many.
+    """Blank the rows whose message or request was erased or withdrawn, and return how many.
 
-    Somebody who is still in an emergency stays until that ends, so the worker calls this again for every row.
+    Somebody who is in an emergency or has a victim's file waits, so the worker calls this again for every row.
     """
     words = Message.objects.filter(case=OuterRef("pk")).exclude(text=MASK).exclude(origin=Origin.LOG)
     is_standing = ~Q(contribution__state=lifecycle_enums.State.WITHDRAWN) & Q(contribution__contacts__isnull=False)
@@ -228,7 +228,7 @@ def forget_request(*, need: Need, **kwargs: Any) -> None:
 
 def _forget(rows: QuerySet[Case]) -> int:
     rows = rows.exclude(key__contains=":purged:").exclude(key__contains=":kept:")
-    found = list(rows.exclude(status__in=engine.EMERGENCIES))
+    found = list(rows.exclude(queries.IN_EMERGENCY | queries.match_followed()))
     if found:
         with transaction.atomic():
             sent_for = list(Message.objects.filter(case__in=found, origin=Origin.LOG).defer("photo"))

@@ -12,7 +12,7 @@ from boucle.during.cases.actions.reports import Report
 from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
-from boucle.during.crisis.models import Declaration
+from boucle.during.crisis.models import Declaration, Household
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.enums import Stage
@@ -138,6 +138,24 @@ def correct_case(
         raise NotAllowedError(_("More people than that are in a register. Correct it first."))
     if not saved.similar_to_id:
         links.propose_links(saved.situation, [saved])
+
+
+def correct_identity(*, case: Case, draft: Case) -> None:
+    """Give a row the draft's name, phones and address. Its stay gets them too, or it would bring the former back."""
+    case.name = draft.name
+    case.name_key = draft.name_key
+    case.phones = draft.phones
+    is_listed = case.kind != CaseKind.VICTIM and not case.situation.is_closed
+    if is_listed and draft.location != case.location:
+        change_address(row=case, address=draft.location)
+    case.location = draft.location
+    case.save(update_fields=["name", "name_key", "phones", "address"])
+    case.stays.exclude(name="").update(
+        name=fit(Household, "name", case.name),
+        name_key=case.name_key,
+        phone=fit(Household, "phone", ", ".join(case.phones.splitlines())),
+        **Household.build_columns(case.location),
+    )
 
 
 def find_commune(situation: Situation, address: Address) -> Territory:

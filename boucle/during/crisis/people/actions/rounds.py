@@ -31,6 +31,7 @@ def start_round(
     cases = queries.select_cases(situation)
     # Whether they have left is for the crisis that evacuates them to ask.
     asked = cases.exclude(Q(instruction=Instruction.LEAVE) & ~Q(zone__room=room))
+    asked = asked.exclude(queries.IS_ADDRESS, instruction=Instruction.RETURN)
     status.ask_again(cases=asked if is_for_all else asked.filter(kind=CaseKind.PERSON), source=StatusSource.ROUND)
     running = Callee.objects.filter(campaign__situation=situation, campaign__ended_at=None)
     register = RegisteredPerson.objects.filter(match_granting([situation.territory_id], GroupAccess.ACT, "territory"))

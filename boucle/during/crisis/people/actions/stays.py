@@ -6,6 +6,7 @@ from typing import Any
 
 from django.db import transaction
 from django.db.models import Q
+from django.db.models.functions import Coalesce
 
 from boucle.during.cases import engine, events, queries
 from boucle.during.cases.actions import links, listing, sharing, status
@@ -55,7 +56,7 @@ def record_stays(*, situation: Situation, stays: Sequence[Household], user: User
     for stay in stays:
         case = cases[stay.case_id]
         before = last.get(case.pk)
-        if before is not None:
+        if before is not None and stay.name and not case.is_erased:
             _follow_correction(case, stay)
         update = _build_stay_update(case, stay, is_first=before is None)
         if before is None or (before.status, before.place) != (update.status, update.place):
@@ -171,3 +172,9 @@ def check_out(*, case: Case, user: User | None, **kwargs: Any) -> None:
     """Somebody who is back home is no longer in their shelter."""
     for stay in Household.objects.filter(queries.match_group(case, "case__"), left_at=None):
         register.set_presence(household=stay, user=user, is_present=False)
+
+
+def match_sheltered() -> Q:
+    """Match the cases that are still in a real shelter, however long ago their crisis closed."""
+    present = Household.objects.filter(left_at=None, case__isnull=False, shelter__fiche__isnull=False)
+    return Q(pk__in=present.values("case")) | Q(pk__in=present.values_list(Coalesce("case__merged_into", "case")))

@@ -27,8 +27,8 @@ def sync_fiche(shelter: Shelter) -> None:
         return
     with translation.override(settings.LANGUAGE_CODE):
         content = _build_content(shelter)
-        note = _("Shelter closed") if shelter.closed_at else _("Shelter to evacuate")
-    if shelter.closed_at is not None or queries.is_evacuated(shelter):
+        note = _("Shelter closed") if shelter.closed_at else _("Do not go to this shelter")
+    if shelter.closed_at is not None or queries.load_orders(shelter).is_under_order:
         if shelter.fiche is not None and shelter.fiche.is_public:
             lifecycle_actions.archive(contribution=shelter.fiche, by=lifecycle_rules.SYSTEM, note=note)
     elif shelter.fiche is None:

@@ -178,16 +178,14 @@ def _build_listing(request: HttpRequest, shelter: Shelter, user: User | None) ->
     register.log_access(households=list({*page, *doubts}), user=user, is_search=search.is_bound)
     registered = vulnerable.match_stays(_list_registered_people(shelter, user), page, shelter.territory.country)
     register_actions.log_view(people=registered, user=user)
+    needs_another = shelter.closed_at or queries.load_orders(shelter).is_evacuated or shelter.is_full
     return {
         "registered": registered,
         "search": search,
         "page": page,
         "doubts": doubts,
         "member": user,
-        "is_evacuated": (is_evacuated := not shelter.closed_at and queries.is_evacuated(shelter)),
-        "alternatives": queries.list_alternatives(shelter)
-        if is_evacuated or shelter.is_full or shelter.closed_at
-        else [],
+        "alternatives": queries.list_alternatives(shelter) if needs_another else [],
     }
 
 

@@ -19,6 +19,7 @@ from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters import queries
 from boucle.during.crisis.shelters import rules as shelters_rules
 from boucle.during.crisis.shelters.actions import opening, register
+from boucle.during.crisis.shelters.exposure import HazardAreas
 from boucle.during.crisis.shelters.forms import EditShelterForm, SearchForm, ShelterForm
 from boucle.during.crisis.shelters.registry import find_shelter
 from boucle.during.crisis.shelters.views.register import get_hosted_shelter
@@ -61,13 +62,14 @@ def shelter_list(request: HttpRequest, number: int) -> HttpResponseBase:
         _flash_opening(request, *opening.open_shelter(room=room, user=ctx.user, draft=draft, form_key=key))
 
     def get_context() -> dict[str, Any]:
-        rows = queries.select_shelters(room).select_related("refuge__town")
-        shelters = sorted(rows, key=lambda each: each.closed_at is not None)
+        rows = queries.with_orders(queries.select_shelters(room)).select_related("refuge__town")
+        hazards = HazardAreas(room)
+        shelters = sorted(hazards.sort(rows), key=lambda each: (each.closed_at is not None, each.is_under_order))
         readable = [each for each in shelters if each.room_id == room.pk or rules.can_enter(each.room, ctx.user)]
         return {
             "shelters": shelters,
             "readable": readable,
-            "refuges": queries.list_unopened_refuges(room),
+            "exposed": list(filter(hazards.find, shelters)),
             **_search(SearchForm(post if "query" in post else None), readable, ctx),
         }
 
@@ -83,8 +85,8 @@ def shelter_list(request: HttpRequest, number: int) -> HttpResponseBase:
 
 
 def _flash_opening(request: HttpRequest, shelter: Shelter, is_new: bool) -> None:
-    if queries.is_evacuated(shelter):
-        messages.warning(request, _("“%(name)s” is inside an evacuated zone, so it is not published.") % vars(shelter))
+    if queries.load_orders(shelter).is_under_order:
+        messages.warning(request, _("“%(name)s” is inside an order’s area, so it is not published.") % vars(shelter))
         return
     if not is_new:
         text = _("“%(name)s” was already open.")

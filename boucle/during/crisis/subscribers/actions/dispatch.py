@@ -162,7 +162,10 @@ def _add_calls(alert: PublicAlert, recipients: list[Recipient]) -> int:
             ignore_conflicts=True,
         )
         events.alert_calls_added.send(
-            AlertCall, situation=alert.room.situation, subscriber_ids=[each.id for each in new]
+            AlertCall,
+            situation=alert.room.situation,
+            subscriber_ids=[each.id for each in new],
+            is_return=alert.type == CapMessageType.CANCEL and alert.zone_id is not None,
         )
         count += len(new)
     return count

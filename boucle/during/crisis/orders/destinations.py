@@ -1,0 +1,50 @@
+"""Where evacuees may be sent, best first, with what staff must know of each place."""
+
+from django.utils.translation import gettext as _
+
+from boucle.before.town.models import Refuge
+from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps.areas import build_zone_area
+from boucle.during.crisis.models import Room, Shelter
+from boucle.during.crisis.orders.addresses import select_orders_in_force
+from boucle.during.crisis.shelters import queries as shelters_queries
+from boucle.during.crisis.shelters.exposure import HazardAreas, Place
+
+
+def list_destinations(room: Room) -> dict[Shelter | Refuge, str]:
+    """Return the warning, if any, of each shelter that an order may name. Open ones come before those to open."""
+    refuges = [] if room.situation.is_closed else _split_refuges(room)[0]
+    places: list[Shelter | Refuge] = [*shelters_queries.list_available(room), *refuges]
+    return _mark_exposed(room, places)
+
+
+def list_usable_refuges(room: Room) -> dict[Refuge, str]:
+    return _mark_exposed(room, _split_refuges(room)[0])
+
+
+def list_refuges(room: Room) -> dict[Refuge, str]:
+    """Return the warning, if any, of each of the town's shelters that is not open, even under an order."""
+    usable, ordered = _split_refuges(room)
+    return _mark_exposed(room, usable) | ordered
+
+
+def _split_refuges(room: Room) -> tuple[list[Refuge], dict[Refuge, str]]:
+    refuges = shelters_queries.list_unopened_refuges(room)
+    if not refuges:
+        return [], {}
+    warnings = {
+        ZoneKind.CONFINED: _("Under an order to stay indoors"),
+        ZoneKind.EVACUATED: _("Inside an evacuated zone"),
+    }
+    ordered: dict[Refuge, str] = {}
+    for zone in select_orders_in_force(room.situation, *warnings).order_by("kind"):  # leaving wins
+        area = build_zone_area(zone)
+        ordered |= {each: warnings[ZoneKind(zone.kind)] for each in refuges if area.contains(each.location)}
+    return [each for each in refuges if each not in ordered], ordered
+
+
+def _mark_exposed(room: Room, places: list[Place]) -> dict[Place, str]:
+    hazards = HazardAreas(room)
+    warning = _("In the hazard’s zone: %(zone)s")
+    zones = {each: hazards.find(each) for each in hazards.sort(places)}
+    return {each: zone and warning % {"zone": zone} for each, zone in zones.items()}

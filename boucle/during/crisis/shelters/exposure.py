@@ -1,0 +1,55 @@
+"""Which shelters lie in the zone of a crisis's hazard. They stay usable, but come after the others."""
+
+from collections.abc import Iterable
+from functools import cached_property
+from typing import TypeVar
+
+import shapely
+
+from boucle.before.plans.models import Scenario
+from boucle.before.town.exposure.queries import select_zones
+from boucle.before.town.models import Refuge
+from boucle.during.crisis.enums import ZoneKind
+from boucle.during.crisis.maps.areas import build_zone_area
+from boucle.during.crisis.models import Room, Shelter
+from boucle.foundation.core.text import fold
+from boucle.foundation.situations.enums import Hazard
+from boucle.foundation.territories.addresses.areas import Area
+
+Place = TypeVar("Place", bound=Shelter | Refuge)
+
+
+class HazardAreas:
+    """The town's maps of a crisis's hazards, and the floods that its room has recorded."""
+
+    def __init__(self, room: Room) -> None:
+        self.room = room
+
+    def find(self, place: Shelter | Refuge) -> str:
+        """Return the name of the zone that holds a place, if any."""
+        return next((name for name, area in self._areas if area.contains(place.location)), "")
+
+    def sort(self, places: Iterable[Place]) -> list[Place]:
+        found = list(places)
+        return sorted(found, key=lambda each: bool(self.find(each))) if len(found) > 1 else found
+
+    @cached_property
+    def _areas(self) -> list[tuple[str, Area]]:
+        territory = self.room.situation.territory
+        mapped = list(select_zones(territory, is_staff=True).defer("geometry"))
+        if mapped and (hazards := self._list_hazards()):
+            mapped = [each for each in mapped if each.hazard in hazards]
+        flooded = self.room.zones.filter(kind=ZoneKind.FLOOD, ended_at=None)
+        return [
+            *((each.name, Area(territory, drawing=shapely.geometry.shape(each.geometry))) for each in mapped),
+            *((each.title, build_zone_area(each)) for each in flooded),
+        ]
+
+    def _list_hazards(self) -> set[str]:
+        """Empty if the crisis does not say what it is about: every map then counts."""
+        situation = self.room.situation
+        name = fold(situation.name.replace(situation.territory.name, ""))
+        own = {each.value for each in Hazard if fold(str(each.label)) in name}
+        own.update(Scenario.objects.filter(activations__situation=situation).values_list("hazard", flat=True))
+        own.discard("")
+        return own and own.union(self.room.zones.values_list("hazard", flat=True))
