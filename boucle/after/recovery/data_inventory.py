@@ -36,7 +36,7 @@ declare(
         COMMUNE,
         contact="contact",
         name="case__name case__merged_into__name",
-        phone="case__phones",
+        phone="case__phones case__merged_into__phones",
         address="case__address",
         related={"recovery.Note": "file", "recovery.Photo": "file"},
         erase=erasure.empty_files,

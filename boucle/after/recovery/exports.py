@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from typing import Any
 
-from django.db.models import Count, Q, Sum
+from django.db.models import Count, Q, QuerySet, Sum
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
@@ -21,7 +21,7 @@ def build_certificate(file: File) -> Document:
     signatory = _("The burgomaster") if commune.country == "BE" else _("The mayor")
     values = {"mayor": signatory, "place": commune.name, "day": formatting.format_date(clock.today())}
     facts = {
-        _("First name and surname"): file.household.name,
+        _("First name and surname"): file.name,
         _("Address of the damage"): file.household.full_address,
         _("People in the household"): file.size or "",
         _("Occupancy status"): file.get_tenure_display(),
@@ -59,7 +59,7 @@ def build_summary(standing: deadlines.Standing) -> Document:
     public = [[each.title, formatting.format_amount(each.amount)] for each in damaged]
     parts = [
         Part("", blocks=[*(Paragraph(each, "note") for each in standing.warnings), _build_facts(facts)]),
-        Part(_("Damage recorded so far"), blocks=[_build_facts(_count_damage(request))]),
+        *_iter_damage(request),
         Part(_("Prevention measures"), blocks=[Paragraph(request.prevention) if request.prevention else Lines(3)]),
     ]
     if public:
@@ -72,7 +72,7 @@ def build_summary(standing: deadlines.Standing) -> Document:
 def iter_victim_rows(rows: Iterable[File]) -> Iterator[list[Any]]:
     columns: dict[str, Callable[[File], Any]] = {
         _("File number"): lambda file: file.pk,
-        _("First name and surname"): lambda file: file.household.name if file.contact else _("Erased file"),
+        _("First name and surname"): lambda file: file.name if file.contact else _("Erased file"),
         _("Address of the damage"): lambda file: file.household.full_address,
         _("Telephone"): lambda file: file.phones,
         _("Email"): lambda file: file.emails,
@@ -111,8 +111,19 @@ def _iter_rows(columns: dict[str, Callable[[Any], Any]], rows: Iterable[Any]) ->
         yield [read(row) for read in columns.values()]
 
 
-def _count_damage(request: Recognition) -> dict[str, Any]:
-    victims = files.select_victims(request).filter(files.IS_VICTIM)
+def _iter_damage(request: Recognition) -> Iterator[Part]:
+    """Where the event has several phenomena, damage of no stated cause is not this one's."""
+    concerned = files.select_victims(request)
+    has_rivals = request.recovery.recognitions.count() > 1
+    own = concerned.filter(recognition=request) if has_rivals else concerned
+    yield Part(_("Damage recorded so far"), blocks=[_build_facts(_count_damage(own))])
+    if has_rivals and concerned.filter(recognition=None).exists():
+        unassigned = _count_damage(concerned.filter(recognition=None))
+        yield Part(_("Other damage, with several causes or none stated"), blocks=[_build_facts(unassigned)])
+
+
+def _count_damage(concerned: QuerySet[File]) -> dict[str, Any]:
+    victims = concerned.filter(files.IS_VICTIM)
     homes = [each.household.location for each in files.with_households(victims).exclude(case=None)]
     buildings = {each.key for each in homes if each.words and not each.is_doubtful}
     counts = victims.aggregate(
@@ -122,22 +133,18 @@ def _count_damage(request: Recognition) -> dict[str, Any]:
         unfit=Count("pk", filter=Q(damage=Damage.UNINHABITABLE)),
         unchecked=Count("pk", filter=files.build_tabs()["check"]),
         unsized=Count("pk", filter=Q(size=None)),
-        unassigned=Count("pk", filter=Q(recognition=None)),
     )
-    facts = {
+    return {
         _("Stricken households"): counts["households"],
         _("People in these households"): counts["people"],
         _("Damaged buildings (distinct addresses)"): len(buildings) + counts["erased_buildings"],
         _("Files whose building is not identified"): sum(each.is_doubtful for each in homes) or "",
         _("Uninhabitable homes"): counts["unfit"],
-        _("Other homes, still to assess"): files.select_victims(request).filter(damage="").count() or "",
+        _("Other homes, still to assess"): concerned.filter(damage="").count() or "",
         _("Files still to check"): counts["unchecked"] or "",
         _("Files without a number of people"): counts["unsized"] or "",
         _("Files without an address"): sum(not each.words for each in homes) or "",
     }
-    if request.recovery.recognitions.count() > 1:
-        facts[_("Files also counted under the other phenomena")] = counts["unassigned"] or ""
-    return facts
 
 
 def _build_facts(facts: dict[str, Any]) -> Table:

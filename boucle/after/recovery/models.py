@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from boucle.after.recovery.enums import CostKind, Damage, Decision, Lodging, Need, Phenomenon, Tenure
-from boucle.during.cases.enums import CaseKind
+from boucle.during.cases.enums import CaseKind, CaseStatus
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Team
 from boucle.foundation.core import clock, formatting, phones
@@ -156,6 +156,15 @@ class File(models.Model):
         return self.case is not None and self.case.kind == CaseKind.VICTIM
 
     @property
+    def is_deceased(self) -> bool:
+        return self.household.status == CaseStatus.DECEASED
+
+    @property
+    def name(self) -> str:
+        name = self.household.name
+        return _("%(name)s (deceased)") % {"name": name} if name and self.is_deceased else name
+
+    @property
     def email(self) -> str:
         return self.contact.email if self.contact else ""
 
@@ -169,7 +178,7 @@ class File(models.Model):
 
     @property
     def phones(self) -> str:
-        return self._format_phones(self.members)
+        return self._format_phones([each for each in self.members if not each.is_deceased] or [self])
 
     def _format_phones(self, files: list["File"]) -> str:
         commune = self.recovery.territory
@@ -187,7 +196,7 @@ class File(models.Model):
 
     @property
     def title(self) -> str:
-        return self.household.name or self.household.full_address or str(self)
+        return self.name or self.household.full_address or str(self)
 
     @property
     def path(self) -> str:

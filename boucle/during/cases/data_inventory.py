@@ -42,7 +42,7 @@ declare(
         "territory",
         where=~queries.IS_UNLISTED,
         name="name",
-        phone="phones",
+        phone="phones merged_into__phones",  # so that the entries which staff linked are found together
         address="address",
         related={"cases.StatusUpdate": "case"},
         erase=erasure.erase_cases,

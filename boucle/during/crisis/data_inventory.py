@@ -91,7 +91,7 @@ declare(
         "watch.Household",
         f"shelter__{ROOM}",
         name="name",
-        phone="phone",
+        phone="phone case__phones case__merged_into__phones",
         address="address",
         erase=erasure.erase_households,
         holds=[Hold(lambda: Q(left_at=None) & ~erasure.match_expired_households(), _("Still in the shelter"))],

@@ -38,7 +38,7 @@ def test_a_doubtful_address_is_questioned_and_is_no_building_until_it_is_placed(
     client.post(url, fields | {"spot": "3 Chemin de la Court, 69500 Bron"})
     assert File.objects.latest("pk").household.full_address == "3 Chemin de la Court (3 rue de la Court)"
     factory.file(recovery, street="3 rue de la Court")
-    facts = exports._count_damage(recovery.recognitions.first())
+    facts = exports._count_damage(recovery.files.all())
     assert [count for label, count in facts.items() if "âtiment" in label] == [1, 1]
 
 

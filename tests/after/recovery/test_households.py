@@ -2,6 +2,7 @@
 
 import re
 from datetime import timedelta
+from uuid import uuid4
 
 import pytest
 from django.forms import model_to_dict
@@ -22,6 +23,7 @@ from boucle.foundation.core import clock
 from boucle.foundation.personal_data import registry
 from boucle.foundation.personal_data.actions.erasure import erase_person, finish_pending
 from boucle.foundation.personal_data.queries import find_person
+from boucle.foundation.sms.models import OutgoingSms
 from tests import scenes
 from tests.during.crisis.people import town
 from tests.during.crisis.people.evacuation_helpers import say
@@ -187,3 +189,38 @@ def test_an_erased_name_never_returns_and_opens_no_emergency(crew, recovery, may
         job()
     assert town.tally(crew).states == before
     assert canary.find_traces(re.compile("Odile|39980003", re.IGNORECASE)) == {}
+
+
+def test_a_widow_stands_for_her_household_in_this_flood_and_the_next(crew, recovery, mayor, url):
+    henri = town.check_in(crew, "Henri Fabre", 2, "0639980004")
+    mayor.post(
+        town.url(henri, "party_split"), {"name": "Jeanne Fabre", "size": 1, "status": "left", "form_key": uuid4()}
+    )
+    say(mayor, town.find(crew, "Henri"), "deceased")
+    assert "Décédé" in mayor.post(url("find"), {"q": "henri"}).text
+    answers = {"street": "2 route de Grimaud", "damage": "uninhabitable", "lodging": "relatives"}
+    submit(mayor, f"{url('new_file')}?case={henri.pk}", "name", **answers)
+    file = get_file(recovery, "Fabre")
+    assert (file.title, town.find(crew, "Jeanne").is_displaced) == ("Jeanne Fabre", True)
+    declared = factory.file(recovery, name="Jeanne Fabre", phone="0639980014", **answers)
+    mayor.post(url("file_command", declared.pk), {"same": file.pk})
+    second = factory.start_early(factory.crisis(recovery.territory), crew.mayor)
+    form = mayor.get(reverse("recovery:new_file", args=[second.pk]), {"file": get_file(recovery, "Fabre").pk}).context[
+        "form"
+    ]
+    assert (form.initial["name"], form.initial["phone"]) == ("Jeanne Fabre", "06 39 98 00 14")
+
+
+def test_a_household_that_never_declared_gets_its_link_once(recovery, mayor, gateway):
+    file = get_file(recovery, "Nizet")
+    for damage in ("damaged", "uninhabitable"):
+        submit(mayor, file.path, "lodging", damage=damage)
+    assert file.link_key in OutgoingSms.objects.get(number="+33639980031").text
+
+
+def test_a_file_that_says_home_brings_its_case_home(crew, recovery, mayor):
+    say(mayor, town.find(crew, "Aimé"), "left")
+    say(mayor, town.find(crew, "Aimé"), "displaced")
+    end_zone(zone=Zone.objects.get(), user=crew.mayor)
+    submit(mayor, get_file(recovery, "Aimé").path, "lodging", lodging="returned")
+    assert (town.tally(crew).rows["return"], town.find(crew, "Aimé").is_to_notify) == (0, False)

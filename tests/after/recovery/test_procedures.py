@@ -128,12 +128,15 @@ def test_a_corrected_deadline_or_decision_is_sent_again_and_a_repeat_is_not(reco
 def test_the_paperwork_is_prefilled(crew, recovery, mayor, url):
     flood, hail = recovery.recognitions.all()
     checked = factory.file(recovery, crew.mayor, size=2)
+    factory.submit(mayor, checked.path, "lodging", recognition=flood.pk)
     unchecked = factory.file(recovery, name="=1+1", size=1)
     assert "Léa Modèle" in read_pdf(mayor.get(url("certificate", checked.pk, "pdf")))
     assert mayor.get(url("certificate", unchecked.pk, "pdf")).status_code == 404
     assert mayor.get(url("summary", hail.pk, "pdf")).status_code == 404
     summary = read_pdf(mayor.get(url("summary", flood.pk, "pdf")))
-    assert "Foyers sinistrés 3 Personnes dans ces foyers 8 Bâtiments endommagés (adresses distinctes) 1" in summary
+    own, unassigned = summary.split("cause multiple")
+    assert "Foyers sinistrés 1 Personnes dans ces foyers 2 Bâtiments endommagés (adresses distinctes) 1" in own
+    assert "Foyers sinistrés 2 Personnes dans ces foyers 6" in unassigned
     assert "ne transmet rien" in summary
     assert [row[1] for row in read_sheet(mayor.get(url("victims")))[1:]] == ["Famille Exemple", "Léa Modèle", "=1+1"]
 

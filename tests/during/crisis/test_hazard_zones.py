@@ -125,7 +125,7 @@ def test_a_shelter_inside_the_evacuated_zone_is_not_offered_as_ready(client, cre
     for name, lat in (("Gymnase bas", 45.73), ("Gymnase haut", 45.74)):
         Refuge.objects.create(town=zone.town, name=name, lat=lat, lon=4.91)
     post_zone(client, crew, kind="evacuated", hazard_zone=zone.pk)
-    assert [each.name for each in key_figures.get_first_steps(crew.room).refuges] == ["Gymnase haut"]
+    assert [each.name for each, _warning in key_figures.get_first_steps(crew.room).refuges] == ["Gymnase haut"]
 
 
 def test_a_call_passes_to_the_numbers_other_address_when_one_is_removed(client, crew, zone):

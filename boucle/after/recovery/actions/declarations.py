@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 
 from boucle.after.recovery import rules
 from boucle.after.recovery.actions import files, households, merges, notices
+from boucle.after.recovery.enums import STRICKEN
 from boucle.after.recovery.models import File, Recovery
 from boucle.after.recovery.queries import files as queries
 from boucle.foundation.accounts.models import User
@@ -45,12 +46,24 @@ def declare(
     main = file
     if not is_suspect:
         notices.send_link(file=file)
-        main = households.join_known(file=file)
+        main = households.join_survivors(file=households.join_known(file=file))
     if user:
         files.update_cases(main, user)
     else:
         _alert_staff(main, file.description)
     return file
+
+
+@transaction.atomic
+def follow_up(*, file: File, **changes: Any) -> bool:
+    """Like `files.update_file`. A household that never declared gets its link once staff confirm its damage."""
+    was_confirmed = file.is_checked and file.damage in STRICKEN
+    is_current = files.update_file(file=file, **changes)
+    file = files.reload(file)
+    is_confirmed = file.is_checked and file.damage in STRICKEN
+    if is_confirmed and not was_confirmed and not any(each.is_declared for each in file.members):
+        notices.send_link(file=file)
+    return is_current
 
 
 @transaction.atomic

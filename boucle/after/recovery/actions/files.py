@@ -11,9 +11,11 @@ from boucle.after.recovery import rules
 from boucle.after.recovery.enums import REHOUSED, SETTLED, Lodging
 from boucle.after.recovery.models import File, Photo, Recovery
 from boucle.after.recovery.queries import files as queries
+from boucle.during.cases import engine
 from boucle.during.cases.actions import listing, reports
-from boucle.during.cases.enums import CaseKind, StatusSource
+from boucle.during.cases.enums import LIFTED, CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
+from boucle.during.cases.queries import IS_NAMED
 from boucle.during.crisis.people.actions import new_cases, stays
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock, formatting
@@ -105,10 +107,16 @@ def reload(file: File) -> File:
 
 
 def update_cases(file: File, user: User) -> None:
-    """Tell the crisis what staff have checked: whether the home is unfit, and that they have left their shelter."""
+    """Tell the crisis what staff have checked: whether the home is unfit, and where they now sleep."""
     record_home(file, user)
     for each in file.members if file.lodging in REHOUSED else ():
         stays.check_out(case=each.household, user=user)
+    if file.lodging in (Lodging.HOME, Lodging.RETURNED) and not file.cannot_return:
+        own = Case.objects.filter(IS_NAMED, pk__in=[each.household.pk for each in file.members])
+        for case in own.filter(instruction__in=LIFTED, status__in=engine.OUT):
+            reports.record(
+                case=case, report=reports.Report(source=StatusSource.STAFF, status=CaseStatus.WELL, user=user)
+            )
 
 
 def record_home(file: File, user: User) -> None:

@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from django.db import transaction
+from django.db.models import Q
 
 from boucle.after.recovery import rules
 from boucle.after.recovery.actions import files, merges
@@ -13,7 +14,7 @@ from boucle.after.recovery.models import File, Recovery
 from boucle.after.recovery.queries import files as queries
 from boucle.during.cases import engine
 from boucle.during.cases.actions import reports
-from boucle.during.cases.enums import CaseKind, StatusSource
+from boucle.during.cases.enums import CaseKind, CaseStatus, StatusSource
 from boucle.during.cases.models import Case
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import clock
@@ -34,7 +35,17 @@ def open_from_case(*, recovery: Recovery, case: Case, **values: Any) -> File:
         return file.merged_into or file
     files.add_note(file, "\n".join([site_gettext("Opened from the crisis’s list."), *files.summarize(file)]))
     twin = queries.find_twin(file)
-    return merges.merge_files(file=file, other=twin) if twin else file
+    return join_survivors(file=merges.merge_files(file=file, other=twin) if twin else file)
+
+
+def join_survivors(*, file: File) -> File:
+    """The crisis follows the dead apart, but their household has one home, and a survivor stands for it."""
+    case = file.household
+    if not file.is_deceased:
+        return file
+    relatives = queries.select_listed(file.recovery).filter(Q(split_from=case) | Q(pk=case.split_from_id or 0))
+    survivor = relatives.exclude(kind=CaseKind.SITE).exclude(status=CaseStatus.DECEASED).first()
+    return link_case(file=file, case=survivor, user=None) if survivor else file
 
 
 def describe_case(case: Case) -> dict[str, Any]:
@@ -65,13 +76,15 @@ def join_known(*, file: File) -> File:
 
 
 @transaction.atomic
-def link_case(*, file: File, case: Case, user: User) -> None:
-    rules.check_operate(file.recovery, user)
+def link_case(*, file: File, case: Case, user: User | None) -> File:
+    if user:
+        rules.check_operate(file.recovery, user)
     other = queries.select_by_cases([case.pk]).filter(recovery=file.recovery).first()
     other = other or open_from_case(recovery=file.recovery, case=case)
     file.refresh_from_db()
-    if other not in (file, file.merged_into):
-        merges.merge_files(file=file, other=other, user=user)
+    if other in (file, file.merged_into) or other.contact_id is None:
+        return file.merged_into or file
+    return merges.merge_files(file=file, other=other, user=user)
 
 
 def follow_report(*, case: Case, report: reports.Report, **kwargs: Any) -> None:

@@ -115,10 +115,10 @@ def _undo(part: File, user: User | None) -> File:
     return kept
 
 
-def _rank(file: File) -> tuple[bool, bool, bool, int]:
-    """The household's own declaration names it better than the night's notes, unless staff have checked those."""
+def _rank(file: File) -> tuple[int, ...]:
+    """A survivor comes first. Then a declaration names a household better than the night's unchecked notes."""
     is_identified = bool(file.household.name and file.household.address)
-    return not is_identified, not file.is_checked, not file.is_declared, file.pk
+    return file.is_deceased, not is_identified, not file.is_checked, not file.is_declared, file.pk
 
 
 def _combine(older: File, newer: File) -> dict[str, Any]:

@@ -14,7 +14,6 @@ from boucle.after.recovery.actions import files
 from boucle.after.recovery.models import File, Notice, Recognition
 from boucle.after.recovery.queries import deadlines, recoveries
 from boucle.after.recovery.queries import files as queries
-from boucle.during.cases.enums import CaseStatus
 from boucle.foundation.accounts.models import User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
 from boucle.foundation.core import clock
@@ -31,7 +30,7 @@ def send_link(*, file: File) -> Notified:
     with translation.override(file.language or settings.LANGUAGE_CODE):
         text = _("%(place)s: your damage is on file. You must also declare it to your insurer.")
         text %= {"place": file.recovery.territory.name}
-        return _notify(file, f"victim-link:{file.pk}:{file.version}", f"{file.recovery} · {file}", text)
+        return _notify(file, f"victim-link:{file.pk}:", f"{file.recovery} · {file}", text)
 
 
 def send_due() -> int:
@@ -114,7 +113,7 @@ def _notify(file: File, key: str, subject: str, text: str) -> Notified:
     everybody = Notified()
     reached = {""}
     for each in sorted(file.members, key=lambda each: not each.is_declared):
-        numbers = [] if each.household.status == CaseStatus.DECEASED else each.household.phones.splitlines()
+        numbers = [] if each.is_deceased else each.household.phones.splitlines()
         phone = ", ".join(number for number in numbers if number not in reached)
         notified = notify(
             to=[Addressee(phone, None if each.email in reached else each.contact)],

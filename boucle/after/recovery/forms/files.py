@@ -147,6 +147,7 @@ class IdentityForm(EditForm, HouseholdFields):
 
 class FollowUpForm(EditForm, StateFields):
     seen = IdField(widget=forms.HiddenInput)
+    recognition = HouseholdFields.base_fields["recognition"]
     owner: forms.Field = forms.ModelChoiceField(None, label=_("File followed by"), required=False, empty_label="—")
     next_step = LineField(
         label=_("Upcoming step"), help_text=_("The household sees it."), max_length=200, required=False

@@ -227,7 +227,9 @@ def _build_form(request: MemberRequest, form: type[FileForm], file: File) -> Fil
 def _edit(request: MemberRequest, file: File, form: FileForm, values: dict[str, Any], **page: Any) -> HttpResponse:
     def save(data: dict[str, Any]) -> None:
         note = data.get("note", "")
-        if actions.update_file(file=file, user=request.user, seen=data["seen"], values=values | form.values, note=note):
+        if declarations.follow_up(
+            file=file, user=request.user, seen=data["seen"], values=values | form.values, note=note
+        ):
             messages.success(request, _("Your changes are saved."))
         else:
             messages.warning(request, _("What you typed is saved, but this file changed meanwhile. Read its history."))
@@ -247,7 +249,8 @@ def _prefill(request: MemberRequest, recovery: Recovery) -> dict[str, Any]:
         .first()
     ):
         lookups.log_access(request, [earlier])
-        return model_to_dict(earlier, ["size", "tenure", "insurer"]) | _describe_household(earlier)
+        living = dict.fromkeys(("name", "phone", "email"), "") if earlier.is_deceased else {"phone": earlier.phones}
+        return model_to_dict(earlier, ["size", "tenure", "insurer"]) | _describe_household(earlier) | living
     return {}
 
 

@@ -3,6 +3,7 @@
 from django.utils.translation import gettext as _
 
 from boucle.before.town.models import Refuge
+from boucle.during.crisis.alerts.queries import find_order_alert
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.maps.areas import build_zone_area
 from boucle.during.crisis.models import Room, Shelter
@@ -26,6 +27,18 @@ def list_refuges(room: Room) -> dict[Refuge, str]:
     """Return the warning, if any, of each of the town's shelters that is not open, even under an order."""
     usable, ordered = _split_refuges(room)
     return _mark_exposed(room, usable) | ordered
+
+
+def list_forbidden(room: Room) -> list[Shelter]:
+    """Return the open shelters that an order holds. An earlier message may have sent people there."""
+    return list(shelters_queries.select_shelters(room).filter(shelters_queries.match_under_order(), closed_at=None))
+
+
+def describe_confinement(shelter: Shelter) -> str:
+    """Return what the orders to stay in ask of a shelter, in the words of their alerts."""
+    alerts = filter(None, map(find_order_alert, shelter.confinements.all()))
+    steps = (step for alert in alerts for step in (f"{alert.event}.", *alert.texts[0]["steps"]))
+    return " ".join([_("Order to stay indoors: keep everybody inside."), *dict.fromkeys(steps)])
 
 
 def _split_refuges(room: Room) -> tuple[list[Refuge], dict[Refuge, str]]:

@@ -50,12 +50,13 @@ def test_a_shelter_under_an_order_to_stay_in_is_named_told_and_sent_nobody(crew,
     gym = Shelter.objects.get()
     give_order(mayor, crew.room, streets=COURT, shelter=f"shelter-{gym.pk}")
     check_in(crew, "Nizet", 21)
-    draft = draft_order(mayor, crew.room, streets="place Haute", **GAS)
+    draft = draft_order(mayor, crew.room, streets="place Haute", kind="confined", event="flood")
     assert "Centre en zone de mise à l’abri" in read_page(mayor, crew, "alert", draft.pk)
     zone = approve(mayor, draft).zone
-    assert "gardez tout le monde" in OutgoingSms.objects.get(number="+33639980050").text
-    assert "gardez tout le monde" in read_page(mayor, crew, "shelter", gym.pk)
+    assert "Montez à" in OutgoingSms.objects.get(number="+33639980050").text
+    assert "Montez à" in read_page(mayor, crew, "shelter", gym.pk)
     assert check_address(get_town(crew), f"1 {COURT}").shelter is None
+    assert "N’allez pas à ce centre d’accueil (Gymnase)" in read_page(mayor, crew, "party", find(crew, "Aimé").pk)
     assert (list_available(crew.room), list_public_shelters(get_town(crew)), tally(crew).safe) == ([], [], 21)
     assert "N’ALLEZ PAS À Gymnase" in client.get(f"/t/{get_town(crew).slug}/alerts/").text
     order_return(mayor, zone)
@@ -64,10 +65,12 @@ def test_a_shelter_under_an_order_to_stay_in_is_named_told_and_sent_nobody(crew,
 
 
 def test_the_room_must_phone_a_shelter_that_opens_inside_and_has_no_mobile(crew, mayor):
-    give_order(mayor, crew.room, streets="rue des Tilleuls", **GAS)
+    zone = give_order(mayor, crew.room, streets="rue des Tilleuls", **GAS)
     hall = open_hall(crew, "2 rue des Tilleuls")
     assert hall not in list_available(crew.room)
     assert "Salle des fêtes" in LogEntry.objects.get(kind="question").text
+    order_return(mayor, zone)
+    assert not LogEntry.objects.filter(kind="question", settled_by=None).exists()
 
 
 def test_a_shelter_in_the_hazards_zone_is_marked_and_never_first(crew, mayor):

@@ -43,6 +43,7 @@ def apply_proposal(*, alert: PublicAlert, proposal: Proposal | None, user: User,
     zone.shelter = _open_shelter(alert, proposal, user)
     zone.save(update_fields=["hazard", "shelter"])
     _link(alert, zone)
+    occupants.confine_shelters(zone=zone)
 
 
 @transaction.atomic

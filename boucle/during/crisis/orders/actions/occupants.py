@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any
+from uuid import UUID, uuid5
 
 from django.utils.translation import gettext as _
 
@@ -14,7 +15,8 @@ from boucle.during.crisis.alerts import named_shelters
 from boucle.during.crisis.alerts.actions import outdated
 from boucle.during.crisis.enums import EntryKind, Priority, ZoneKind
 from boucle.during.crisis.log.actions import entries
-from boucle.during.crisis.models import Room, Shelter, Zone
+from boucle.during.crisis.models import LogEntry, Room, Shelter, Zone
+from boucle.during.crisis.orders import destinations
 from boucle.during.crisis.queries import is_exercise
 from boucle.during.crisis.shelters import queries as shelters_queries
 from boucle.during.crisis.shelters.actions import publication
@@ -44,11 +46,18 @@ def follow_shelters(room: Room) -> Iterator[None]:
             _notify_managers(room, shelter)
 
 
+@site_language()
 def confine_shelters(*, zone: Zone, **kwargs: Any) -> None:
     """Record which shelters an order to stay in now holds."""
-    if zone.kind == ZoneKind.CONFINED:
-        with follow_shelters(zone.room):
-            zone.confined_shelters.set([] if zone.ended_at else list_shelters(Impact(zone)))
+    if zone.kind != ZoneKind.CONFINED:
+        return
+    inside = [] if zone.ended_at else list_shelters(Impact(zone))
+    released = [_build_question_uid(zone, each) for each in zone.confined_shelters.all() if each not in inside]
+    with follow_shelters(zone.room):
+        zone.confined_shelters.set(inside)
+    for question in LogEntry.objects.filter(uid__in=released, settled_by=None, strike=None):
+        draft = entries.EntryDraft(_("The order is lifted for this shelter."), settles=question, is_follow_up=True)
+        entries.create_entry(room=question.room, draft=draft)
 
 
 def list_shelters(impact: Impact) -> list[Shelter]:
@@ -60,7 +69,7 @@ def _get_instruction(shelter: Shelter) -> str:
     if shelter.is_evacuated:
         return _("This shelter must be evacuated. Call the crisis team to move its occupants.")
     if shelter.is_confined:
-        return _("Order to stay indoors: keep everybody inside, and close doors and windows.")
+        return destinations.describe_confinement(shelter)
     return _("The order is lifted for this shelter.")
 
 
@@ -85,7 +94,12 @@ def _notify_managers(room: Room, shelter: Shelter) -> None:
     if shelter.is_confined and not (shelter.is_evacuated or notified.sms):
         question = _("Phone the shelter’s manager: %(text)s") % {"text": text}
         draft = entries.EntryDraft(
-            question, kind=EntryKind.QUESTION, priority=Priority.URGENT, due_at=clock.now(), is_follow_up=True
+            question,
+            uid=_build_question_uid(shelter.confinements.latest("pk"), shelter),
+            kind=EntryKind.QUESTION,
+            priority=Priority.URGENT,
+            due_at=clock.now(),
+            is_follow_up=True,
         )
         entries.create_entry(room=room, draft=draft)
 
@@ -98,3 +112,7 @@ def _ask_unregistered(room: Room, shelter: Shelter, shelters: list[Shelter]) -> 
     places = set(gone.values_list("place", flat=True))
     there = [each for each in places if shelter in named_shelters.search(named_shelters.normalize(each), shelters)]
     status.ask_again(cases=gone.filter(place__in=there), source=StatusSource.ROUND)
+
+
+def _build_question_uid(zone: Zone, shelter: Shelter) -> UUID:
+    return uuid5(zone.uid, f"shelter {shelter.pk}")

@@ -37,6 +37,7 @@ def list_cases(*, zone: Zone) -> None:
         order_evacuation(zone=zone)
     elif zone.kind == ZoneKind.CONFINED:
         order_confinement(zone=zone)
+    if not zone.hazard:  # otherwise its approval does, once the alert that managers must hear refers to it
         occupants.confine_shelters(zone=zone)
 
 

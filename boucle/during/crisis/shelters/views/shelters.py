@@ -61,18 +61,6 @@ def shelter_list(request: HttpRequest, number: int) -> HttpResponseBase:
         key = uuid5(data["form_key"], f"{number} {draft}")
         _flash_opening(request, *opening.open_shelter(room=room, user=ctx.user, draft=draft, form_key=key))
 
-    def get_context() -> dict[str, Any]:
-        rows = queries.with_orders(queries.select_shelters(room)).select_related("refuge__town")
-        hazards = HazardAreas(room)
-        shelters = sorted(hazards.sort(rows), key=lambda each: (each.closed_at is not None, each.is_under_order))
-        readable = [each for each in shelters if each.room_id == room.pk or rules.can_enter(each.room, ctx.user)]
-        return {
-            "shelters": shelters,
-            "readable": readable,
-            "exposed": list(filter(hazards.find, shelters)),
-            **_search(SearchForm(post if "query" in post else None), readable, ctx),
-        }
-
     return form_actions.form_page(
         request,
         form,
@@ -80,8 +68,23 @@ def shelter_list(request: HttpRequest, number: int) -> HttpResponseBase:
         next_url=reverse("crisis:shelters", args=[number]),
         template="crisis/shelters/list.html",
         renderer=build_room_renderer(ctx),
-        get_context=get_context,
+        get_context=lambda: _describe_shelters(request, ctx),
     )
+
+
+def _describe_shelters(request: HttpRequest, ctx: RoomContext) -> dict[str, Any]:
+    room = ctx.room
+    post = request.POST
+    rows = queries.with_orders(queries.select_shelters(room)).select_related("refuge__town")
+    hazards = HazardAreas(room)
+    shelters = sorted(hazards.sort(rows), key=lambda each: (each.closed_at is not None, each.is_under_order))
+    readable = [each for each in shelters if each.room_id == room.pk or rules.can_enter(each.room, ctx.user)]
+    return {
+        "shelters": shelters,
+        "readable": readable,
+        "exposed": list(filter(hazards.find, shelters)),
+        **_search(SearchForm(post if "query" in post else None), readable, ctx),
+    }
 
 
 def _flash_opening(request: HttpRequest, shelter: Shelter, is_new: bool) -> None:
