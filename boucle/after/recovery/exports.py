@@ -8,7 +8,7 @@ from django.db.models import Count, Q, QuerySet, Sum
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from boucle.after.recovery.enums import CostKind, Damage, Decision
+from boucle.after.recovery.enums import CostKind, Damage, Decision, Lodging, Tenure
 from boucle.after.recovery.models import Cost, File, Recognition, Recovery
 from boucle.after.recovery.queries import deadlines, files
 from boucle.foundation.core import clock, formatting
@@ -70,6 +70,7 @@ def build_summary(standing: deadlines.Standing) -> Document:
 
 
 def iter_victim_rows(rows: Iterable[File]) -> Iterator[list[Any]]:
+    labels = {value: str(label) for value, label in (*Tenure.choices, *Lodging.choices)}  # translated once
     columns: dict[str, Callable[[File], Any]] = {
         _("File number"): lambda file: file.pk,
         _("First name and surname"): lambda file: file.name if file.contact else _("Erased file"),
@@ -77,12 +78,12 @@ def iter_victim_rows(rows: Iterable[File]) -> Iterator[list[Any]]:
         _("Telephone"): lambda file: file.phones,
         _("Email"): lambda file: file.emails,
         _("People in the household"): lambda file: file.size,
-        _("Occupancy status"): File.get_tenure_display,
+        _("Occupancy status"): lambda file: labels.get(file.tenure, ""),
         _("Insurance company"): lambda file: file.insurer,
         _("Cause of the damage"): lambda file: str(file.recognition or ""),
         _("Damage to the home"): lambda file: file.damage_label,
         _("What is damaged"): lambda file: file.description,
-        _("Where the household sleeps"): File.get_lodging_display,
+        _("Where the household sleeps"): lambda file: labels.get(file.lodging, ""),
         _("Name or address of the lodging"): lambda file: file.lodging_place,
         _("Help needed"): lambda file: file.need_labels,
         _("Lodged until"): lambda file: file.lodging_until,

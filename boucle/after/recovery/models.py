@@ -192,7 +192,7 @@ class File(models.Model):
 
     @property
     def damage_label(self) -> str:
-        return self.get_damage_display() or _("To assess")
+        return str(Damage(self.damage).label) if self.damage else _("To assess")
 
     @property
     def title(self) -> str:
