@@ -31,6 +31,7 @@ class Lodging(models.TextChoices):
 
 
 AWAY = (Lodging.NOWHERE, Lodging.SHELTER, Lodging.RELATIVES, Lodging.TEMPORARY)
+AT_HOME = (Lodging.HOME, Lodging.RETURNED)
 SETTLED = (Lodging.RETURNED, Lodging.ELSEWHERE)
 REHOUSED = (Lodging.RELATIVES, Lodging.TEMPORARY, Lodging.HOME, *SETTLED)
 

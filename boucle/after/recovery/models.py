@@ -9,7 +9,7 @@ from django.db import models
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from boucle.after.recovery.enums import CostKind, Damage, Decision, Lodging, Need, Phenomenon, Tenure
+from boucle.after.recovery.enums import AT_HOME, CostKind, Damage, Decision, Lodging, Need, Phenomenon, Tenure
 from boucle.during.cases.enums import CaseKind, CaseStatus
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import Team
@@ -122,6 +122,7 @@ class File(models.Model):
     owner = models.ForeignKey(USER, models.SET_NULL, null=True, blank=True, related_name="+")
     next_step = models.CharField(max_length=200, blank=True)
     next_on = models.DateField(null=True, blank=True)
+    sees_step = models.BooleanField(default=True)  # False: the step was written for another link, before a merge
     is_checked = models.BooleanField(default=False)  # staff have confirmed its damage
     has_news = models.BooleanField(default=False)  # from the household, which staff have yet to read
     may_be_duplicate = models.BooleanField(default=False)
@@ -185,6 +186,16 @@ class File(models.Model):
         region = phones.get_region(commune.country, commune.code)
         numbers = dict.fromkeys(number for each in files for number in each.household.phones.splitlines())
         return ", ".join(phones.format_for_display(number, region) for number in numbers)
+
+    @property
+    def whereabouts(self) -> str:
+        if self.lodging in AT_HOME:
+            return self.household.full_address
+        if not self.lodging:
+            return self.lodging_place or _("Lodging not known. Home: %(address)s") % {
+                "address": self.household.full_address
+            }
+        return ", ".join(filter(None, [self.get_lodging_display(), self.lodging_place]))
 
     @property
     def cannot_return(self) -> bool:

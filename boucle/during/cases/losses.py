@@ -15,14 +15,15 @@ from boucle.foundation.territories.addresses.values import Address
 class Losses:
     """Finds them by phone and by home, because a household's entries are not always linked."""
 
-    def __init__(self, situation: Situation) -> None:
+    def __init__(self, situation: Situation, others: Iterable[Case] = ()) -> None:
+        """`others` must not be sent home either, for a reason that the caller knows."""
         self._by_key: dict[str, list[Case]] = defaultdict(list)
         self._by_house: dict[str, list[Case]] = defaultdict(list)
         listed = queries.select_findable(situation).filter(Q(status=CaseStatus.DECEASED) | Q(is_displaced=True))
         declared = [row for match in registry.UNFIT_HOMES for row in Case.objects.filter(match(situation))]
         for row in declared:
             row.is_displaced = True  # not saved
-        for row in (*listed.select_related("split_from"), *declared):
+        for row in (*listed.select_related("split_from"), *declared, *others):
             for member in _list_household(row):
                 for key in (member.key, *member.phones.splitlines()):
                     self._by_key[key].append(row)

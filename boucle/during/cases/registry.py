@@ -11,6 +11,8 @@ from boucle.foundation.situations.models import Situation
 STILL_FOLLOWED: list[Callable[[], Q]] = []
 # Each matches the cases whose home a recovery holds to be unfit, even before staff have checked it.
 UNFIT_HOMES: list[Callable[[Situation], Q]] = []
+# Each matches the cases whose file says that they sleep at home.
+OCCUPIED_HOMES: list[Callable[[Situation], Q]] = []
 # By case id, its line in a shelter's register. None: a line that a later stay replaces.
 STAY_FINDERS: list[Callable[[Collection[int]], Mapping[int, Stay | None]]] = []
 # By situation id, the hours for which good news of a person counts.

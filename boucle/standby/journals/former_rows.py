@@ -32,7 +32,7 @@ ADDED_COLUMNS: dict[str, dict[str, Any]] = {
     "watch.StatusUpdate": {"asks_visit": False, "is_displaced": None},
     "cases.Case": dict.fromkeys(("is_at_least", "is_size_unknown", "is_uncompared", "is_to_notify"), False),
     "cases.StatusUpdate": {"may_wait": False, "is_notified": None},
-    "recovery.File": {"counts_building": False, "undo": None},
+    "recovery.File": {"counts_building": False, "sees_step": True, "undo": None},
     "watch.Zone": {"hazard": "", "shelter_id": None},
     "watch.PublicAlert": {"zone_id": None, "proposal": None},
     "watch.MunicipalOrder": {"zone_id": None},

@@ -2,17 +2,19 @@
 
 import re
 from datetime import timedelta
+from types import SimpleNamespace
 from uuid import uuid4
 
 import pytest
 from django.forms import model_to_dict
 from django.urls import reverse
 
-from boucle.after.recovery.actions import households, survey
+from boucle.after.recovery.actions import erasure, households, survey
 from boucle.after.recovery.queries import files
 from boucle.during.cases import queries
 from boucle.during.cases.actions import links
 from boucle.during.cases.losses import Losses
+from boucle.during.crisis.actions import get_or_create_room
 from boucle.during.crisis.closure.actions.merge import merge_situations
 from boucle.during.crisis.closure.actions.situation import close_situation
 from boucle.during.crisis.models import Household, Shelter, Zone
@@ -224,3 +226,44 @@ def test_a_file_that_says_home_brings_its_case_home(crew, recovery, mayor):
     end_zone(zone=Zone.objects.get(), user=crew.mayor)
     submit(mayor, get_file(recovery, "Aimé").path, "lodging", lodging="returned")
     assert (town.tally(crew).rows["return"], town.find(crew, "Aimé").is_to_notify) == (0, False)
+
+
+@pytest.mark.parametrize("erased", [0, 1])
+def test_erasing_one_partner_leaves_the_other_their_file(crew, recovery, mayor, client, url, erased):
+    couple = [
+        factory.file(recovery, name=name, description=f"Piano de {name}") for name in ("Marc Lambert", "Julie Renard")
+    ]
+    mayor.post(url("file_command", couple[1].pk), {"same": couple[0].pk})
+    submit(mayor, couple[0].path, "lodging", lodging="nowhere")
+    before = files.count_files(recovery)
+    leaver = couple.pop(erased)
+    erasure.empty_files(recovery.files.filter(pk=leaver.pk))
+    assert files.count_files(recovery) == before
+    assert [client.get(each.private_path).status_code for each in (*couple, leaver)] == [200, 404]
+    assert canary.find_traces(re.compile(leaver.title)) == {}
+
+
+def test_a_step_stays_with_its_own_link_through_a_merge_and_a_survey(crew, recovery, mayor, client, url):
+    neighbour = factory.file(recovery, crew.mayor, name="Luc Dethier", street="3 chemin de la Court, appt 2")
+    own = factory.file(recovery, street="3 chemin de la Court, appt 1", damage="uninhabitable")
+    assert not own.may_be_duplicate
+    submit(mayor, own.path, "lodging", next_step="Médiation")
+    mark(crew, recovery, "3 Chemin de la Court", "damaged")
+    assert get_file(recovery, "Modèle").is_checked
+    mayor.post(url("file_command", own.pk), {"same": neighbour.pk})
+    submit(mayor, neighbour.path, "lodging")
+    assert ["Médiation" in client.get(each.private_path).text for each in (own, neighbour)] == [True, False]
+
+
+def test_a_second_flood_uses_what_the_first_one_knows(crew, recovery, mayor):
+    first = factory.file(recovery, crew.mayor, street="1 chemin de la Court")
+    say(mayor, town.find(crew, "Aimé"), "deceased")
+    close_situation(situation=crew.room.situation, user=crew.mayor)
+    again = SimpleNamespace(room=get_or_create_room(factory.crisis(recovery.territory)), mayor=crew.mayor)
+    town.evacuate(again, "chemin de la Court")
+    assert town.find(again, "Modèle").is_evacuating
+    assert "Décès" in mayor.get(town.url(town.find(again, "Aimé"))).text
+    second = factory.start_early(again.room.situation, crew.mayor)
+    factory.file(second, crew.mayor, street="1 chemin de la Court", lodging="relatives")
+    first.refresh_from_db()
+    assert first.whereabouts == "Chez des proches"

@@ -7,23 +7,28 @@ from django.db.models import Q, QuerySet
 
 from boucle.after.recovery import rules
 from boucle.after.recovery.enums import STRICKEN
-from boucle.after.recovery.models import File, Note, Notice, Photo, Visit
+from boucle.after.recovery.models import File, Note, Notice, Photo, Visit, generate_link_key
 from boucle.after.recovery.queries import files as queries
 from boucle.during.cases.actions.erasure import erase_cases
 from boucle.during.cases.models import Case
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, person_names
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.personal_data.actions import columns
 
+FOLLOW_UP = "damage size needs recognition lodging lodging_place lodging_until owner is_checked closed_at".split()
+
 
 def match_expired() -> Q:
-    return Q(closed_at__lt=clock.now() - rules.RETENTION, contact__isnull=False, merged_into=None)
+    limit = clock.now() - rules.RETENTION
+    is_old = Q(closed_at__lt=limit, merged_into=None) | Q(merged_into__closed_at__lt=limit)
+    return is_old & Q(contact__isnull=False)
 
 
 def empty_files(files: QuerySet[File]) -> None:
-    """A household's file goes whole, with those merged into it."""
-    ids = {each.merged_into_id or each.pk for each in files}
-    files = File.objects.filter(Q(pk__in=ids) | Q(merged_into__in=ids))
+    """The files that are merged with these go too, unless they bear somebody else's name."""
+    asked = list(queries.with_households(files).exclude(contact=None))
+    ids = [pk for main in {each.merged_into or each for each in asked} for pk in _spare_relatives(main, asked)]
+    files = File.objects.filter(pk__in=ids)
     emptied = list(queries.with_households(files).exclude(contact=None))
     lookalikes = [other for each in emptied for other in queries.list_duplicates(each) if other.pk not in ids]
     for model in (Note, Notice, Photo):
@@ -33,6 +38,8 @@ def empty_files(files: QuerySet[File]) -> None:
     files.filter(closed_at=None).update(closed_at=clock.now())
     files.update(case=None, owner=None, lodging_until=None, next_on=None, may_be_duplicate=False, has_news=False)
     erase_cases(Case.objects.filter(pk__in=[each.case_id for each in emptied if each.is_declared]))
+    for each in emptied:  # or the link would lead to a relative's file
+        files.filter(pk=each.pk).update(link_key=generate_link_key())
     _keep_buildings(emptied)
     settle_doubts(lookalikes)
 
@@ -50,6 +57,28 @@ def settle_doubts(files: list[File]) -> None:
     """Drop the question of each file that no longer resembles another."""
     alone = [each.pk for each in files if each.may_be_duplicate and not queries.list_duplicates(each)]
     File.objects.filter(pk__in=alone).update(may_be_duplicate=False)
+
+
+def _spare_relatives(main: File, asked: list[File]) -> list[int]:
+    """Return the ids of a household's files to erase. A relative's then stands for it, with its follow-up."""
+    members = main.members
+    names = [each.household.name for each in members if each in asked]
+    heirs = [each for each in members if each not in asked and _is_another(each.household.name, names)]
+    if not heirs:
+        return [main.pk, *main.merged.values_list("pk", flat=True)]
+    heir = heirs[0]
+    gone = [each for each in members if each not in heirs]
+    erased_lines = {line for each in gone if each != main for line in each.description.splitlines()}
+    description = "\n".join(line for line in heir.description.splitlines() if line not in erased_lines)
+    File.objects.filter(Q(pk=main.pk) | Q(merged_into=main)).update(merged_into=heir)
+    inherited = {name: getattr(main, name) for name in FOLLOW_UP}
+    File.objects.filter(pk=heir.pk).update(merged_into=None, undo=None, description=description, **inherited)
+    heir.merged.exclude(undo=None).update(undo={"changes": {}, "parts": [], "is_linked": False})  # it quoted them
+    return [each.pk for each in gone]
+
+
+def _is_another(name: str, names: list[str]) -> bool:
+    return bool(name) and not any(each and person_names.may_be_same(name, each) for each in names)
 
 
 def _keep_buildings(emptied: list[File]) -> None:

@@ -8,7 +8,7 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 
 from boucle.after.recovery import rules
-from boucle.after.recovery.enums import REHOUSED, SETTLED, Lodging
+from boucle.after.recovery.enums import AT_HOME, REHOUSED, SETTLED, Lodging
 from boucle.after.recovery.models import File, Photo, Recovery
 from boucle.after.recovery.queries import files as queries
 from boucle.during.cases import engine
@@ -18,7 +18,7 @@ from boucle.during.cases.models import Case
 from boucle.during.cases.queries import IS_NAMED
 from boucle.during.crisis.people.actions import new_cases, stays
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, formatting
+from boucle.foundation.core import clock, formatting, person_names
 from boucle.foundation.core.attachments import Attachment
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.languages import site_language
@@ -28,6 +28,7 @@ from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.addresses import reader
 
 DETAILS = ("name", "phone", "street", "location")  # of the case
+LODGING = ("lodging", "lodging_place", "lodging_until")
 VERDICTS = ("is_checked", "has_news", "closed_at")
 
 
@@ -58,6 +59,9 @@ def update_file(*, file: File, user: User, seen: int | None, values: Mapping[str
     is_current = seen == file.version
     if not is_current:
         values = {name: value for name, value in values.items() if name not in VERDICTS}
+    if "next_step" in values or ("next_on" in values and not file.next_step):
+        file.sees_step = True
+        file.merged.update(sees_step=True)
     save_changes(file, values, note, user)
     return is_current
 
@@ -109,9 +113,10 @@ def reload(file: File) -> File:
 def update_cases(file: File, user: User) -> None:
     """Tell the crisis what staff have checked: whether the home is unfit, and where they now sleep."""
     record_home(file, user)
+    _move_in_earlier_files(file)
     for each in file.members if file.lodging in REHOUSED else ():
         stays.check_out(case=each.household, user=user)
-    if file.lodging in (Lodging.HOME, Lodging.RETURNED) and not file.cannot_return:
+    if file.lodging in AT_HOME and not file.cannot_return:
         own = Case.objects.filter(IS_NAMED, pk__in=[each.household.pk for each in file.members])
         for case in own.filter(instruction__in=LIFTED, status__in=engine.OUT):
             reports.record(
@@ -127,6 +132,17 @@ def record_home(file: File, user: User) -> None:
             reports.record(case=case, report=report)
 
 
+def _move_in_earlier_files(file: File) -> None:
+    """A household that is stricken twice sleeps in one place."""
+    values = {name: getattr(file, name) for name in LODGING}
+    earlier = queries.select_lookalikes(file).filter(queries.IS_OPEN, recovery__lt=file.recovery_id)
+    for other in earlier.exclude(**values) if file.lodging else ():
+        is_namesake = bool(file.name) and person_names.is_same(file.name, other.name)
+        has_moved = not {file.lodging, other.lodging} <= set(AT_HOME)
+        if is_namesake and has_moved and file.household.location.is_same_home(other.household.location):
+            save_changes(reload(other), values, str(file.recovery))
+
+
 def _apply(file: File, values: Mapping[str, Any]) -> None:
     has_moved = file.lodging and values.get("lodging", file.lodging) != file.lodging
     if has_moved:  # the place and the date were those of the former lodging
@@ -136,7 +152,7 @@ def _apply(file: File, values: Mapping[str, Any]) -> None:
         setattr(file, name, values[name])
     if file.lodging in (Lodging.NOWHERE, Lodging.HOME, *SETTLED):
         file.lodging_until = None
-    if file.lodging in (Lodging.HOME, Lodging.RETURNED):
+    if file.lodging in AT_HOME:
         file.lodging_place = ""
     if values.keys() & {*DETAILS, "email"}:
         _apply_details(file, values)

@@ -13,6 +13,7 @@ from django.utils.translation import gettext as _
 
 from boucle.after.recovery import rules
 from boucle.after.recovery.actions import erasure, files
+from boucle.after.recovery.actions.files import LODGING
 from boucle.after.recovery.enums import get_worst
 from boucle.after.recovery.models import File
 from boucle.after.recovery.queries import files as queries
@@ -22,11 +23,12 @@ from boucle.foundation.accounts.models import User
 from boucle.foundation.core.errors import NotAllowedError
 from boucle.foundation.core.languages import site_gettext
 
-LODGING = ("lodging", "lodging_place", "lodging_until")
-ANSWERS = ("size", "tenure", "insurer", "owner_id", "next_step", "next_on")
+ANSWERS = ("size", "tenure", "insurer", "owner_id")
+STEP = ("next_step", "next_on")
 COMBINED = (
     *LODGING,
     *ANSWERS,
+    *STEP,
     "damage",
     "description",
     "needs",
@@ -45,14 +47,24 @@ def merge_files(*, file: File, other: File, user: User | None = None) -> File:
     older, newer = sorted((files.reload(file), files.reload(other)), key=lambda each: each.pk)
     kept, part = sorted((older, newer), key=_rank)
     parts = list(part.merged.values_list("pk", flat=True))
+    addressee, unaddressed = (kept, part) if kept.step_label or not part.step_label else (part, kept)
+    unaddressed.sees_step = False
+    unaddressed.merged.update(sees_step=False)
     part.merged.update(merged_into=kept)
     part.merged_into = kept
     part.undo = {"changes": {}, "parts": parts, "is_linked": part.household == kept.household}
-    lend(kept, part, _combine(older, newer))
+    lend(kept, part, _combine(older, newer) | {name: getattr(addressee, name) for name in STEP})
     files.add_note(kept, site_gettext("File no. %(number)d is merged into this one.") % {"number": part.pk}, user)
     kept.notices.filter(is_settled=False, email=None, sms=None).delete()  # there may now be a way to reach them
     erasure.settle_doubts([kept])
     return files.reload(kept)
+
+
+def list_separable(file: File) -> list[File]:
+    """Return one file for each merge. Those that came with it leave with it."""
+    parts = [each for each in file.members[1:] if each.undo is not None]
+    carried = {pk for each in parts for pk in (each.undo or {})["parts"]}
+    return [each for each in parts if each.pk not in carried]
 
 
 def lend(kept: File, part: File, values: Mapping[str, Any]) -> None:
@@ -65,7 +77,7 @@ def lend(kept: File, part: File, values: Mapping[str, Any]) -> None:
     for name, value in _serialize(kept).items():
         if value != before[name]:
             changes[name] = [changes.get(name, [before[name]])[0], value]
-    part.save(update_fields=["merged_into", "undo"])
+    part.save(update_fields=["merged_into", "undo", "sees_step"])
 
 
 @transaction.atomic
@@ -108,9 +120,11 @@ def _undo(part: File, user: User | None) -> File:
         former["owner_id"] = None
     if not kept.recovery.recognitions.filter(pk=former.get("recognition_id") or 0).exists():
         former.pop("recognition_id", None)
-    File.objects.filter(pk=kept.pk).update(**former, version=kept.version + 1)
+    File.objects.filter(pk=kept.pk).update(
+        **former, sees_step=kept.sees_step or not former.keys().isdisjoint(STEP), version=kept.version + 1
+    )
     kept.merged.filter(pk__in=part.undo["parts"]).update(merged_into=part)
-    File.objects.filter(pk=part.pk).update(merged_into=None, undo=None, may_be_duplicate=False)
+    File.objects.filter(pk=part.pk).update(merged_into=None, undo=None, sees_step=True, may_be_duplicate=False)
     files.add_note(kept, site_gettext("File no. %(number)d is another household’s.") % {"number": part.pk}, user)
     return kept
 

@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from boucle.after.recovery import rules
 from boucle.after.recovery.actions import files, households
-from boucle.after.recovery.enums import Damage, get_worst
+from boucle.after.recovery.enums import STRICKEN, Damage, get_worst
 from boucle.after.recovery.models import File, Recovery, Visit
 from boucle.after.recovery.queries import files as queries
 from boucle.during.cases.enums import CaseKind, Instruction
@@ -109,10 +109,10 @@ def mark_door(*, visit: Visit, damage: str, team: Team) -> None:
     if damage != Damage.NONE:
         households.open_at_door(recovery=visit.recovery, door=visit.door)
     for file in queries.list_at(visit.recovery, visit.door.location):
-        if file.damage == damage:
-            files.add_note(file, note)
-        elif _rests_on_marks_alone(file):
+        if _rests_on_marks_alone(file):
             _correct(file, damage, note)
+        elif file.damage == damage or (file.damage in STRICKEN and damage == Damage.DAMAGED):  # one flat may be worse
+            files.add_note(file, note)
         else:
             files.save_changes(
                 file, {"damage": get_worst(file.damage, damage), "is_checked": False, "closed_at": None}, note

@@ -8,6 +8,7 @@ class Migration(migrations.Migration):
 
     operations = [
         migrations.AddField("file", "counts_building", models.BooleanField(default=False)),
+        migrations.AddField("file", "sees_step", models.BooleanField(default=True)),
         migrations.AddField("file", "undo", models.JSONField(blank=True, null=True)),
         migrations.AlterField("file", "damage", models.CharField(blank=True, choices=DAMAGES, max_length=13)),
         migrations.AddField("photo", "is_from_household", models.BooleanField(default=False)),

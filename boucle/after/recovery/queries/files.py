@@ -8,7 +8,7 @@ from django.db.models import Case as Switch
 from django.db.models import Count, F, Prefetch, Q, QuerySet, When
 from django.db.models.functions import Coalesce
 
-from boucle.after.recovery.enums import AWAY, SETTLED, STRICKEN, Damage, Lodging
+from boucle.after.recovery.enums import AT_HOME, AWAY, SETTLED, STRICKEN, Damage, Lodging
 from boucle.after.recovery.models import File, Notice, Recognition, Recovery, Visit
 from boucle.during.cases import queries as cases_queries
 from boucle.during.cases.engine import matching
@@ -137,9 +137,18 @@ def select_lookalikes(file: File) -> QuerySet[File]:
 
 
 def list_duplicates(file: File) -> list[File]:
-    """Return the lookalikes in the same event, except those that the crisis has told apart."""
+    """Return the lookalikes in the same event, except those that are known to be other people."""
     others = select_lookalikes(file).filter(recovery=file.recovery_id)
-    return [each for each in others if each.household.pk not in (file.household.distinct_ids or ())]
+    return [each for each in others if not _are_apart(file.household, each.household)]
+
+
+def _are_apart(one: Case, other: Case) -> bool:
+    are_strangers = not person_names.may_be_same(one.name, other.name) and not _share_phone(one, other)
+    return other.pk in (one.distinct_ids or ()) or (are_strangers and one.location.is_other_unit(other.location))
+
+
+def _share_phone(one: Case, other: Case) -> bool:
+    return not set(one.phones.splitlines()).isdisjoint(other.phones.splitlines())
 
 
 def find_twin(file: File) -> File | None:
@@ -151,8 +160,7 @@ def find_twin(file: File) -> File | None:
 def is_same_household(one: Case, other: Case) -> bool:
     """It takes the name, the phone and the home. Anything less is a question for staff."""
     has_name = bool(one.name and other.name) and person_names.may_be_same(one.name, other.name)
-    has_phone = not set(one.phones.splitlines()).isdisjoint(other.phones.splitlines())
-    return has_name and has_phone and one.location.is_same_home(other.location)
+    return has_name and _share_phone(one, other) and one.location.is_same_home(other.location)
 
 
 def list_at(recovery: Recovery, house: Address) -> list[File]:
@@ -241,11 +249,19 @@ def match_followed_cases() -> Q:
 
 
 def match_unfit_cases(situation: Situation) -> Q:
-    """A home that an earlier event made unfit counts too, while its file is open."""
-    granted = File.objects.filter(match_granting([situation.territory_id], GroupAccess.ACT, "recovery__territory"))
-    unfit = granted.filter(IS_OPEN, damage=Damage.UNINHABITABLE, merged_into=None).exclude(lodging__in=SETTLED)
-    members = File.objects.filter(Q(pk__in=unfit) | Q(merged_into__in=unfit))
-    return Q(pk__in=members.values("case") if situation.nature in PUBLIC_NATURES else [])
+    unfit = _select_readable(situation).filter(damage=Damage.UNINHABITABLE).exclude(lodging__in=SETTLED)
+    return Q(pk__in=File.objects.filter(Q(pk__in=unfit) | Q(merged_into__in=unfit)).values("case"))
+
+
+def match_cases_at_home(situation: Situation) -> Q:
+    return Q(pk__in=_select_readable(situation).filter(lodging__in=AT_HOME).values_list(ROOT))
+
+
+def _select_readable(situation: Situation) -> QuerySet[File]:
+    """Select the open files, of any event, that a crisis may use. An exercise names no real person."""
+    is_granted = match_granting([situation.territory_id], GroupAccess.ACT, "recovery__territory")
+    files = File.objects.filter(IS_OPEN, is_granted, merged_into=None)
+    return files if situation.nature in PUBLIC_NATURES else files.none()
 
 
 def select_victims(recognition: Recognition) -> QuerySet[File]:

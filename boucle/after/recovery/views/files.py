@@ -280,7 +280,7 @@ def _describe(request: MemberRequest, file: File) -> dict[str, Any]:
         "other_events": [each for each in lookalikes if each.recovery_id != recovery.pk],
         "cases": cases,
         "listed": listed if listed and can_operate(recovery.situation.room, request.user) else None,
-        "parts": file.members[1:],
+        "parts": merges.list_separable(file),
         "notes": Note.objects.filter(queries.match_members(file)).select_related("user"),
         "photos": Photo.objects.filter(queries.match_members(file)).defer("content"),
         "can_certify": rules.can_certify(file),

@@ -156,6 +156,7 @@ def call_list(request: MemberRequest, number: int, pk: int) -> HttpResponse:
     waiting = files.with_members(files.select_unnotified(recognition)).order_by("contact__email", "pk")
     page = Paginator(waiting, lookups.PAGE_SIZE).get_page(request.GET.get("page"))
     lookups.log_access(request, page)
+    files.attach_shelters(list(page))
     queued = recognition.notices.filter(file__in=list(page)).select_related("email", "sms")
     states = {each.file_id: get_delivery_state(each.email or each.sms) for each in queued}
     context = {

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+from django.db.models import Q
+
 from boucle.during.cases import engine
 from boucle.during.cases.enums import CaseKind, CaseStatus
 from boucle.during.cases.losses import Losses
@@ -10,10 +12,10 @@ from boucle.during.cases.queries import match_group, select_history
 from boucle.during.crisis.alerts.display import AlertText, build_alert_texts
 from boucle.during.crisis.alerts.queries import find_order_alert
 from boucle.during.crisis.enums import ZoneKind
-from boucle.during.crisis.models import PublicAlert
+from boucle.during.crisis.models import Household, PublicAlert, Shelter
 from boucle.during.crisis.orders import addresses
 from boucle.during.crisis.people.queries import select_alert_calls
-from boucle.during.crisis.shelters.queries import list_available
+from boucle.during.crisis.shelters.queries import list_available, select_confined_cases
 from boucle.during.crisis.zones.impact import Impact
 from boucle.during.mutual_aid.models import Need
 from boucle.during.mutual_aid.queries.callees import read_case, select_callees
@@ -36,9 +38,8 @@ def describe_calls(case: Case) -> dict[str, Any]:
     languages = {call.subscriber.language for call in calls}
     has_left = case.kind == CaseKind.PERSON and case.evacuated > 0
     order = case.zone if case.is_evacuating and not has_left else None
-    losses = Losses(case.situation).find(case.key, case.phones.splitlines(), case.location) if case.is_lifted else []
     return {
-        "losses": losses,
+        **(_describe_obstacles(case) if case.instruction else {}),
         "callee": read_case(callee) if callee else None,
         "alerts": [text for alert in to_read for text in _list_texts(alert, languages)],
         "awaits_alert": bool(calls),
@@ -46,6 +47,18 @@ def describe_calls(case: Case) -> dict[str, Any]:
         "order_shelters": sorted(list_available(order.room), key=lambda each: each != order.shelter) if order else [],
         "is_return_to_tell": case.is_lifted and not case.is_displaced and not _is_back_home(case),
         "is_unchecked": case.contact_id is not None and case.source in engine.SELF_DECLARED,
+    }
+
+
+def _describe_obstacles(case: Case) -> dict[str, Any]:
+    """Return the deaths and unfit homes of a case's household, and the shelter that it may not leave."""
+    confined = select_confined_cases(case.situation.room)
+    found = Losses(case.situation, confined).find(case.key, case.phones.splitlines(), case.location)
+    roots = [each.root_id for each in found]
+    stays = Household.objects.filter(Q(case__in=roots) | Q(case__merged_into__in=roots), left_at=None)
+    return {
+        "losses": found,
+        "confined": Shelter.objects.filter(households__in=stays).exclude(confinements=None).first(),
     }
 
 

@@ -156,6 +156,13 @@ def load_orders(shelter: Shelter) -> Shelter:
     return shelter
 
 
+def select_confined_cases(room: Room) -> QuerySet[Case]:
+    """Select every row of those who are in a shelter that nobody may leave."""
+    shelters = select_exposed(room).filter(_match_confined())
+    roots = cases_queries.select_roots(Case.objects.filter(stays__shelter__in=shelters, stays__left_at=None))
+    return Case.objects.filter(Q(pk__in=roots) | Q(merged_into__in=roots))
+
+
 def match_under_order() -> Q:
     return Q(match_evacuated()) | Q(_match_confined())
 

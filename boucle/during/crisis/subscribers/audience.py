@@ -21,6 +21,7 @@ from boucle.during.crisis.enums import AlertChannel, CapMessageType, ZoneKind
 from boucle.during.crisis.maps import areas as maps_areas
 from boucle.during.crisis.maps.engine import shapes
 from boucle.during.crisis.models import AlertSubscriber, PublicAlert
+from boucle.during.crisis.shelters.queries import select_confined_cases
 from boucle.during.crisis.subscribers import deliveries
 from boucle.during.crisis.zones.drafts import build_zone
 from boucle.foundation.core import formatting, text
@@ -131,13 +132,14 @@ class Audience:
         self.told = _list_notified(alert) if is_end else set()
         self.holding = [*self.area.excluded, *_list_other_evacuations(alert)] if is_end and alert.zone_id else []
         self.texts = {each.language: each for each in display.build_alert_texts(alert)}
-        self.losses = Losses(alert.room.situation) if is_end and alert.zone and alert.zone.is_evacuation else None
+        is_return = is_end and alert.zone and alert.zone.is_evacuation
+        self.losses = Losses(alert.room.situation, select_confined_cases(alert.room)) if is_return else None
 
     def includes(self, recipient: Recipient) -> bool:
         return self.concerns(recipient) and not self.is_withheld(recipient)
 
     def is_withheld(self, recipient: Recipient) -> bool:
-        """Staff phone a bereaved or homeless household instead of sending it the return."""
+        """Staff phone a bereaved, homeless or confined household instead of sending it the return."""
         key = f"subscriber:{recipient.id}"
         return bool(self.losses and self.losses.find(key, [recipient.destination], recipient.location))
 

@@ -44,7 +44,7 @@ def list_kinds() -> list[Kind]:
             Watch(PublicAlert, "room", field="room"),
             Watch(AlertDispatch),
             Watch(AlertCall, field="alert"),
-            Watch(Case, "calls__case", changing="status merged_into"),
+            Watch(Case, "calls__case", changing="status merged_into is_to_notify"),
             Watch(Case, "calls__case", field="merged_into"),
             Watch(Case, "calls__case__merged_into", field="merged_into"),
             *(Watch(StatusUpdate, f"calls__case{path}", field="case") for path in RELATIVES),

@@ -98,12 +98,12 @@ def select_dispatched() -> QuerySet[PublicAlert]:
 
 
 def select_waiting_calls() -> QuerySet[AlertCall]:
-    """Select the calls still to make: nobody has spoken to the case since, and it is not known to be elsewhere."""
+    """Select the calls still to make: nobody has spoken to the case since, and it is home or awaits the return."""
     is_in_group = Q(case=OuterRef("root")) | Q(case__in=Case.objects.filter(merged_into=OuterRef(OuterRef("root"))))
     news = StatusUpdate.objects.filter(is_in_group, source__in=SPOKEN, at__gte=OuterRef("due_since"))
     news = news.filter(Q(is_notified=True) | ~Q(status__in=("", CaseStatus.TO_WARN, CaseStatus.MISSING)))
     calls = AlertCall.objects.filter(case__isnull=False, due_since__isnull=False)
-    at_home = calls.exclude(case__status__in=(*engine.OUT, *engine.CASUALTIES))
+    at_home = calls.exclude(case__status__in=(*engine.OUT, *engine.CASUALTIES), case__is_to_notify=False)
     waiting: QuerySet[AlertCall] = at_home.annotate(root=Coalesce("case__merged_into", "case")).filter(~Exists(news))
     return waiting
 

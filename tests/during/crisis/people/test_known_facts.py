@@ -10,12 +10,13 @@ from boucle.before.town.enums import Content
 from boucle.before.town.models import HazardZone
 from boucle.during.cases import queries
 from boucle.during.cases.actions import links
-from boucle.during.crisis.models import LogEntry, Shelter
+from boucle.during.crisis.models import AlertSubscriber, LogEntry, Shelter
 from boucle.during.crisis.orders.address_check import check_address
 from boucle.during.crisis.people.queries import select_to_phone
 from boucle.during.crisis.shelters.actions import opening
 from boucle.during.crisis.shelters.queries import list_available, list_public_shelters
 from boucle.during.crisis.subscribers.actions import dispatch
+from boucle.during.crisis.subscribers.queries import load_delivery
 from boucle.foundation.core import clock, ids
 from boucle.foundation.sms.models import OutgoingSms
 from tests.during.crisis.people.evacuation_helpers import say
@@ -142,3 +143,29 @@ def test_the_alert_is_over_only_if_no_other_holds_there(crew, mayor, street, sta
     draft = draft_return(mayor, give_order(mayor, crew.room, streets=COURT))
     give_order(mayor, crew.room, streets=street, **GAS)
     assert approve(mayor, draft).texts[0]["headline"].startswith(start)
+
+
+def test_nobody_is_sent_home_from_a_shelter_that_they_must_not_leave(crew, mayor):
+    subscribe(crew, "+33639980021", address=f"1 {COURT}")
+    zone = give_order(mayor, crew.room, streets=COURT)
+    check_in(crew, "Wéry", 2, "0639980021")
+    give_order(mayor, crew.room, streets="place Haute", **GAS)
+    draft = draft_return(mayor, zone)
+    assert "Gymnase. Mise à l’abri" in read_page(mayor, crew, "alert", draft.pk)
+    end = approve(mayor, draft)
+    dispatch.queue_next_chunks()
+    assert not OutgoingSms.objects.filter(batch=f"alert:{end.pk}").exists()
+    script = read_page(mayor, crew, "party", zone.cases.get(phones="+33639980021").pk)
+    assert ("Gymnase. Mise à l’abri" in script, "pouvez rentrer" in script) == (True, False)
+
+
+def test_an_evacuee_with_a_landline_is_not_reached_until_somebody_calls(crew, mayor):
+    subscribe(crew, "+33639980021", address=f"1 {COURT}")
+    AlertSubscriber.objects.update(channel="call")
+    zone = give_order(mayor, crew.room, streets=COURT)
+    say(mayor, zone.cases.get(phones="+33639980021"), "left")
+    end = approve(mayor, draft_return(mayor, zone))
+    dispatch.queue_next_chunks()
+    assert load_delivery(end).calls == {"waiting": 1, "reached": 0}
+    say(mayor, zone.cases.get(phones="+33639980021"), "warned")
+    assert load_delivery(end).calls == {"waiting": 0, "reached": 1}

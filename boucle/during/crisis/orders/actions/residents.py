@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from boucle.before.town.enums import NEVER_OPEN_STAKES, StakeType
 from boucle.before.town.models import Stake
-from boucle.during.cases import engine, queries
+from boucle.during.cases import engine, queries, registry
 from boucle.during.cases.actions import listing
 from boucle.during.cases.engine import lookalikes
 from boucle.during.cases.enums import CaseKind
@@ -103,6 +103,21 @@ def iter_known(impact: Impact) -> Iterator[Found]:
                 ),
                 False,
             )
+
+
+def iter_victims(impact: Impact, found: list[Found]) -> Iterator[Found]:
+    """Those whom only a victim's file places in the zone."""
+    numbers = {number for draft, _cannot_leave in found for number in draft.phones.splitlines()}
+    keys = {draft.key for draft, _cannot_leave in found}
+    situation = impact.zone.room.situation
+    for case in (each for match in registry.OCCUPIED_HOMES for each in Case.objects.filter(match(situation))):
+        own = case.phones.splitlines()
+        is_listed = case.key in keys or not numbers.isdisjoint(own)
+        if case.name and not is_listed and impact.contains(case.location):
+            identity = listing.describe(situation, case.name, own, case.location, "")
+            draft = Case(key=f"victim:{case.pk}", kind=CaseKind.HOUSEHOLD, is_size_unknown=True, **identity)
+            draft.territory_id = case.territory_id
+            yield draft, False
 
 
 def _has_phone_too(subscriber: AlertSubscriber) -> bool:

@@ -232,13 +232,14 @@ def _iter_door_rows(situation: Situation, houses: Collection[Address]) -> Iterat
 
 
 def _build_named_cases(room: Room, impact: Impact) -> list[residents.Found]:
-    return [
+    found = [
         *residents.iter_sites(impact, impact.list_sites()),
         *((_build_shelter(room, shelter), True) for shelter in occupants.list_shelters(impact)),
         *residents.iter_people(impact, impact.select_near_people()),
         *residents.iter_subscribers(impact, impact.select_near_subscribers()),
         *residents.iter_known(impact),
     ]
+    return [*found, *residents.iter_victims(impact, found)]
 
 
 def _build_shelter(room: Room, shelter: Shelter) -> Case:
