@@ -38,6 +38,9 @@ hypothesis_settings.register_profile(
     "ours", deadline=None, suppress_health_check=[HealthCheck.too_slow], derandomize=not os.environ.get("ALL")
 )
 hypothesis_settings.load_profile("ours")
+if not os.environ.get("ALL"):
+    # Hypothesis also draws the constants of the modules imported so far, which depend on the tests that ran before.
+    pytest.MonkeyPatch().setattr("hypothesis.internal.conjecture.providers.is_local_module_file", lambda _path: False)
 
 HERE = frozenset({"localhost", "127.0.0.1", ""})
 CHROMIUM = [

@@ -72,6 +72,7 @@ def round_trip(name: str, given_items: list[Item]) -> list[Item]:
 @pytest.mark.parametrize("name", sorted(formats.FORMATS))
 @given(item=ITEMS)
 @example(item=SAMPLE_ITEM)
+@example(item=items.normalize_item({"type": "article", "title": "Crue", "editor": [{"literal": "others"}]}))
 @settings(max_examples=60)
 def test_a_reference_survives_a_round_trip(name: str, item: Item) -> None:
     if item.get("title"):

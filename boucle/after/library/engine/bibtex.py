@@ -13,8 +13,6 @@ from boucle.after.library.engine.latex import strip_braces
 from boucle.foundation.core import text as core_text
 from boucle.foundation.files.cells import dates
 
-OTHERS = "others"  # BibTeX's "et al."
-
 # Silence the parser's log: this module reports the same errors to the user.
 logging.getLogger("bibtexparser").setLevel(logging.CRITICAL)
 
@@ -82,8 +80,7 @@ def _entry_to_item(entry: model.Entry) -> Item:
         csl_item[name.removeprefix(bibtex_mappings.CUSTOM_FIELD_PREFIX)] = strip_braces(values[name])
     for role in bibtex_mappings.NAME_FIELDS:
         if values.get(role):
-            people = [_parse_person(each) for each in _as_list(values[role])]
-            csl_item[role] = [names.ET_AL if each.get("literal", "").lower() == OTHERS else each for each in people]
+            csl_item[role] = [_parse_person(each) for each in _as_list(values[role])]
     csl_item["issued"] = _parse_issued_date(values)
     for csl, name in (("accessed", "urldate"), ("event-date", "eventdate")):
         if values.get(name):
@@ -171,7 +168,7 @@ def _build_date_fields(item: Item) -> dict[str, str]:
 def _format_name(name: Item) -> str:
     """Format a name as `von Family, Jr, Given`. Braces protect the names that BibTeX would split wrongly."""
     if name == names.ET_AL:
-        return OTHERS
+        return names.OTHERS
     if name.get("literal"):
         return f"{{{latex.escape(name['literal'])}}}"
     particle = name.get("non-dropping-particle", "")
