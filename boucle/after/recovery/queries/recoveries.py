@@ -3,7 +3,7 @@
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import Count, F, Prefetch, Q, QuerySet, Sum
+from django.db.models import Count, Exists, F, OuterRef, Prefetch, Q, QuerySet, Sum
 
 from boucle.after.recovery.enums import CostKind, Damage
 from boucle.after.recovery.models import Cost, Receipt, Recovery, Visit
@@ -44,18 +44,24 @@ def list_under_way(place: Territory) -> QuerySet[Recovery]:
 
 def select_startable_communes(situation: Situation, user: User) -> QuerySet[Territory]:
     """Select the communes of a real crisis that the user coordinates, and that have no recovery from it."""
-    communes = accounts_queries.list_coordinated_territories(user).filter(level=Level.COMMUNE)
     if situation.merged_into_id or situation.nature not in PUBLIC_NATURES:
-        return communes.none()
+        return Territory.objects.none()
     started = situation.recoveries.values("territory")
-    return communes.filter(match_within([situation.territory_id], "pk")).exclude(pk__in=started).order_by("name")
+    inside = _select_coordinated_communes(user).filter(match_within([situation.territory_id], "pk"))
+    return inside.exclude(pk__in=started).order_by("name")
+
+
+def _select_coordinated_communes(user: User) -> QuerySet[Territory]:
+    return accounts_queries.list_coordinated_territories(user).filter(level=Level.COMMUNE)
 
 
 def list_startable(user: User) -> list[Situation]:
     places = accounts_queries.list_coordinated_territories(user)
     crises = Situation.objects.public().filter(territory__inward__inside__in=places)
-    latest = crises.select_related("territory").distinct()[:MAX_OFFERED]
-    return [each for each in latest if select_startable_communes(each, user).exists()]
+    started = Recovery.objects.filter(territory=OuterRef("pk"), situation=OuterRef(OuterRef("pk")))
+    communes = _select_coordinated_communes(user).filter(~Exists(started), outward__outside=OuterRef("territory"))
+    latest = crises.select_related("territory").annotate(has_communes=Exists(communes)).distinct()[:MAX_OFFERED]
+    return [each for each in latest if each.has_communes and not each.merged_into_id]
 
 
 def list_steps(commune: Territory) -> list[Return]:

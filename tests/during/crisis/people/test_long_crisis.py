@@ -70,7 +70,9 @@ def test_a_shelter_inside_the_zone_is_an_emergency_and_nobody_is_sent_there(crew
     Shelter.objects.update(address="3 chemin de la Court")
     evacuate(crew)
     assert (find(crew, "Gymnase").status, tally(crew).total) == ("transport", 304 + 1)  # its occupants: at least one
-    assert "Gymnase" not in read_main(mayor.get(url(find(crew, "Aimé")))).get("region", "À dire").text
+    script = read_main(mayor.get(url(find(crew, "Aimé")))).get("region", "À dire").text
+    assert "N’allez pas à ce centre d’accueil (Gymnase)" in script
+    assert script.count("Gymnase") == 1
     assert list_public_shelters(crew.room.situation.territory) == []
     opening.close_shelter(shelter=Shelter.objects.get(), user=crew.mayor)
     assert find(crew, "Gymnase").status == "left"
