@@ -5,7 +5,6 @@ import gc
 import os
 import signal
 import sys
-import threading
 from difflib import get_close_matches
 from importlib import metadata
 from io import TextIOWrapper
@@ -24,7 +23,6 @@ from django.core.management import (
 from django.db import DatabaseError, connection
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import call_stack
 from config.environment import LANGUAGE, ROOT, InvalidNumberError
 
 GC_THRESHOLD = 20_000  # allocations between collections; migrations and imports create many short-lived objects
@@ -58,8 +56,6 @@ def _apply_stored_settings() -> None:
 def main() -> None:
     """Run a command. An expected error is printed as one line on stderr, with a non-zero exit code."""
     gc.disable()  # Speed up start-up by a fifth: the collector would only scan modules that are never freed.
-    call_stack.reserve_under(run_command)
-    call_stack.reserve_under(threading.Thread.run)
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "config.settings")
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper):

@@ -6,9 +6,8 @@ from boucle.after.lessons.debrief import urls as debrief_urls
 from boucle.commons.moderation import urls as moderation_urls
 from boucle.during.crisis import urls as crisis_urls
 from boucle.during.crisis.closure import urls as closure_urls
-from boucle.foundation.core.resolvers import IndexedResolver, Route
 
-routes: list[Route] = [
+urlpatterns = [
     path("", include("boucle.foundation.server.urls")),
     path("account/", include("boucle.foundation.accounts.urls")),
     path("territories/", include("boucle.foundation.territories.urls")),
@@ -41,7 +40,6 @@ routes: list[Route] = [
     path("", include("boucle.site.catalogue.urls")),
     path("", include("boucle.site.urls")),
 ]
-urlpatterns = [IndexedResolver(routes)]
 
 handler400 = "boucle.site.views.errors.bad_request"
 handler403 = "boucle.site.views.errors.forbidden"

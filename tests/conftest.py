@@ -23,7 +23,6 @@ from playwright.sync_api import Browser, ConsoleMessage, Page, Request, Response
 from pytest_django import DjangoDbBlocker
 from pytest_django.live_server_helper import LiveServer
 
-from boucle.foundation.core import call_stack
 from config import translations
 from tests import commits, engines, scenes, statements, tiers, whitespace
 from tests.front import front  # noqa: F401  # fixture
@@ -72,8 +71,9 @@ STAGE = scenes.Stage()
 def pytest_sessionstart() -> None:
     translations.compile_all()
     gc.set_threshold(50_000, 20, 50)  # by default, collecting garbage takes a third of the time to load the tests
+    # CPython frees each 16 kB chunk of its stack as soon as it is empty. Under a large frame, calls fit in one chunk.
     for function in (pytest.Function.setup, pytest.Function.runtest, threading.Thread.run):
-        call_stack.reserve_under(function)
+        function.__code__ = function.__code__.replace(co_stacksize=2**14)
 
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects
