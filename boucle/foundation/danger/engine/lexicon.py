@@ -1,6 +1,7 @@
 """Find the concepts of `data/concepts.txt` in a text. A concept groups synonyms from four languages."""
 
 import re
+from collections import defaultdict
 from functools import cache
 from pathlib import Path
 
@@ -17,6 +18,7 @@ _REPEATED_LETTER = re.compile(r"([b-np-tv-z])\1+")
 _FRENCH_NE = re.compile(r"(?<! nouveau) ne?(?= )")
 _LEADING_CHOICE = re.compile(r"\((?!\?)([^()]*)\)(?![?*+{])")
 _CAPTURE = re.compile(r"\((?!\?)")
+_REQUIRED_LETTER = re.compile(r"[a-z](?![?*+{])")
 _SMS_SPELLINGS = {
     "pa": "pas", "pu": "plus", "plu": "plus", "ds": "dans", "dan": "dans", "ya": "y a", "jai": "j ai",
     "g": "j ai", "chui": "je suis", "chuis": "je suis", "jsuis": "je suis", "jsui": "je suis", "sui": "suis",
@@ -59,15 +61,36 @@ def _load_patterns() -> dict[str, re.Pattern[str]]:
         if line.startswith("["):
             patterns = sections[line.strip("[]")] = []
         elif line and not line.startswith("#"):
-            patterns += (_speed_up(_expand(each)) for each in line.split(", "))
-    return {name: re.compile(f" (?:{'|'.join(patterns)})(?= )") for name, patterns in sections.items()}
+            patterns += (branch for each in line.split(", ") for branch in _list_branches(_expand(each)))
+    return {name: _compile(patterns, is_ordered=name in _MASKS) for name, patterns in sections.items()}
 
 
-def _speed_up(pattern: str) -> str:
-    """Rewrite `(a|b) c` as `a c|b c`, without captures: `re` quickly skips the branches that start with a letter."""
+def _compile(branches: list[str], *, is_ordered: bool) -> re.Pattern[str]:
+    """What a mask hides depends on the branch that matches first, so its branches keep their order."""
+    choice = "|".join(branches) if is_ordered else _factor(branches)
+    return re.compile(f" (?:{choice})(?= )")
+
+
+def _list_branches(pattern: str) -> list[str]:
+    """Split `(a|b) c` into `a c` and `b c`, without captures: `re` quickly skips a branch that starts with a letter."""
+    branches = [pattern]
     if choice := _LEADING_CHOICE.match(pattern):
-        pattern = "|".join(word + pattern[choice.end() :] for word in choice[1].split("|"))
-    return _CAPTURE.sub("(?:", pattern)
+        branches = [word + pattern[choice.end() :] for word in choice[1].split("|")]
+    return [_CAPTURE.sub("(?:", each) for each in branches]
+
+
+def _factor(branches: list[str]) -> str:
+    """Join `ab` and `ac` as `a(?:b|c)`, since `re` tries every branch at every word."""
+    if len(branches) == 1:
+        return branches[0]
+    endings = defaultdict(list)
+    others = []
+    for branch in branches:
+        if _REQUIRED_LETTER.match(branch):
+            endings[branch[0]].append(branch[1:])
+        else:
+            others.append(branch)
+    return "|".join([*(f"{letter}(?:{_factor(rest)})" for letter, rest in endings.items()), *others])
 
 
 def _expand(pattern: str) -> str:
