@@ -4,6 +4,7 @@ import io
 
 import pytest
 from django.core.management import call_command
+from django.db import connection
 
 from boucle.commons.opendata import jobs
 from boucle.commons.opendata.actions import batches, runs
@@ -136,3 +137,31 @@ def test_a_file_sent_again_says_what_awaits_approval_and_claims_no_fiche_for_a_n
     run_import(run := read(sevres, text.replace("Verre", "Carton"), user=user, choices=choices))
     changed, rejected = run.rows.values_list("sentence", flat=True)
     assert "après validation" in changed and "import précédent" not in rejected
+
+
+@pytest.mark.parametrize(
+    ("meanwhile", "published"),
+    [
+        (lambda run: None, {"Halle"}),
+        (lambda run: runs.stop_run(run=run), set()),
+        (lambda run: batches.start_dry_run(run=run), set()),
+        (lambda run: batches.process_batch(run_id=run.pk, limit=1), {"Halle", "Préau"}),
+    ],
+    ids=["nothing", "a stop", "a dry run", "another worker"],
+)
+def test_rows_are_checked_before_the_lock_and_saved_only_if_still_due(sevres, monkeypatch, meanwhile, published):
+    run = read(sevres, "Nom;Description\nHalle;Avant\nPréau;Neuf", choices=CHOICES, user=accounts.coordinator(sevres))
+    batches.start_import(run=run)
+    depth = len(connection.atomic_blocks)
+    importer = batches.RowImporter
+
+    def check(*args):
+        assert len(connection.atomic_blocks) == depth
+        monkeypatch.setattr(batches, "RowImporter", importer)
+        checked = importer(*args)
+        meanwhile(run)
+        return checked
+
+    monkeypatch.setattr(batches, "RowImporter", check)
+    batches.process_batch(run_id=run.pk, limit=1)
+    assert set(list_published()) == published

@@ -5,7 +5,8 @@ from collections.abc import Mapping
 from copy import copy
 
 from django.db import IntegrityError, connection, transaction
-from django.db.models import Q
+from django.db.models import Q, QuerySet
+from django.forms import model_to_dict
 from django.utils.translation import gettext as _
 
 from boucle.commons.opendata import rules
@@ -79,41 +80,68 @@ def _start_stage(run: ImportRun, stage: Stage) -> None:
     wakeup.wake_workers()
 
 
-@transaction.atomic
 def process_batch(*, run_id: int, limit: int = BATCH_SIZE) -> int:
     """Process the next rows and return their count. Return 0 if none is left or another worker holds the run."""
-    run = _lock_run(run_id)
-    if run is None or run.stage not in RUNNING_STAGES:
-        return 0
-    if run.stage == Stage.UNDOING:
-        return undo.undo_batch(run=run)
-    try:
-        count = _import_rows(run, limit, is_bulk=True)
-    except (lifecycle_rules.NotAllowedError, lifecycle_rules.ForbiddenError, IntegrityError):
-        # Retry one row at a time, so that only the refused row is skipped.
-        count = _import_rows(run, limit, is_bulk=False)
-    if count < limit:
-        _finish_run(run)
-    else:
+    seen = _select_run(run_id).filter(stage__in=RUNNING_STAGES).exclude(stage=Stage.UNDOING).first()
+    checked = _check_next_rows(seen, limit) if seen else None  # before the write lock, for which residents' forms wait
+    count = _save_batch(run_id, limit, checked)
+    if count == limit:
+        del checked
         gc.collect(1)  # a batch's rows refer to each other, and would pile up until the next collection
     return count
 
 
 @transaction.atomic
-def _import_rows(run: ImportRun, limit: int, *, is_bulk: bool) -> int:
-    rows = list(run.rows.filter(outcome="").order_by("number")[:limit])
-    importer = RowImporter(run, rows)
+def _save_batch(run_id: int, limit: int, checked: RowImporter | None) -> int:
+    run = _lock_run(run_id)
+    if run is None or run.stage not in RUNNING_STAGES:
+        return 0
+    if run.stage == Stage.UNDOING:
+        return undo.undo_batch(run=run)
+    if checked is None or not _is_still_next(checked, run, limit):
+        checked = _check_next_rows(run, limit)
+    checked.run = run  # with its situation and its user as they are now
+    try:
+        count = _import_rows(checked, is_bulk=True)
+    except (lifecycle_rules.NotAllowedError, lifecycle_rules.ForbiddenError, IntegrityError):
+        # Retry one row at a time, so that only the refused row is skipped.
+        count = _import_rows(_check_next_rows(run, limit), is_bulk=False)
+    if count < limit:
+        _finish_run(run)
+    return count
+
+
+def _select_next_rows(run: ImportRun, limit: int) -> QuerySet[ImportRow]:
+    return run.rows.filter(outcome="").order_by("number")[:limit]
+
+
+def _check_next_rows(run: ImportRun, limit: int) -> RowImporter:
+    return RowImporter(run, list(_select_next_rows(run, limit)))
+
+
+def _is_still_next(checked: RowImporter, run: ImportRun, limit: int) -> bool:
+    """Meanwhile, another worker may have saved these rows, or the user changed the run's choices."""
+    waiting = list(_select_next_rows(run, limit).values_list("pk", "cells"))
+    return waiting == [(row.pk, row.cells) for row in checked.rows] and model_to_dict(run) == model_to_dict(checked.run)
+
+
+@transaction.atomic
+def _import_rows(importer: RowImporter, *, is_bulk: bool) -> int:
     importer.writer.is_bulk &= is_bulk
-    for row in rows:
+    for row in importer.rows:
         _set_row_result(row, _try_import_row(importer, row))
     importer.writer.flush()
-    core_actions.bulk_update(rows, RESULT_FIELDS)
-    _save_unknown_places(run, importer.communes.unknown)
-    return len(rows)
+    core_actions.bulk_update(importer.rows, RESULT_FIELDS)
+    _save_unknown_places(importer.run, importer.communes.unknown)
+    return len(importer.rows)
+
+
+def _select_run(run_id: int) -> QuerySet[ImportRun]:
+    return ImportRun.objects.select_related("territory", "situation", "user").filter(pk=run_id)
 
 
 def _lock_run(run_id: int) -> ImportRun | None:
-    runs = ImportRun.objects.select_related("territory", "situation", "user").filter(pk=run_id)
+    runs = _select_run(run_id)
     if connection.features.has_select_for_update_skip_locked:
         runs = runs.select_for_update(skip_locked=True, of=("self",))
     return runs.first()

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from typing import Any
 from uuid import UUID
 
@@ -50,11 +50,13 @@ class Validation:
 class RowImporter:
     """Import a batch of one run's rows; a dry run writes no contribution.
 
-    The form, communes and existing fiches are loaded once per batch.
+    Creating it validates and geocodes the rows, which needs no lock. What others may change meanwhile, the existing
+    fiches and the erased people, is read from the first `import_row`.
     """
 
     def __init__(self, run: ImportRun, rows: Sequence[ImportRow]) -> None:
         self.run = run
+        self.rows = rows
         form_class: Any = imports.get_form_class(run.kind)  # takes a territory and a situation
         self.form = form_class({}, territory=run.territory, situation=run.situation)
         for name, field in self.form.fields.items():  # cache the validation, because most values are empty or repeated
@@ -78,13 +80,19 @@ class RowImporter:
         self.flag_columns = cells.list_flag_columns(run.columns)
         self.hours_columns = [column for column, target in columns.items() if target == "hours"]
         keys = {draft.key for draft in self.drafts.values()}
-        self.writer = FicheWriter(run, self.drafts.values())
-        self.suppressed = SuppressionList(ImportedList.LISTINGS)
         self.first_by_key: dict[str, ImportRow] = {}
         earlier = run.rows.filter(key__in=keys, number__lt=rows[0].number) if rows else run.rows.none()
         for row in earlier.select_related("contribution").order_by("-number"):
             self.first_by_key[row.key] = row
         self._check_rows([row for row in rows if row.pk in self.drafts])
+
+    @cached_property
+    def writer(self) -> FicheWriter:
+        return FicheWriter(self.run, self.drafts.values())
+
+    @cached_property
+    def suppressed(self) -> SuppressionList:
+        return SuppressionList(ImportedList.LISTINGS)
 
     def _check_rows(self, rows: list[ImportRow]) -> None:
         """Run each check on the whole batch. Row by row, the checks evict each other from the processor's caches."""
