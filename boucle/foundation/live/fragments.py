@@ -1,6 +1,7 @@
 """Render a live page's fragment at most once a second, for all the screens that reload it from this process.
 
-Only a page's own reloads share. A page that somebody opens, which includes the answer to a form, is rendered anew.
+Ages count from a request's arrival, so that those which wait in a queue share one rendering. A page that somebody
+opens, which includes the answer to a form, shares only one that began after it arrived.
 """
 
 import threading
@@ -20,37 +21,42 @@ T = TypeVar("T")
 MAX_AGE = timedelta(seconds=1)
 MAX_FRAGMENTS = 512  # a crisis has a few for each audience and language
 RELOAD_HEADER = "HTTP_LIVE_RELOAD"  # in `request.META`; sent by live.js
+ARRIVED_AT = "boucle.arrived_at"  # in `request.META`; set by `server.front`
 
 
 @dataclass
 class _Slot:
     value: Any = None
-    rendered_at: datetime | None = None  # when it ended, so that a slow rendering also serves those who waited for it
+    period: tuple[datetime, datetime] | None = None  # of its rendering
     lock: threading.Lock = field(default_factory=threading.Lock)
 
-    @property
-    def is_recent(self) -> bool:
-        return self.rendered_at is not None and timedelta(0) <= clock.now() - self.rendered_at < MAX_AGE
+    def can_serve(self, arrived_at: datetime, *, is_reload: bool) -> bool:
+        if self.period is None:
+            return False
+        started_at, ended_at = self.period
+        if ended_at > clock.now():  # the clock was set back
+            return False
+        return arrived_at < (ended_at + MAX_AGE if is_reload else started_at)
 
 
 def share(
     request: HttpRequest, key: Hashable, render: Callable[[], T], *, on_reuse: Callable[[T], object] | None = None
 ) -> T:
-    """Return the result of `render`, or the one that another reload got within the last second. Do not modify it.
+    """Return the result of `render`, or one that is as good for this request. Do not modify it.
 
     The caller checks the reader's rights first. `key` names the crisis and the fragment. If the fragment shows names,
     `render` logs its first reader, and `on_reuse` each of the others.
     """
-    if RELOAD_HEADER not in request.META:
-        return render()
+    arrived_at = request.META.get(ARRIVED_AT) or clock.now()
     # Components leave out what a read-only member may not use, and an observer gets no names.
     audience = (viewer.is_read_only(request), viewer.is_observer(request))
     slot = get_slot(key, audience, translation.get_language(), timezone.get_current_timezone())
     with slot.lock:
-        is_reused = slot.is_recent
+        is_reused = slot.can_serve(arrived_at, is_reload=RELOAD_HEADER in request.META)
         if not is_reused:
+            started_at = clock.now()
             slot.value = render()
-            slot.rendered_at = clock.now()
+            slot.period = (started_at, clock.now())
         value = cast(T, slot.value)
     if is_reused and on_reuse:
         on_reuse(value)

@@ -17,6 +17,7 @@ from boucle.during.crisis.models import CaseAccess, Signal
 from boucle.during.crisis.people.actions import new_cases
 from boucle.during.mutual_aid.models import Need
 from boucle.foundation.core import clock, ids
+from boucle.foundation.live import fragments
 from boucle.foundation.live import queries as live_queries
 from tests import scenes
 from tests.factories import accounts, mutual_aid, rooms
@@ -184,3 +185,18 @@ def test_a_page_that_was_given_an_older_fragment_asks_again(crew, page, live_ser
     page.goto(url)
     mutual_aid.need(crew.room.situation.territory, "Ma mère est inconsciente, elle ne respire plus")
     expect(page.locator("#oublis")).to_contain_text("elle ne respire plus", timeout=15_000)  # before the next period
+
+
+@pytest.mark.parametrize("route", PAGES)
+@pytest.mark.parametrize(
+    ("headers", "arrival", "is_shared"), [(RELOAD, 0.9, True), (RELOAD, 1, False), ({}, -0.1, True), ({}, 0, False)]
+)
+def test_requests_that_waited_share_what_was_fresh_when_they_arrived(
+    crew, client, read, route, headers, arrival, is_shared
+):
+    read(route)
+    add_household(crew)
+    queued = {fragments.ARRIVED_AT: clock.now() + timedelta(seconds=arrival)}
+    with later(5):
+        page = client.get(reverse(route, args=[crew.room.pk]), headers=headers, **queued).text
+    assert ("Jo Roux" not in page) is is_shared

@@ -9,11 +9,12 @@ from typing import Any
 
 from django.conf import settings
 
+from boucle.foundation.core import clock
 from boucle.foundation.core.page_cache import Application, PageCache, keys, pages
 from boucle.foundation.core.page_cache.keys import CacheKey
 from boucle.foundation.core.page_cache.middleware import RECHECK_SECONDS
 from boucle.foundation.live import middleware as live
-from boucle.foundation.live.fragments import RELOAD_HEADER
+from boucle.foundation.live.fragments import ARRIVED_AT, RELOAD_HEADER
 from boucle.foundation.server.front import refusal
 from boucle.foundation.server.front.bridge import Body, Message, Receive, Response, Send, build_environ
 from boucle.foundation.server.front.pools import Pool, Scheduler
@@ -39,13 +40,13 @@ class Router:
         self.emergencies = Pool("emergencies", application, scheduler, 1, share=16)
         self.checks = Pool("checks", application, scheduler, 2, share=8)
         self.staff = Pool("staff", application, scheduler, threads, share=6)
-        # Open pages reload themselves, after what somebody asked for.
-        self.reloads = Pool("reloads", application, scheduler, 2, share=3)
+        # Open pages reload themselves. That is how an emergency reaches a screen, and they share their renderings.
+        self.reloads = Pool("reloads", application, scheduler, 2, share=12)
         self.forms = Pool("forms", application, scheduler, threads, share=16)
         self.pages = Pool("pages", application, scheduler, threads, share=8)
         self.pages.credit_seconds = COLD_PAGES_SECONDS
         # A whole neighbourhood checks its addresses at once. It must delay neither a page nor a call for help.
-        self.addresses = Pool("addresses", application, scheduler, 1, share=6)
+        self.addresses = Pool("addresses", application, scheduler, 1, share=8)
         self.polls = Pool("polls", application, Scheduler(), 1)  # one short query each
         self.checking: dict[CacheKey, asyncio.Task[None]] = {}
         self.loading: dict[CacheKey, asyncio.Future[None]] = {}
@@ -114,6 +115,7 @@ class Router:
 
     async def _serve_in_pool(self, environ: dict[str, Any], receive: Receive, response: Response) -> None:
         pool = self._choose_pool(environ)
+        environ[ARRIVED_AT] = clock.now()
         with Body(receive) as body:
             await body.prefetch()
             if body.is_cut:
