@@ -63,7 +63,7 @@ def match_in_doubt() -> Q:
     return Q(similar_to__isnull=False) | Q(pk__in=questions.values("similar_to")) | Q(is_uncompared=True)
 
 
-def match_listed(situation: Situation, path: str = "") -> Q:
+def match_listed(situation: Situation | int, path: str = "") -> Q:
     """Match the cases on a crisis's list: those that its room holds, and those that it shares with another."""
     shared = Listing.objects.filter(situation=situation).values("case")
     return Q(**{f"{path}situation": situation}) | Q(**{f"{path}id__in": shared})
@@ -83,7 +83,11 @@ def _with_status_at(cases: QuerySet[Case], at: datetime | Coalesce) -> QuerySet[
 
 def select_all(situation: Situation) -> QuerySet[Case]:
     """Select every row of a crisis's list, with `current`."""
-    return with_current(Case.objects.filter(match_listed(situation), ~IS_UNLISTED), situation)
+    return _select_listed(situation.pk, situation.closed_at or clock.now())
+
+
+def _select_listed(situation_id: int, at: datetime) -> QuerySet[Case]:
+    return _with_status_at(Case.objects.filter(match_listed(situation_id), ~IS_UNLISTED), at)
 
 
 def match_latest(crisis_ids: Collection[int]) -> Q:
@@ -150,7 +154,7 @@ def _match_left_open(situation: Situation, condition: Q) -> Q:
     return condition & Q(situation__in=[pk for (pk,) in closed], continued_as=None) & ~Q(key__contains=":purged:")
 
 
-@fast_select.cache_values_sql
+@fast_select.cache_sql
 def _list_closed_crises(territory_id: int) -> QuerySet[Any, Any]:
     real = Situation.objects.public().filter(match_granting([territory_id], GroupAccess.ACT))
     return real.exclude(closed_at=None).order_by().values_list("pk")
@@ -281,7 +285,7 @@ def list_overlapping_ids(situation: Situation, access: GroupAccess = GroupAccess
     return [pk for (pk,) in _list_open_crises(situation.territory_id, access) if pk != situation.pk]
 
 
-@fast_select.cache_values_sql
+@fast_select.cache_sql
 def _list_open_crises(territory_id: int, access: GroupAccess) -> QuerySet[Any, Any]:
     is_overlapping = match_granting([territory_id], access) | match_containing(territory_id)
     return Situation.objects.public().filter(is_overlapping, closed_at=None).order_by().values_list("pk")
@@ -298,8 +302,24 @@ def list_streets(situation: Situation, names: list[str] | None = None) -> list[d
 
 
 def select_doors(situation: Situation, streets: list[str]) -> QuerySet[Case]:
-    doors = select_cases(situation).filter(street__in=streets, instruction__in=MUST_BE_FOUND)
+    return _keep_doors(select_all(situation)).filter(street__in=streets)
+
+
+def _keep_doors(rows: QuerySet[Case]) -> QuerySet[Case]:
+    doors = rows.filter(merged_into=None, instruction__in=MUST_BE_FOUND)
     return doors.order_by("street", "number", "address", "name", "id")
+
+
+@fast_select.cache_sql
+def list_in_street(situation_id: int, *, pk: int, at: datetime) -> QuerySet[Case]:
+    """Return this row of a crisis's list, if it has a street."""
+    return _select_listed(situation_id, at).exclude(street="").filter(pk=pk)
+
+
+@fast_select.cache_sql
+def list_at_number(situation_id: int, *, street: str, number: int, at: datetime) -> QuerySet[Case]:
+    """Return the rows of `select_doors` at one number of a street."""
+    return _keep_doors(_select_listed(situation_id, at)).filter(street=street, number=number)
 
 
 def match_group(case: Case, path: str = "") -> Q:

@@ -30,8 +30,9 @@ def get_or_create_room(situation: Situation) -> Room:
 
 def lock_room(room: Room) -> Room:
     """Lock the room until the transaction ends, so that its sequence numbers have no gaps."""
-    locked = Room.objects.select_for_update(of=("self",)).select_related("situation__territory")
-    return locked.get(pk=room.pk)
+    for locked in _lock(pk=room.pk):
+        return locked
+    raise Room.DoesNotExist
 
 
 @transaction.atomic
@@ -88,3 +89,8 @@ def _list_open_rooms(territory_id: int) -> QuerySet[Room]:
     path = "situation__territory"
     overlaps = match_containing(territory_id, path) | match_within([territory_id], path)
     return Room.objects.filter(overlaps, situation__closed_at=None)
+
+
+@fast_select.cache_sql
+def _lock(*, pk: int) -> QuerySet[Room]:
+    return Room.objects.select_for_update(of=("self",)).select_related("situation__territory").filter(pk=pk).order_by()

@@ -176,7 +176,7 @@ def map_escalation_chains(
     return chains
 
 
-@fast_select.cache_values_sql
+@fast_select.cache_sql
 def _list_deciding_scopes(territory_id: int, on: date) -> QuerySet[Scope, tuple[str, int, str, int, int | None]]:
     return (
         Scope.objects.filter(match_present(on), match_right(Right.DECIDE), _match_around(territory_id, GroupAccess.ACT))

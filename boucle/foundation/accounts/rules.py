@@ -85,7 +85,7 @@ def _holds(user: queries.AnyUser, condition: Q, territory_id: int, theme_id: int
     return bool(_find_scope(user.pk, condition, territory_id, theme_id, access))
 
 
-@fast_select.cache_values_sql
+@fast_select.cache_sql
 def _find_scope(
     user_id: int, condition: Q, territory_id: int, theme_id: int | None, access: GroupAccess
 ) -> QuerySet[Any, Any]:

@@ -6,6 +6,7 @@ from django.apps import AppConfig
 from django.db.backends.base.base import BaseDatabaseWrapper
 from django.db.backends.signals import connection_created
 
+from boucle.foundation.core import django_internals
 from boucle.foundation.core.write_lock import retry_begin_immediate
 
 
@@ -14,6 +15,7 @@ class CoreConfig(AppConfig):
     label = "core"
 
     def ready(self) -> None:
+        django_internals.merge_translation_catalogs()
         connection_created.connect(_prepare_sqlite)
         connection_created.connect(_prepare_postgresql)
 

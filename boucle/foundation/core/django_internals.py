@@ -1,5 +1,6 @@
 """What Boucle uses of Django's private API. `test_django_internals.py` fails when Django changes one of them."""
 
+import copy
 import functools
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
@@ -11,6 +12,7 @@ from django.contrib.messages.storage.base import BaseStorage
 from django.core.cache.backends.filebased import FileBasedCache
 from django.http import HttpRequest
 from django.middleware.csrf import CsrfViewMiddleware
+from django.utils.translation.trans_real import TranslationCatalog
 
 
 def get_loaded_user(request: HttpRequest) -> Any:
@@ -32,12 +34,38 @@ def run_before_commit(connection: Any, callback: Callable[[], None]) -> None:
     vars(connection)["commit"] = commit
 
 
-def compile_values(queryset: Any) -> tuple[str, tuple[Any, ...], Callable[[Any], list[Sequence[Any]]]]:
-    """Return the SQL of a `values_list`, its parameters, and a function that converts the rows that it gives."""
+def compile_queryset(queryset: Any) -> tuple[str, tuple[Any, ...], Callable[[Sequence[Any]], list[Any]]]:
+    """Return a queryset's SQL, its parameters, and a function that turns the SQL's rows into the queryset's results."""
     compiler = queryset.query.get_compiler(queryset.db)
     sql, parameters = compiler.as_sql()
-    converters = compiler.get_converters([column for column, _sql, _alias in compiler.select])
-    return sql, parameters, lambda rows: list(compiler.apply_converters(rows, converters))
+    converters = compiler.get_converters([column for column, _sql, _alias in compiler.select[: compiler.col_count]])
+    compiler.get_converters = lambda _columns: converters
+
+    def read(rows: Sequence[Any]) -> list[Any]:
+        if not rows:
+            return []
+        replay = copy.copy(compiler)  # threads share the original
+        replay.execute_sql = lambda *_args, **_options: [[row[: compiler.col_count] for row in rows]]
+        results = queryset.all()
+        results.query.get_compiler = lambda *_args, **_options: replay
+        return list(results)
+
+    return sql, parameters, read
+
+
+def merge_translation_catalogs() -> None:
+    """Merge successive catalogues that have the same plural rule, so that a message is not looked up in each app's.
+
+    Django means to do so, but compares a function with a code object.
+    """
+
+    def update(catalog: Any, translations: Any) -> None:
+        if translations.plural.__code__ != catalog._plurals[0].__code__:
+            catalog._catalogs.insert(0, {})
+            catalog._plurals.insert(0, translations.plural)
+        catalog._catalogs[0].update(translations._catalog)
+
+    TranslationCatalog.update = update  # type: ignore[method-assign, assignment]
 
 
 def get_cache_table(cache: Any) -> str:

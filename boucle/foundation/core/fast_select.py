@@ -1,23 +1,40 @@
-"""Load model instances with cached SQL.
+"""Run queries with cached SQL.
 
 This is for frequent queries, where the ORM takes ten times longer to build the SQL than the database to run it.
 """
 
 import functools
 from collections.abc import Callable
+from dataclasses import dataclass
 from datetime import UTC, datetime
-from typing import Any, TypeVar, TypeVarTuple
+from typing import Any, ParamSpec, TypeVar, cast
 from uuid import UUID
 
 from django.db import connection
 from django.db.models import BooleanField, DateField, DateTimeField, Field, Model, QuerySet, UUIDField
-from django.db.models.expressions import Col
+from django.db.models.expressions import Col, RawSQL
+
+from boucle.foundation.core import django_internals
+from boucle.foundation.core.id_queries import IdQuery, pack_ids
 
 M = TypeVar("M", bound=Model)
-Args = TypeVarTuple("Args")
+P = ParamSpec("P")
+Result = TypeVar("Result")
 Converter = Callable[[Any], Any]
 Rows = tuple[tuple[Any, ...], ...]
 MAX_STATEMENTS = 512  # per decorated function
+INTEGER_LIMIT = 2**63
+
+
+@dataclass(frozen=True)
+class _Slot:
+    """Stands for a keyword argument among a statement's parameters."""
+
+    name: str
+    holds_ids: bool
+
+    def build_expression(self) -> RawSQL:
+        return RawSQL(IdQuery.get_ids_sql() if self.holds_ids else "%s", [self])
 
 
 def get_by_unique_field(model: type[M], name: str, value: str | int | UUID) -> M | None:
@@ -26,35 +43,35 @@ def get_by_unique_field(model: type[M], name: str, value: str | int | UUID) -> M
     return next(iter(select(model, f'WHERE "{field.column}" = %s', field.get_db_prep_value(value, connection))), None)
 
 
+def get_by_id(model: type[M], pk: int) -> M:
+    """Like `objects.get`, which raises the error for a missing row."""
+    return get_by_unique_field(model, model._meta.pk.name, pk) or model._default_manager.get(pk=pk)
+
+
 def select(model: type[M], sql_suffix: str, *parameters: Any) -> list[M]:
     """Run a SELECT and return model instances. `sql_suffix` follows the table name and must not hold user input."""
     return build_instances(model, fetch_rows(model, sql_suffix, *parameters))
 
 
-def cache_sql(build: Callable[[int], QuerySet[M]]) -> Callable[[int], list[M]]:
-    """Decorate a function that builds a queryset from an id. The decorated function returns the rows as a list.
+def cache_sql(build: Callable[P, QuerySet[Any, Result]]) -> Callable[P, list[Result]]:
+    """Decorate a function that builds a queryset, so that it returns the results. Only the SQL is cached.
 
-    The SQL is compiled once per id and cached; the rows are never cached. The queryset must not depend on the time, and
-    must select the model's own columns only.
+    The SQL is compiled once for each set of positional arguments, and must depend on nothing else, such as the time.
+    Keyword arguments are its parameters: the function gets placeholders, which it may only give to lookups. Each is a
+    number, a string, a UUID, a datetime, or a list or set of ids.
     """
-    compile_query = _cache_compilation(build)
+
+    @functools.lru_cache(maxsize=MAX_STATEMENTS)
+    def compile_query(_vendor: str, args: tuple[Any, ...], slots: tuple[_Slot, ...]) -> Any:
+        placeholders = {slot.name: slot.build_expression() for slot in slots}
+        return django_internals.compile_queryset(cast(Any, build)(*args, **placeholders))
 
     @functools.wraps(build)
-    def run(key: int) -> list[M]:
-        model, sql, parameters = compile_query(key)
-        return build_instances(model, _execute(sql, parameters))
-
-    return run
-
-
-def cache_values_sql(build: Callable[[*Args], QuerySet[Any, Any]]) -> Callable[[*Args], Rows]:
-    """Like `cache_sql`, for a `values_list` of integers and strings that is built from any hashable arguments."""
-    compile_query = _cache_compilation(build)
-
-    @functools.wraps(build)
-    def run(*args: *Args) -> Rows:
-        _model, sql, parameters = compile_query(*args)
-        return _execute(sql, parameters)
+    def run(*args: P.args, **values: P.kwargs) -> list[Result]:
+        slots = tuple(_Slot(name, isinstance(value, list | set)) for name, value in values.items())
+        sql, parameters, read = compile_query(connection.vendor, args, slots)
+        bound = tuple(_adapt(values[each.name]) if isinstance(each, _Slot) else each for each in parameters)
+        return cast(list[Result], read(_execute(sql, bound)))
 
     return run
 
@@ -77,13 +94,18 @@ def build_instances(model: type[M], rows: Rows) -> list[M]:
     ]
 
 
-def _cache_compilation(build: Callable[..., QuerySet[M, Any]]) -> Callable[..., tuple[type[M], str, tuple[Any, ...]]]:
-    @functools.lru_cache(maxsize=MAX_STATEMENTS)
-    def compile_query(*args: Any) -> tuple[type[M], str, tuple[Any, ...]]:
-        queryset = build(*args)
-        return queryset.model, *queryset.query.sql_with_params()
-
-    return compile_query
+def _adapt(value: object) -> object:
+    if value is None:
+        raise TypeError("A parameter cannot be None, since SQL's NULL equals nothing.")
+    if isinstance(value, list | set):
+        return pack_ids(value)
+    if isinstance(value, datetime):
+        return connection.ops.adapt_datetimefield_value(value)
+    if isinstance(value, UUID) and not connection.features.has_native_uuid_field:
+        return value.hex
+    if isinstance(value, int) and abs(value) >= INTEGER_LIMIT:
+        return None  # it equals no row, as in the ORM; SQLite's driver would raise
+    return value
 
 
 def _execute(sql: str, parameters: tuple[Any, ...]) -> Rows:

@@ -17,7 +17,7 @@ class IdQuery:
     """A `values_list` that is filtered by `match_ids`. It suits only the database vendor that was in use."""
 
     def __init__(self, queryset: QuerySet[Any, Any]) -> None:
-        self.sql, self.parameters, self.convert = django_internals.compile_values(queryset)
+        self.sql, self.parameters, self.convert = django_internals.compile_queryset(queryset)
 
     @staticmethod
     def get_ids_sql() -> str:

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
+from datetime import datetime
 from functools import cache
 from types import SimpleNamespace
 from typing import Any
@@ -34,8 +35,17 @@ class Difference:
 
 def select_current() -> QuerySet[Item]:
     """Select the items that are open now, once each. This checks no rights."""
+    return select_open_at(start_reading())
+
+
+def start_reading() -> datetime:
+    """Bring the table up to date with this transaction's writes, and return the time."""
     events.reading.send(Item)
-    now = clock.now()
+    return clock.now()
+
+
+def select_open_at(now: datetime) -> QuerySet[Item]:
+    """`now` comes from `start_reading`."""
     has_opened = Q(opens_at=None) | Q(opens_at__lte=now)
     has_not_closed = Q(closes_at=None) | Q(closes_at__gt=now)
     return Item.objects.filter(has_opened, has_not_closed, is_repeat=False)

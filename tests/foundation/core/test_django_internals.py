@@ -1,6 +1,7 @@
 """The private parts of Django that Boucle relies on still behave as it expects."""
 
 import inspect
+import runpy
 
 import pytest
 from django import forms
@@ -13,6 +14,7 @@ from django.db import connection, connections, models, transaction
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.state import ProjectState
 from django.http import HttpResponse
+from django.utils.translation import trans_real
 
 from boucle.foundation.core import clock, django_internals
 from boucle.foundation.live.models import Channel
@@ -49,7 +51,7 @@ def test_a_callback_runs_in_the_outermost_transaction_before_it_commits(monkeypa
 def test_compiled_values_are_converted_as_the_orm_does(db):
     Channel.objects.create(name="room")
     rows = Channel.objects.values_list("name", models.Value(clock.now()), models.Exists(Channel.objects.all()))
-    sql, parameters, convert = django_internals.compile_values(rows)
+    sql, parameters, convert = django_internals.compile_queryset(rows)
     with connection.cursor() as cursor:
         cursor.execute(sql, parameters)
         assert [tuple(row) for row in convert(cursor.fetchall())] == list(rows)
@@ -117,3 +119,15 @@ def test_migration_states_have_the_methods_that_are_overridden():
     assert "with_applied_migrations" in inspect.signature(MigrationExecutor._create_project_state).parameters
     overridden = {name for name, value in vars(IncrementalState).items() if callable(value) and name[0] != "_"}
     assert overridden <= vars(ProjectState).keys()
+
+
+def test_merged_catalogues_translate_as_djangos_own(monkeypatch):
+    merged = trans_real.DjangoTranslation("fr")._catalog
+    unpatched = runpy.run_path(trans_real.__file__, run_name="django.utils.translation.unpatched")
+    monkeypatch.setattr(trans_real, "TranslationCatalog", unpatched["TranslationCatalog"])
+    apart = trans_real.DjangoTranslation("fr")._catalog
+    assert len(merged._catalogs) < len(apart._catalogs) / 4  # or Django merges them by itself now
+    keys = set(apart.keys())
+    assert {key: merged[key] for key in keys} == {key: apart[key] for key in keys}
+    plurals = [(key[0], count) for key in keys if isinstance(key, tuple) for count in (0, 1, 2, 1_000_000)]
+    assert [merged.plural(*each) for each in plurals] == [apart.plural(*each) for each in plurals]

@@ -1,7 +1,13 @@
 """Rows read and written without the ORM's compiler are the same as with it."""
 
+from datetime import timedelta
+from unittest.mock import Mock
+from uuid import uuid4
+
 import pytest
 from django.db import connection
+from django.db.models import F
+from django.forms import model_to_dict
 from django.test.utils import CaptureQueriesContext
 
 from boucle.foundation.core import actions as core_actions
@@ -47,3 +53,33 @@ def test_rows_are_written_in_bulk_as_the_orm_reads_them() -> None:
     made.title, made.is_urgent = "100 % d’eau", True
     core_actions.bulk_update([made], ["title", "is_urgent"])
     assert Contribution.objects.values_list("title", "is_urgent").get() == (made.title, True)
+
+
+def select_fiches(kind, *, ids, uid, since, title):
+    rows = Contribution.objects.filter(kind=kind, pk__in=ids, uid=uid, created_at__gte=since, title=title)
+    return rows.select_related("territory").prefetch_related("revisions").annotate(town=F("territory__name"))
+
+
+def test_cached_sql_is_compiled_once_and_gives_what_the_orm_does(django_assert_num_queries):
+    build = Mock(wraps=select_fiches)
+    cached = fast_select.cache_sql(build)
+    for made in [contributions.proposed().contribution for _ in range(2)]:
+        values = {"ids": {0, made.pk}, "uid": made.uid, "since": made.created_at, "title": made.title}
+        stored = select_fiches(made.kind, **values).get()
+        with django_assert_num_queries(2):
+            [found] = cached(made.kind, **values)
+            assert (found.town, found.territory, len(found.revisions.all())) == (stored.town, stored.territory, 1)
+        assert model_to_dict(found) == model_to_dict(stored)
+    misses = {"ids": [], "uid": uuid4(), "since": made.created_at + timedelta(microseconds=1), "title": "' OR 1=1 --"}
+    for name, value in misses.items():
+        assert cached(made.kind, **values | {name: value}) == []
+    assert build.call_count == 1
+    assert cached("another kind", **values) == []
+
+
+def test_cached_sql_finds_nothing_for_a_huge_id_and_refuses_none():
+    place = contributions.commune()
+    cached = fast_select.cache_sql(lambda *, pk: Territory.objects.filter(pk=pk).values_list("slug", flat=True))
+    assert (cached(pk=place.pk), cached(pk=10**30)) == ([place.slug], [])
+    with pytest.raises(TypeError):
+        cached(pk=None)

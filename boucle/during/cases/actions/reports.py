@@ -11,7 +11,7 @@ from boucle.during.cases.actions import status
 from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import Case, StatusUpdate
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.languages import site_language
 from boucle.foundation.danger import detector
 
@@ -41,8 +41,8 @@ def record(*, case: Case, report: Report) -> Case:
 
     It is kept on the row that it was given for, and so leaves with that row if a link is undone.
     """
-    row = Case.objects.get(pk=case.continued_as_id or case.pk)
-    root = Case.objects.get(pk=row.merged_into_id) if row.merged_into_id else row
+    row = fast_select.get_by_id(Case, case.continued_as_id or case.pk)
+    root = fast_select.get_by_id(Case, row.merged_into_id) if row.merged_into_id else row
     if report.status == CaseStatus.WELL and root.is_lifted and not root.is_displaced:
         events.returning_home.send(Case, case=root, user=report.user)
     report = _keep_site_counts(root, replace(report, seen_at=_find_seen_at(root, report)))

@@ -5,13 +5,13 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice, product
 
 from django.db import transaction
-from django.db.models import Q, QuerySet
+from django.db.models import QuerySet
 
 from boucle.during.cases import engine, events, registry
 from boucle.during.cases.engine import standing
 from boucle.during.cases.enums import CaseKind, CaseStatus, Instruction, StatusSource
 from boucle.during.cases.models import COMPUTED, Case, Listing, StatusUpdate
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.actions import bulk_insert, bulk_update
 
 CHUNK_SIZE = 2000
@@ -51,22 +51,21 @@ def announce(*situation_ids: int) -> None:
 
 
 def _refresh_chunk(ids: list[int]) -> list[Case]:
-    root_ids = {root or pk for pk, root in Case.objects.filter(pk__in=ids).values_list("pk", "merged_into")}
-    grouped = Case.objects.filter(Q(pk__in=root_ids) | Q(merged_into__in=root_ids))
+    root_ids = {root or pk for pk, root in _list_roots(ids=ids)}
     # Locked before the updates are read, so that the later of two writers sees both.
-    rows = {row.pk: row for row in grouped.select_for_update()}
+    rows = {row.pk: row for row in _lock_groups(root_ids=root_ids)}
     stays = _find_stays([row.pk for row in rows.values() if row.origin == "stay"])
     groups = defaultdict(list)
     updates = defaultdict(list)
     for row in rows.values():
         groups[row.root_id].append(row)
-    for update in StatusUpdate.objects.filter(case__in=rows):
+    for update in _list_updates(ids=list(rows)):
         is_superseded = update.case_id in stays and stays[update.case_id] is None
         # The arrival that ended an emergency still ends it once the household has moved to another shelter.
         if not (update.source == StatusSource.SHELTER and is_superseded and update.seen_at is None):
             updates[rows[update.case_id].root_id].append(update)
     crises = {pk: {rows[pk].situation_id} for pk in root_ids}
-    for pk, situation_id in Listing.objects.filter(case__in=root_ids).values_list("case", "situation"):
+    for pk, situation_id in _list_listings(ids=root_ids):
         crises[pk].add(situation_id)
     concerned = set().union(*crises.values())
     hours = {pk: found for find in registry.ROUND_FINDERS for pk, found in find(concerned).items()}
@@ -136,3 +135,26 @@ def expire_statuses() -> int:
     """Make the next round's calls due. Pages and figures do not wait for this."""
     due = Case.objects.filter(expires_at__lte=clock.now(), situation__closed_at=None, merged_into=None)
     return len(ask_again(cases=due, source=StatusSource.ROUND)) if due.exists() else 0
+
+
+@fast_select.cache_sql
+def _list_roots(*, ids: list[int]) -> QuerySet[Case, tuple[int, int | None]]:
+    return Case.objects.filter(pk__in=ids).values_list("pk", "merged_into")
+
+
+@fast_select.cache_sql
+def _lock_groups(*, root_ids: set[int]) -> QuerySet[Case]:
+    # A union, because PostgreSQL uses no index for an OR of two subqueries.
+    ids = Case.objects.order_by().values("pk")
+    grouped = ids.filter(pk__in=root_ids).union(ids.filter(merged_into__in=root_ids), all=True)
+    return Case.objects.filter(pk__in=grouped).select_for_update()
+
+
+@fast_select.cache_sql
+def _list_updates(*, ids: list[int]) -> QuerySet[StatusUpdate]:
+    return StatusUpdate.objects.filter(case__in=ids)
+
+
+@fast_select.cache_sql
+def _list_listings(*, ids: set[int]) -> QuerySet[Listing, tuple[int, int]]:
+    return Listing.objects.filter(case__in=ids).values_list("case", "situation")

@@ -46,7 +46,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
             return redirect("crisis:group_board", number)
         raise
     if request.GET.get("part") == "map":
-        return HttpResponse(fragments.share(request, ("map", ctx.room.pk), lambda: _render_picture(ctx)))
+        return HttpResponse(_share_picture(request, ctx))
     live = fragments.share(
         request,
         ("overview", ctx.room.pk),
@@ -62,7 +62,7 @@ def room_dashboard(request: HttpRequest, number: int) -> HttpResponseBase:
 def _render_page(request: HttpRequest, ctx: RoomContext, context: dict[str, Any]) -> HttpResponse:
     room = ctx.room
     rest = {
-        "picture": _render_picture(ctx),
+        "picture": _share_picture(request, ctx),
         "entry_key": ids.uuid7(),
         "first_steps": key_figures.get_first_steps(room),
         "role_cards": team_queries.list_own_role_cards(room, ctx.user, ctx.seat),
@@ -74,7 +74,7 @@ def _render_page(request: HttpRequest, ctx: RoomContext, context: dict[str, Any]
 def _render_live(ctx: RoomContext) -> _Live:
     room = ctx.room
     items = worklist.select_items(room.situation)
-    counts = worklist.count_tabs(items, room.situation)
+    counts = worklist.count_crisis_tabs(room.situation)
     rows = worklist.list_rows(items, room.situation, limit=MAX_ROWS)
     event = group_queries.load_event(room.situation) if group_queries.list_commune_crises(room.situation) else None
     context = {
@@ -88,6 +88,10 @@ def _render_live(ctx: RoomContext) -> _Live:
     }
     log = render_to_string("crisis/board/state.html", {"lines": list(overview.list_latest_entries(room))})
     return _Live(render_to_string("crisis/board/work.html", context), log, counts, rows)
+
+
+def _share_picture(request: HttpRequest, ctx: RoomContext) -> str:
+    return fragments.share(request, ("map", ctx.room.pk), lambda: _render_picture(ctx))
 
 
 def _render_picture(ctx: RoomContext) -> str:

@@ -302,7 +302,8 @@ def build_map(territory: Territory, places: list[Place], help_points: list[Point
 
 def _choose_box(territory: Territory, places: list[Place]) -> tiles.Box | None:
     points = [(place.lat, place.lon) for place in places if not place.geometry]
-    return background.choose_box(territory, points, [place.geometry for place in places if place.geometry])
+    shapes = (maps_shapes.load_shape(place.geometry) for place in places if place.geometry)
+    return background.choose_box(territory, points, [outlines.to_geojson(each.envelope) for each in shapes])
 
 
 def list_shapes(places: list[Place]) -> list[dict[str, Any]]:
@@ -332,10 +333,7 @@ def build_zone_map(zone: Zone) -> Map | None:
 def build_public_map(territory: Territory, zones: list[Place], shelters: list[Place]) -> Map | None:
     """Build a light map of orders, with the shelters near them. A distant shelter must not shrink them to a dot."""
     shapes = [maps_shapes.load_shape(each.geometry or {}) for each in zones]
-    frames = [
-        replace(each, geometry=outlines.to_geojson(shape.envelope)) for each, shape in zip(zones, shapes, strict=True)
-    ]
-    box = _choose_box(territory, frames)
+    box = _choose_box(territory, zones)
     if box is None:
         return None
     reach = max(background.measure_span(box), SHELTER_REACH)
@@ -344,7 +342,7 @@ def build_public_map(territory: Territory, zones: list[Place], shelters: list[Pl
         for each in shelters
         if box.south - reach < each.lat < box.north + reach and box.west - reach < each.lon < box.east + reach
     ]
-    box = _round_outwards(_choose_box(territory, [*frames, *near]) or box)
+    box = _round_outwards(_choose_box(territory, [*zones, *near]) or box)
     drawing = _draw_map(territory, box, [*near, *(replace(each, geometry=None) for each in zones)], [])
     view = drawing.ground.view
     length = max(MAX_PUBLIC_LENGTH // len(zones), MIN_ZONE_LENGTH)

@@ -100,7 +100,9 @@ def count_open(situation: Situation, kind: str, *conditions: Q) -> ScopedCount:
     items = worklist.select_items(situation).filter(kind=kind)
     if conditions:
         items = items.filter(record_id__in=_select_records(items, kind).filter(*conditions).values("pk"))
-    counts = items.aggregate(all=Count("pk"), other=Count("pk", filter=match_other_situations("situation", situation)))
+    counts = items.aggregate(
+        all=Count("pk"), other=Count("pk", filter=match_other_situations("situation", situation.pk))
+    )
     return ScopedCount(counts["all"] - counts["other"], counts["other"])
 
 
@@ -129,7 +131,7 @@ def select_unattended(territory_ids: Collection[int] = ()) -> QuerySet[Item]:
 
 def _count_by_kind(items: QuerySet[Item], situation: Situation | None) -> dict[str, dict[str, int]]:
     is_urgent = Q(is_urgent=True)
-    is_other = match_other_situations("situation", situation) if situation else worklist.NO_ROWS
+    is_other = match_other_situations("situation", situation.pk) if situation else worklist.NO_ROWS
     rows: Any = items.order_by().values("kind")
     rows = rows.annotate(
         count=Count("pk"),

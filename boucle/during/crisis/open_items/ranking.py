@@ -6,11 +6,12 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
 
-from django.db.models import Prefetch, prefetch_related_objects
+from django.db.models import Prefetch, QuerySet, prefetch_related_objects
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from boucle.during.crisis.models import Escalation
+from boucle.foundation.core import fast_select
 from boucle.foundation.core.open_items import OpenItem, Person, Words, if_past
 from boucle.foundation.messages.models import OutgoingEmail
 from boucle.foundation.open_items import registry
@@ -106,7 +107,7 @@ def describe(stored: Sequence[Item]) -> list[tuple[Item, OpenItem]]:
     for name, pks in ids.items():
         kind = registry.get_kinds()[name]
         for start in range(0, len(pks), CHUNK_SIZE):
-            records = kind.records.filter(pk__in=pks[start : start + CHUNK_SIZE]).order_by()
+            records = _list_records(name, ids=pks[start : start + CHUNK_SIZE])
             words |= {(name, record.pk): kind.describe(record) for record in records}
     return [(each, _join(each, found)) for each in stored if (found := words.get((each.kind, each.record_id)))]
 
@@ -156,3 +157,8 @@ def _join(row: Item, words: Words) -> OpenItem:
 
 def _keep_if_current(escalation: Escalation | None, item: OpenItem) -> Escalation | None:
     return escalation if escalation and escalation.still_applies_to(item) else None
+
+
+@fast_select.cache_sql
+def _list_records(kind: str, *, ids: list[int]) -> QuerySet[Any]:
+    return registry.get_kinds()[kind].records.filter(pk__in=ids).order_by()

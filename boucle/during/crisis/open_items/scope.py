@@ -6,8 +6,6 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from boucle.foundation.situations.models import Situation
-
 
 @dataclass(frozen=True)
 class ScopedCount:
@@ -33,9 +31,9 @@ class ScopedCount:
         return text % {"n": self.other}
 
 
-def match_other_situations(path: str, situation: Situation) -> Q:
+def match_other_situations(path: str, situation_id: int) -> Q:
     """Match the rows that belong to a different situation. `path` is the lookup from a row to its situation."""
-    return Q(**{f"{path}__isnull": False}) & ~Q(**{path: situation.pk})
+    return Q(**{f"{path}__isnull": False}) & ~Q(**{path: situation_id})
 
 
 def join_counts(own_text: str, own: float | None, other: int) -> str:

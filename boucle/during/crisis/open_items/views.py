@@ -195,14 +195,13 @@ def _load_listing(ctx: RoomContext, selection: _Selection) -> _Listing:
         "last_message": queue.get_last_message_id(room),
         "backlog": queue.measure_backlog(room),
     }
-    items = worklist.select_items(room.situation)
     if selection.lists_records:
         context |= _load_records(room, selection)
-        context["counts"] = worklist.count_tabs(items, room.situation)
+        context["counts"] = worklist.count_crisis_tabs(room.situation)
         is_search = selection.tab != DONE
         context["work_tabs"] = build_tabs(room.situation, context["counts"], "" if is_search else DONE)
     else:
-        context |= _load_page(items, room.situation, selection)
+        context |= _load_page(worklist.select_items(room.situation), room.situation, selection)
     rows = readings.name_people(context.pop("rows", []), ctx.user)
     lines = _build_lines(room, rows)
     context["has_buttons"] = any(line.can_mark_read for line in lines)

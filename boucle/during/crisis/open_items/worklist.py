@@ -2,9 +2,10 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass, replace
+from datetime import datetime
 from typing import Any
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Count, Q, QuerySet, Value
 from django.urls import reverse
 
 from boucle.during.cases.enums import CaseState
@@ -15,7 +16,7 @@ from boucle.during.crisis.open_items.scope import ScopedCount, match_other_situa
 from boucle.during.crisis.people.open_items import build_person
 from boucle.foundation.accounts import queries as accounts_queries
 from boucle.foundation.accounts.enums import Right
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, fast_select
 from boucle.foundation.open_items import queries as stored_queries
 from boucle.foundation.open_items import registry
 from boucle.foundation.open_items.enums import Tab as Tab
@@ -46,7 +47,9 @@ def select_items(situation: Situation | None = None, user: accounts_queries.AnyU
     items = stored_queries.select_current()
     if user is not None:
         items = items.filter(_match_visible(list_visible_territory_ids(user), is_in_crisis=situation is not None))
-    return items.filter(_match_in_crisis(situation) if situation else match_real())
+    return items.filter(
+        _match_in_crisis(situation.pk, _find_served_territory(situation)) if situation else match_real()
+    )
 
 
 def list_visible_territory_ids(user: accounts_queries.AnyUser) -> list[int]:
@@ -69,14 +72,13 @@ def select_granting(territory_ids: Collection[int], access: GroupAccess) -> Quer
 
 
 def count_tabs(items: QuerySet[Item], situation: Situation | None = None) -> TabCounts:
-    is_other = match_other_situations("situation", situation) if situation else NO_ROWS
-    counts = items.aggregate(
-        **{tab.name: Count("pk", filter=_match_tab(tab)) for tab in Tab},
-        urgent=Count("pk", filter=IS_EMERGENCY),
-        other=Count("pk", filter=IS_EMERGENCY & is_other),
-    )
-    emergencies = ScopedCount(counts["urgent"] - counts["other"], counts["other"])
-    return TabCounts(counts["WAITING"], counts["ONGOING"], counts["TASKS"], emergencies)
+    return _read_counts(items.aggregate(**_build_counts(situation.pk if situation else None, clock.now())))
+
+
+def count_crisis_tabs(situation: Situation) -> TabCounts:
+    """Count all of `select_items(situation)`. Every staff page asks for this, for its menu."""
+    [counts] = _count_in_crisis(situation.pk, _find_served_territory(situation), now=stored_queries.start_reading())
+    return _read_counts(counts)
 
 
 def list_rows(
@@ -88,7 +90,7 @@ def list_rows(
     user: accounts_queries.AnyUser | None = None,
 ) -> list[RankedItem]:
     """Pass `user` for a list outside any crisis, which may hold what their group keeps for their commune."""
-    stored = list(items.filter(_match_tab(tab)).order_by("list_rank", *ORDER)[offset : offset + limit])
+    stored = list(items.filter(_match_tab(tab, clock.now())).order_by("list_rank", *ORDER)[offset : offset + limit])
     rows = ranking.load_rows(stored, situation.pk if situation else None, by_household=True)
     return lead_to_readable_page(add_households(rows), user)
 
@@ -96,8 +98,8 @@ def list_rows(
 def add_households(rows: list[RankedItem]) -> list[RankedItem]:
     """Say whom a message, a request or a task is about, if the territory that holds it also holds their case."""
     ids = [row.stored.case_id for row in rows if row.stored.case_id and row.kind != "party"]
-    cases = Case.objects.select_related("situation__territory").in_bulk(ids)
-    return [_add_household(row, cases.get(row.stored.case_id)) for row in rows]
+    cases = {case.pk: case for case in _list_cases(ids=ids)} if ids else {}
+    return [_add_household(row, cases.get(row.stored.case_id or 0)) for row in rows]
 
 
 def lead_to_readable_page(rows: list[RankedItem], user: accounts_queries.AnyUser | None) -> list[RankedItem]:
@@ -117,25 +119,28 @@ def _match_visible(territory_ids: list[int], *, is_in_crisis: bool) -> Q:
     return (Q(territory__in=granting) & is_original) | match_held_for(territory_ids)
 
 
-def _match_in_crisis(situation: Situation) -> Q:
-    """An exercise or a closed crisis lists only its own items.
+def _find_served_territory(situation: Situation) -> int | None:
+    """An exercise or a closed crisis has none, and lists only its own items."""
+    return None if situation.is_closed or situation.nature not in PUBLIC_NATURES else situation.territory_id
 
-    A real crisis under way adds some of its territory's: those that no crisis under way holds, and the urgent or shared
-    ones of the others.
+
+def _match_in_crisis(situation_id: int, territory_id: int | None) -> Q:
+    """Match a crisis's own items, and some of the territory that it serves.
+
+    These are the items that no crisis under way holds, and the urgent or shared ones of the others.
     """
     is_listed = ~Q(kind__in=[kind.name for kind in registry.get_kinds().values() if kind.is_routine])
-    is_own = Q(situation=situation.pk)
-    if situation.is_closed or situation.nature not in PUBLIC_NATURES:
+    is_own = Q(situation=situation_id)
+    if territory_id is None:
         return is_listed & is_own
     real = Situation.objects.public().order_by().values("pk")
     is_left_over = Q(situation=None) | Q(situation__in=real.filter(closed_at__isnull=False))
     is_shared = Q(is_urgent=True) | Q(is_shared=True) | Q(others__gt=0)
-    is_inside = Q(territory__in=select_granting([situation.territory_id], GroupAccess.NAMES), holder_id=None)
+    is_inside = Q(territory__in=select_granting([territory_id], GroupAccess.NAMES), holder_id=None)
     return is_listed & (is_own | (is_inside & (is_left_over | (is_shared & Q(situation__in=real)))))
 
 
-def _match_tab(tab: Tab) -> Q:
-    now = clock.now()
+def _match_tab(tab: Tab, now: datetime) -> Q:
     conditions = {
         Tab.WAITING: Q(tab=Tab.WAITING) | Q(tab=Tab.ONGOING, attend_at__lte=now),
         Tab.ONGOING: Q(tab=Tab.ONGOING) & (Q(attend_at=None) | Q(attend_at__gt=now)),
@@ -152,3 +157,27 @@ def _add_household(row: RankedItem, case: Case | None) -> RankedItem:
     if row.item.person or row.kind == "party" or not (case.name and is_readable):
         return row
     return replace(row, item=replace(row.item, person=build_person(case, row.item.title)))
+
+
+@fast_select.cache_sql
+def _list_cases(*, ids: list[int]) -> QuerySet[Case]:
+    return Case.objects.select_related("situation__territory").filter(pk__in=ids)
+
+
+@fast_select.cache_sql
+def _count_in_crisis(situation_id: int, territory_id: int | None, *, now: datetime) -> QuerySet[Any, Any]:
+    items = stored_queries.select_open_at(now).filter(_match_in_crisis(situation_id, territory_id))
+    # Grouping by a constant gives what `aggregate` does, without running the query.
+    counts: QuerySet[Any, Any] = items.order_by().values(whole=Value(1)).annotate(**_build_counts(situation_id, now))
+    return counts
+
+
+def _build_counts(situation_id: int | None, now: datetime) -> dict[str, Count]:
+    is_other = match_other_situations("situation", situation_id) if situation_id else NO_ROWS
+    counts = {tab.name: Count("pk", filter=_match_tab(tab, now)) for tab in Tab}
+    return counts | {"urgent": Count("pk", filter=IS_EMERGENCY), "other": Count("pk", filter=IS_EMERGENCY & is_other)}
+
+
+def _read_counts(counts: dict[str, int]) -> TabCounts:
+    emergencies = ScopedCount(counts["urgent"] - counts["other"], counts["other"])
+    return TabCounts(counts["WAITING"], counts["ONGOING"], counts["TASKS"], emergencies)

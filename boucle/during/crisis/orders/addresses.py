@@ -10,7 +10,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis.enums import ZoneKind
 from boucle.during.crisis.models import Zone
 from boucle.during.crisis.zones.impact import Impact
-from boucle.foundation.core import text
+from boucle.foundation.core import fast_select, text
 from boucle.foundation.situations.enums import PUBLIC_NATURES
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses import reader
@@ -140,12 +140,7 @@ def find_evacuating_situation(place: Territory, address: Address) -> Situation |
 
     The place's own crisis comes first. Once closed, it still counts for the addresses that it has not let return.
     """
-    zones = Zone.objects.filter(kind=ZoneKind.EVACUATED, ended_at=None).values("room")
-    covering = Situation.objects.public().filter(match_containing(place.pk), Q(closed_at=None) | Q(territory=place))
-    found = sorted(
-        covering.filter(pk__in=zones).select_related("territory").order_by("-pk"),
-        key=lambda each: (each.territory_id != place.pk, each.is_closed),
-    )
+    found = sorted(_list_evacuating(place.pk), key=lambda each: (each.territory_id != place.pk, each.is_closed))
     if len(found) == 1 and not found[0].is_closed:
         return found[0]
     holders = (each for each in found if EvacuatedZones(each).find(address))
@@ -154,3 +149,10 @@ def find_evacuating_situation(place: Territory, address: Address) -> Situation |
 
 def _is_house_of_base(case: Case) -> bool:
     return case.origin == "address" and bool(case.number)
+
+
+@fast_select.cache_sql
+def _list_evacuating(place_id: int) -> QuerySet[Situation]:
+    zones = Zone.objects.filter(kind=ZoneKind.EVACUATED, ended_at=None).values("room")
+    covering = Situation.objects.public().filter(match_containing(place_id), Q(closed_at=None) | Q(territory=place_id))
+    return covering.filter(pk__in=zones).select_related("territory").order_by("-pk")

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from functools import cached_property
 from typing import Any
 
 from django.db.models import Q, QuerySet
@@ -21,6 +22,7 @@ from boucle.foundation.personal_data.engine import MASK
 from boucle.foundation.situations.models import Situation
 from boucle.foundation.territories.addresses import display
 
+STATUSES = CaseStatus.values  # gravest first
 MAX_TEXTS, MAX_TEXT_LENGTH = 3, 300
 USUAL_MARKS = ("left", "warned", UNANSWERED)
 RARE_MARKS = ("transport", "refuses", "help")
@@ -40,21 +42,21 @@ class Door:
         """Those who are known only by this address. They have no line of their own, and get the door's mark."""
         return [] if self.is_unlisted else [each for each in self.residents if not (each.name or each.phones)]
 
-    @property
+    @cached_property
     def people(self) -> list[Case]:
         """The households and sites that are shown under the door."""
         if self.is_unlisted:
             return self.cases
         return [each for each in self.residents if each.name or each.phones]
 
-    @property
+    @cached_property
     def household(self) -> Case | None:
         """The door's only named household, which gets the door's mark. In a block of flats, each has its own."""
         people = self.people
         is_alone = len(people) == 1 and people[0].kind in (CaseKind.PERSON, CaseKind.HOUSEHOLD)
         return people[0] if is_alone else None
 
-    @property
+    @cached_property
     def flats(self) -> list["Door"]:
         return [] if self.household else [Door(Row(each)) for each in self.people]
 
@@ -63,7 +65,7 @@ class Door:
         """The rows of the list of people that this line stands for."""
         return [self.row.case, *self.residents]
 
-    @property
+    @cached_property
     def title(self) -> str:
         case = self.row.case
         if self.is_unlisted:
@@ -81,18 +83,18 @@ class Door:
         row = Row(self.household) if self.household else None
         return row if row and self.is_open and not row.is_open else None
 
-    @property
+    @cached_property
     def emergencies(self) -> list[Row]:
         """The emergencies that somebody reported, as opposed to those that the order presumes."""
         cases = (self.row.case, *self.residents)
         reported = [each for each in cases if each.source != StatusSource.ORDER or each in self.unnamed]
         return [Row(each) for each in reported if each.status in engine.EMERGENCIES]
 
-    @property
+    @cached_property
     def shown(self) -> Row:
         """The row whose status is the door's."""
         waiting = [row for row in map(Row, self.cases) if row.is_open]
-        waiting.sort(key=lambda row: CaseStatus.values.index(row.case.current))
+        waiting.sort(key=lambda row: STATUSES.index(row.case.current))
         return (self.emergencies or waiting or [self.row])[0]
 
     @property

@@ -12,7 +12,7 @@ from boucle.during.crisis.enums import Origin
 from boucle.during.crisis.models import Message, Room, Seat, Team
 from boucle.during.mutual_aid.queries.needs import select_open_needs
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import text
+from boucle.foundation.core import fast_select, text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.situations.models import Situation
@@ -120,3 +120,12 @@ def list_role_seats(room: Room) -> list[RoleSeats]:
         last_seat = None if current else max(seats[role], key=lambda seat: (seat.until, seat.pk))
         roles.append(RoleSeats(role, current, last_seat))
     return sorted(roles, key=lambda each: (not each.seats, text.fold(each.role)))
+
+
+def find_team_with_link(pk: int) -> Team | None:
+    return next(iter(_list_with_link(pk=pk)), None)
+
+
+@fast_select.cache_sql
+def _list_with_link(*, pk: int) -> QuerySet[Team]:
+    return Team.objects.select_related("situation__territory", "situation__room").exclude(link_key="").filter(pk=pk)

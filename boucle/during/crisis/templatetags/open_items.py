@@ -29,7 +29,7 @@ register.simple_tag(views.list_first_rows)
 
 @register.inclusion_tag("crisis/open_items/tabs.html")
 def task_tabs(situation: Situation) -> dict[str, Any]:
-    counts = worklist.count_tabs(worklist.select_items(situation), situation)
+    counts = worklist.count_crisis_tabs(situation)
     return {"work_tabs": views.build_tabs(situation, counts, views.TASKS)}
 
 

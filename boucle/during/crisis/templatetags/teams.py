@@ -1,11 +1,14 @@
 """“Send a team”, as it appears on a case, a signal and a request for help."""
 
 from dataclasses import dataclass
+from functools import cache
 from typing import Any
 
 from django import template
+from django.template.loader import render_to_string
 from django.urls import reverse
 from django.utils.http import urlencode
+from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
 from boucle.during.cases.models import Case
@@ -85,3 +88,14 @@ def _explain_unlisted(need: Need) -> Sending:
     if need.is_urgent:
         return Sending(obstacle=_("No team can be sent: no crisis is open. A coordinator can start one."))
     return Sending()
+
+
+@register.filter
+def mark_buttons(marks: list[tuple[str, str]]) -> SafeString:
+    return _render_buttons(tuple(marks))
+
+
+@cache
+def _render_buttons(marks: tuple[tuple[str, str], ...]) -> SafeString:
+    """Every door of a street has the same few."""
+    return render_to_string("crisis/team/mark_buttons.html", {"marks": marks})

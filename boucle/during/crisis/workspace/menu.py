@@ -221,7 +221,7 @@ def _build_entry(section: Section, situation: Situation, allowed: set[str], *, i
     entry = NavLink(section.label, url, is_current, icon=section.icon, short_label=section.short_label)
     if section is not TO_HANDLE:
         return entry
-    counts = worklist.count_tabs(worklist.select_items(situation), situation)
+    counts = worklist.count_crisis_tabs(situation)
     return replace(entry, count=counts.waiting, is_urgent=counts.emergencies.total > 0)
 
 

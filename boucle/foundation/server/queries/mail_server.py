@@ -8,8 +8,10 @@ from email.message import EmailMessage
 from email.utils import parseaddr
 
 from django.conf import settings
+from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
+from boucle.foundation.core import fast_select
 from boucle.foundation.messages import engine, oauth
 from boucle.foundation.messages.enums import ErrorType
 from boucle.foundation.messages.models import OutgoingEmail
@@ -178,4 +180,9 @@ def is_unconfigured() -> bool:
     if settings.QUEUED_EMAIL_BACKEND != QUEUE_BACKEND or settings.EMAIL_HOST != "localhost":
         return False
     is_chosen = stored_settings.is_locked("BOUCLE_SMTP_HOST") or "BOUCLE_SMTP_HOST" in stored_settings.load()
-    return not is_chosen and not OutgoingEmail.objects.exclude(sent_at=None).exists()
+    return not is_chosen and not _find_sent()
+
+
+@fast_select.cache_sql
+def _find_sent() -> QuerySet[OutgoingEmail, tuple[int]]:
+    return OutgoingEmail.objects.exclude(sent_at=None).order_by().values_list("pk")[:1]

@@ -12,9 +12,10 @@ from urllib.parse import urlsplit
 
 from django.conf import settings
 from django.db import DatabaseError, connection
+from django.db.models import QuerySet
 from django.utils import timezone
 
-from boucle.foundation.core import encryption
+from boucle.foundation.core import encryption, fast_select
 from boucle.foundation.core.page_cache import Application
 from boucle.foundation.server.models import StoredSetting
 from boucle.foundation.territories.models import Logo
@@ -84,7 +85,7 @@ def is_locked(name: str) -> bool:
 
 
 def load() -> dict[str, str]:
-    stored = dict(StoredSetting.objects.values_list("name", "value"))
+    stored = dict(_list_stored())
     return stored | {name: encryption.decrypt(stored[name]) for name in SECRETS if name in stored}
 
 
@@ -184,3 +185,8 @@ def load_logo(key: str = "") -> bytes:
         return bytes(own)
     stored = StoredSetting.objects.filter(name=LOGO).values_list("file", flat=True)
     return bytes(stored.first() or b"") if settings.BOUCLE["LOGO"] else b""
+
+
+@fast_select.cache_sql
+def _list_stored() -> QuerySet[StoredSetting, tuple[str, str]]:
+    return StoredSetting.objects.values_list("name", "value")

@@ -103,7 +103,7 @@ def get_chosen_theme_ids(situation: Situation) -> set[int]:
     return {pk for (pk,) in _list_chosen_themes(situation.pk)}
 
 
-@fast_select.cache_values_sql
+@fast_select.cache_sql
 def _list_chosen_themes(situation_id: int) -> QuerySet[Any, tuple[int]]:
     return Situation.themes.through.objects.filter(situation=situation_id).values_list("theme")
 

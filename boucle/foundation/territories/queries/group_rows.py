@@ -38,6 +38,6 @@ def cache_by_group(get_area: Callable[[Row], Iterable[int]]) -> Callable[[Load[R
     return decorate
 
 
-@fast_select.cache_values_sql
+@fast_select.cache_sql
 def _list_around(territory_id: int) -> QuerySet[Any, Any]:
     return Within.objects.filter(inside=territory_id).values_list("outside")

@@ -12,7 +12,7 @@ from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext as _
 
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, ids, text, tokens
+from boucle.foundation.core import clock, fast_select, ids, text, tokens
 from boucle.foundation.lifecycle.actions import ContactDetails, save_contact
 from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -32,11 +32,7 @@ DEVICE_SIGNER = tokens.TokenSigner("boucle.workshops.device")
 
 def find_workshop_by_code(code: str) -> Workshop | None:
     normalized = ids.normalize_code(code)
-    return (
-        Workshop.objects.select_related("contribution__territory").filter(code=normalized).first()
-        if normalized
-        else None
-    )
+    return next(iter(_list_with_code(code=normalized)), None) if normalized else None
 
 
 def join_workshop(
@@ -126,7 +122,7 @@ def resume_participant(workshop: Workshop, secret: str) -> Participant | None:
     if not secret:
         return None
     secret_hash = DEVICE_SIGNER.unsign(secret) or ids.hash_secret(secret)
-    participant = Participant.objects.filter(workshop=workshop, secret_hash=secret_hash).first()
+    participant = next(iter(_list_with_secret(workshop_id=workshop.pk, secret_hash=secret_hash)), None)
     if participant is not None and participant.left_at is not None:
         participant.left_at = None
         participant.save(update_fields=["left_at"])
@@ -185,3 +181,13 @@ def merge_participants(*, duplicate: Participant, into: Participant, user: User)
     duplicate.delete()
     topics.reassign_topics(workshop)
     return dropped
+
+
+@fast_select.cache_sql
+def _list_with_code(*, code: str) -> QuerySet[Workshop]:
+    return Workshop.objects.select_related("contribution__territory").filter(code=code)
+
+
+@fast_select.cache_sql
+def _list_with_secret(*, workshop_id: int, secret_hash: str) -> QuerySet[Participant]:
+    return Participant.objects.filter(workshop=workshop_id, secret_hash=secret_hash)

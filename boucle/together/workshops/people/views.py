@@ -4,7 +4,8 @@ from collections.abc import Callable
 from functools import wraps
 
 from django import forms
-from django.http import HttpRequest, HttpResponse, HttpResponseBase
+from django.db.models import QuerySet
+from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -12,7 +13,7 @@ from django.utils.translation import gettext_lazy
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from boucle.foundation.core import page_cache
+from boucle.foundation.core import fast_select, page_cache
 from boucle.foundation.core.fields import EmailField, FlagField, IdField, LineField, TextField
 from boucle.foundation.core.forms import ButtonForm
 from boucle.foundation.core.params import get_post_int, parse_int
@@ -176,7 +177,7 @@ def _participant_action(act: Callable[[HttpRequest, Step, Participant], str | No
     def view(request: HttpRequest, code: str) -> HttpResponseBase:
         workshop = access.get_workshop_or_404(request, code)
         participant = cookies.resume_from_cookie(request, workshop)
-        step = get_object_or_404(workshop.steps.select_related("table"), number=get_post_int(request, "step"))
+        step = _get_step_or_404(workshop, get_post_int(request, "step"))
         is_current = step.number == (step.table.step if step.table else workshop.step)
         url = reverse("workshops:take_part", args=[workshop.code]) + ("" if is_current else f"?step={step.number}")
         anchor = error = ""
@@ -288,3 +289,15 @@ def projector_screen(request: HttpRequest, code: str) -> HttpResponse:
     context = steps_context.build_room_context(board, asked if asked and (asked.began_at or is_facilitator) else step)
     context |= {"address": build_shared_url(request, f"/w/{workshop.code}/"), "slots": programme.list_slots(board)}
     return page_cache.mark_private(render(request, "workshops/people/screen.html", context))
+
+
+def _get_step_or_404(workshop: Workshop, number: int) -> Step:
+    for step in _list_with_number(workshop_id=workshop.pk, number=number):
+        step.workshop = workshop
+        return step
+    raise Http404
+
+
+@fast_select.cache_sql
+def _list_with_number(*, workshop_id: int, number: int) -> QuerySet[Step]:
+    return Step.objects.select_related("table").filter(workshop=workshop_id, number=number)

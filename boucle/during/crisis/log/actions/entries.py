@@ -14,7 +14,7 @@ from boucle.during.crisis.enums import Channel, Direction, EntryKind, Priority
 from boucle.during.crisis.log import danger
 from boucle.during.crisis.models import LogEntry, LogFile, Room, Signal
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock, ids, text
+from boucle.foundation.core import clock, fast_select, ids, text
 from boucle.foundation.core.attachments import Attachment
 from boucle.foundation.core.columns import fit
 from boucle.foundation.core.languages import site_gettext
@@ -61,7 +61,7 @@ def create_entry(*, room: Room, draft: EntryDraft, user: User | None = None, rol
     if user is not None:
         rules.check_operate(room, user)
     locked = actions.lock_room(room)
-    existing = LogEntry.objects.filter(uid=draft.uid).first()
+    existing = fast_select.get_by_unique_field(LogEntry, "uid", draft.uid)
     if existing is not None:
         if existing.room_id != room.pk and not existing.room.situation.merged_into_id:
             raise NotAllowedError(_("This entry is in another room’s log."))

@@ -72,6 +72,9 @@ def load_hazard_zone(geometry: Mapping[str, Any]) -> Shape:
 
 def format_path(shape: Shape) -> str:
     """Return the SVG path of a projected shape. A point becomes a zero-length line, which is drawn as a dot."""
+    if shape.geom_type == "MultiPoint":  # a district's houses, which are too many to read one by one
+        dots = np.round(shapely.get_coordinates(shape)).astype(int).tolist()
+        return "".join(dict.fromkeys(f"M{x} {y}h0" for x, y in dots))
     paths = []
     for part in shapely.get_parts(shape):
         is_area = part.geom_type == "Polygon"

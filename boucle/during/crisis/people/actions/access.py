@@ -1,7 +1,9 @@
 """Record who reads the names on a list of people."""
 
 from collections.abc import Iterable
-from datetime import timedelta
+from datetime import datetime, timedelta
+
+from django.db.models import QuerySet
 
 from boucle.during.cases.models import Case
 from boucle.during.crisis.models import CaseAccess, Zone
@@ -11,7 +13,7 @@ from boucle.during.mutual_aid.register import actions as register_actions
 from boucle.foundation.accounts import rules as accounts_rules
 from boucle.foundation.accounts.enums import Right
 from boucle.foundation.accounts.models import User
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core.columns import fit
 from boucle.foundation.situations.models import Situation
 
@@ -25,8 +27,8 @@ def log_access(
     named = [case for case in cases if case.name or case.phones]
     if not named:
         return
-    recent = situation.case_accesses.filter(user=user, team=team, at__gt=clock.now() - period)
-    seen = {pk for ids in recent.values_list("case_ids", flat=True) for pk in ids}
+    recent = _list_read(user.pk if user else None, situation_id=situation.pk, team=team, since=clock.now() - period)
+    seen = {pk for ids in recent for pk in ids}
     if new := [case for case in named if case.pk not in seen]:
         ids = [case.pk for case in new]
         CaseAccess.objects.create(situation=situation, user=user, team=team, case_ids=ids, at=clock.now())
@@ -41,3 +43,11 @@ def load_and_log_unaccounted(*, situation: Situation, user: User, zone: Zone | N
     found = load_unaccounted(situation, zone=zone, limit=limit if may_read else 0)
     log_access(situation=situation, cases=[row.case for row in found.rows], user=user)
     return found
+
+
+@fast_select.cache_sql
+def _list_read(
+    user_id: int | None, *, situation_id: int, team: str, since: datetime
+) -> QuerySet[CaseAccess, list[int]]:
+    recent = CaseAccess.objects.filter(situation=situation_id, user=user_id, team=team, at__gt=since)
+    return recent.values_list("case_ids", flat=True)

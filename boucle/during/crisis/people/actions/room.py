@@ -4,6 +4,7 @@ from collections.abc import Collection
 from typing import Any
 
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from boucle.during.cases import engine, queries
@@ -13,6 +14,7 @@ from boucle.during.cases.models import Case
 from boucle.during.crisis import actions
 from boucle.during.crisis.log.actions import entries
 from boucle.during.crisis.models import Room
+from boucle.foundation.core import fast_select
 from boucle.foundation.live import actions as live_actions
 from boucle.foundation.situations.models import Situation
 
@@ -42,4 +44,9 @@ def log_grave_change(*, case: Case, former_status: str, report: Report, is_alarm
 
 
 def find_round_hours(situation_ids: Collection[int]) -> dict[int, int]:
-    return dict(Room.objects.filter(pk__in=situation_ids).values_list("pk", "round_hours"))
+    return dict(_list_round_hours(ids=list(situation_ids)))
+
+
+@fast_select.cache_sql
+def _list_round_hours(*, ids: list[int]) -> QuerySet[Room, tuple[int, int]]:
+    return Room.objects.filter(pk__in=ids).values_list("pk", "round_hours")

@@ -3,8 +3,8 @@
 from typing import Any
 from urllib.parse import urlencode
 
-from django.http import HttpRequest, HttpResponseBase
-from django.shortcuts import get_object_or_404, redirect, render
+from django.http import Http404, HttpRequest, HttpResponseBase
+from django.shortcuts import redirect, render
 from django.views.decorators.cache import never_cache
 from django.views.decorators.csrf import csrf_exempt
 from django.views.decorators.gzip import gzip_page
@@ -71,7 +71,9 @@ def door_detail(request: HttpRequest, pk: int, key: str, door: int) -> HttpRespo
     team = find_linked_team(request, pk, key)
     if team is None or team.situation.is_closed:
         return render_closed(request)
-    case = get_object_or_404(queries.select_all(team.situation).exclude(street=""), pk=door)
+    case = next(iter(queries.list_in_street(team.situation_id, pk=door, at=clock.now())), None)
+    if case is None:
+        raise Http404
     found = _build_door(team, case)
     form = StatusForm(form_actions.get_post_data(request))
     back = f"{team.path}?{urlencode({'street': case.street})}#door-{case.pk}"
@@ -115,8 +117,8 @@ def _build_doors_context(request: HttpRequest, team: Team) -> dict[str, Any]:
 
 
 def _build_door(team: Team, case: Case) -> doors.Door:
-    others = queries.select_doors(team.situation, [case.street]).filter(number=case.number)
-    found = (each for each in doors.list_doors(list(others)) if each.row.case == case and not each.is_unlisted)
+    others = queries.list_at_number(team.situation_id, street=case.street, number=case.number, at=clock.now())
+    found = (each for each in doors.list_doors(others) if each.row.case == case and not each.is_unlisted)
     return next(found, doors.Door(display.Row(case)))
 
 

@@ -161,12 +161,12 @@ def _can_defer_comparison(room: Room) -> bool:
     return len(_list_ungrouped()) == RUSH_BACKLOG and not _find_denied(room.pk)
 
 
-@fast_select.cache_values_sql
+@fast_select.cache_sql
 def _list_ungrouped() -> QuerySet[Any, Any]:
     return Signal.objects.filter(queue.UNGROUPED).order_by("ungrouped_since").values_list("pk")[:RUSH_BACKLOG]
 
 
-@fast_select.cache_values_sql
+@fast_select.cache_sql
 def _find_denied(room_id: int) -> QuerySet[Any, Any]:
     denied = Signal.objects.filter(room=room_id, verification_level=VerificationLevel.DENIED)
     return denied.order_by().values_list("pk")[:1]

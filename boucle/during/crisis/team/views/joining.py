@@ -46,12 +46,11 @@ def join_team(request: HttpRequest, pk: int, key: str) -> HttpResponseBase:
 
 def find_linked_team(request: HttpRequest, pk: int, key: str) -> Team | None:
     """Return the team of a private link, and lay the page out for its crisis."""
-    teams = Team.objects.select_related("situation__territory", "situation__room").exclude(link_key="")
-    team = teams.filter(pk=pk).first()
+    team = queries.find_team_with_link(pk)
     if team is None or not constant_time_compare(team.link_key, key):
         return None
     layout.set_page_context(request, team.situation.territory, team.situation)
-    return teams.filter(pk=team.merged_into_id).first() if team.merged_into_id else team
+    return queries.find_team_with_link(team.merged_into_id) if team.merged_into_id else team
 
 
 def render_closed(request: HttpRequest) -> HttpResponseBase:

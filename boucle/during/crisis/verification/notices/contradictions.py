@@ -102,7 +102,7 @@ def list_message_denials(room: Room, messages: Collection[Message]) -> dict[Noti
     return {each: any(_count_shared(text, each.said) >= MIN_SHARED_TOKENS for text in texts) for each in denials}
 
 
-@fast_select.cache_values_sql
+@fast_select.cache_sql
 def _find_any_denial() -> QuerySet[Any, Any]:
     return Notice.objects.filter(is_denial=True).order_by().values_list("pk")[:1]
 

@@ -8,7 +8,7 @@ from django.db import IntegrityError, transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
-from boucle.foundation.core import clock
+from boucle.foundation.core import clock, fast_select
 from boucle.foundation.core import text as core_text
 from boucle.foundation.core.columns import fit
 from boucle.foundation.lifecycle.rules import NotAllowedError
@@ -52,7 +52,7 @@ def create_card(
 
 def insert_card(step: Step, text: str, place: Place, author: Participant | None, form_key: UUID | None) -> Card:
     """Insert a card without checking who may write in the step."""
-    existing = Card.objects.filter(form_key=form_key).first() if form_key else None
+    existing = fast_select.get_by_unique_field(Card, "form_key", form_key) if form_key else None
     if existing is not None:
         return existing
     card = Card(step=step, text=clean_card_text(text), author=author, form_key=form_key, written_at=clock.now())

@@ -1,6 +1,9 @@
 """Row locks and live events shared by all workshop actions."""
 
+from django.db.models import QuerySet
+
 from boucle.foundation.accounts.models import User
+from boucle.foundation.core import fast_select
 from boucle.foundation.live import actions as live_actions
 from boucle.together.workshops import rules
 from boucle.together.workshops.models import CardCounter, Step, Workshop
@@ -30,7 +33,9 @@ def lock_step(step: Step, leader: rules.Leader | None = None) -> Step:
 
 def take_card_number(step: Step) -> int:
     """Return the number of the workshop's next card. Call this inside a transaction."""
-    counter, _is_new = CardCounter.objects.select_for_update().get_or_create(workshop_id=step.workshop_id)
+    counter = next(iter(_lock_counter(workshop_id=step.workshop_id)), None)
+    if counter is None:
+        counter, _is_new = CardCounter.objects.select_for_update().get_or_create(workshop_id=step.workshop_id)
     counter.last += 1
     counter.save(update_fields=["last"])
     return counter.last
@@ -49,3 +54,8 @@ def reload_step_pages(step: Step) -> None:
 def refresh_counts(workshop: Workshop) -> None:
     """Tell open dashboards and projector screens to refresh. Participants' pages do not reload."""
     live_actions.broadcast(workshop.channel, counts=True)
+
+
+@fast_select.cache_sql
+def _lock_counter(*, workshop_id: int) -> QuerySet[CardCounter]:
+    return CardCounter.objects.select_for_update().filter(workshop=workshop_id)
