@@ -2,8 +2,9 @@
 
 python -m benchmarks.after_alert [seconds] [forms a second] [--postgresql] [--no-scripts]
 
-5,000 open connections read and check their address, residents send reports and requests for help, 20 staff work, and
-the alert is being sent. A tenth of the town is evacuated, and the worker matches the forms with its list of people.
+5,000 open connections read and check their address, 20 staff work, teams mark doors, and the alert is being sent.
+Half the forms say "we are safe" or ask for transport, and the others are reports and requests for help.
+A tenth of the town is evacuated, and the worker matches the forms with its list of people.
 Browsers run JavaScript: staff pages poll and reload themselves, and forms come through the outbox, with a position.
 """
 
@@ -25,7 +26,7 @@ from typing import Any
 import urllib3
 import uvloop
 
-from benchmarks import figures, ground, profiles, sms, zones
+from benchmarks import evacuation, figures, ground, profiles, sms, zones
 from benchmarks.cluster import list_descendants
 from benchmarks.gateway import serve as serve_gateway
 from benchmarks.night import PROFILED, TIMEOUT_SECONDS, Night
@@ -65,6 +66,7 @@ def _read_cpu_seconds(pid: int) -> float:
 
 
 def _count_backlog() -> dict[str, int]:
+    from boucle.during.cases.models import Case
     from boucle.during.crisis.models import Signal
     from boucle.during.mutual_aid.models import Need
     from boucle.foundation.lifecycle.models import Delivery
@@ -74,6 +76,7 @@ def _count_backlog() -> dict[str, int]:
     return {
         "jobs": Delivery.objects.count(),
         "ungrouped reports": Signal.objects.exclude(ungrouped_since=None).count(),
+        "uncompared answers": Case.objects.filter(is_uncompared=True).count(),
         "unmatched requests": Need.objects.filter(case=None, is_compared=False, needs_review=False).count(),
         "emails": OutgoingEmail.objects.exclude(next_at=None).count(),
         "SMS": queries.select_queued().count(),
@@ -82,6 +85,7 @@ def _count_backlog() -> dict[str, int]:
 
 async def _run(night: Night, readers: int, rate: int, pid: int) -> None:
     visitors = (*(night.read() for _ in range(readers)), *map(night.work, night.sessions))
+    visitors += tuple(itertools.starmap(night.mark_door, enumerate(night.doors)))
     if night.runs_scripts:
         visitors += tuple(night.poll() for _ in night.sessions)
         visitors += tuple(map(night.reload, night.sessions, itertools.cycle(["", "signals/"])))
@@ -118,9 +122,11 @@ def _renew_keys(request: bytes) -> bytes:
 
 
 def _count_results(night: Night) -> dict[str, Any]:
+    from boucle.during.cases.models import Case
     from boucle.foundation.lifecycle.models import Contribution
 
     stored = set(Contribution.objects.values_list("contacts__phone", flat=True))  # each form has its own number
+    stored.update(" ".join(Case.objects.values_list("phones", flat=True)).replace("+33", "0").split())
     return {
         "requests": {who: len(times) for who, times in night.seconds.items()},
         "errors": night.errors,
@@ -137,6 +143,7 @@ def _report(night: Night, options: argparse.Namespace) -> None:
         figures.report(f"{who}, p99", p99.get(who, math.inf), "s", at_most=limit)
     figures.report("forms acknowledged", len(night.acknowledged))
     figures.report("acknowledged, then lost", _count_results(night)["lost"], at_most=0)
+    figures.report("forms never accepted", night.abandoned, at_most=0)
     figures.report("requests refused or unanswered", night.errors.total(), at_most=0)
     share = night.sms_count / min(options.subscribers, options.seconds * sms.RATE)
     figures.report("SMS, of the gateway's rate", 100 * share, "%", at_least=100 * sms.MIN_RATE_SHARE)
@@ -177,6 +184,8 @@ def _simulate(options: argparse.Namespace) -> Night:
     load_themes()
     crew = rooms.crew()
     addresses = _evacuate_district(crew, options.addresses)
+    evacuated = addresses[: int(options.addresses * EVACUATED_SHARE)]
+    doors = evacuation.form_teams(crew.room, crew.mayor)
     sms.seed_subscribers(crew, options.subscribers)
     sessions = [_open_session(crew.mayor) for _ in range(options.staff)]
     with serve_gateway() as gateway:
@@ -192,7 +201,9 @@ def _simulate(options: argparse.Namespace) -> Night:
             port, town = int(server.address.rpartition(":")[2]), crew.room.situation.territory
             end = time.monotonic() + options.seconds
             centre = (town.lat, town.lon)
-            night = Night(port, town.slug, crew.room.pk, end, sessions, centre, options.scripts, addresses)
+            night = Night(
+                port, town.slug, crew.room.pk, end, sessions, centre, options.scripts, addresses, evacuated, doors
+            )
             gc.freeze()  # or collecting Django's objects would pause the generator, and count as the site's delay
             uvloop.run(_run(night, options.readers, options.rate, server.process.pid))
             if options.counts:

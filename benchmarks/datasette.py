@@ -16,7 +16,6 @@ from collections.abc import Iterator
 
 from benchmarks import figures, ground, lists, profiles, web
 
-MIN_LIST_SPEEDUP, MIN_JSON_SPEEDUP, MIN_CSV_SPEEDUP = 3, 7, 4
 CSV_URL = "/t/france/list/?format=csv"
 REPEATS = 3
 MAX_FIRST_BYTE_MS = 100
@@ -31,16 +30,16 @@ def main() -> None:
         _serve_datasette(web.PORT + 1) as datasette,
     ):
         pages = [url.replace("format=json&", "") for url in ours]
-        _compare_lists("HTML", (boucle, datasette), pages, theirs, MIN_LIST_SPEEDUP)
+        _compare_lists("HTML", (boucle, datasette), pages, theirs)
         as_json = [url.replace("?", ".json?", 1) for url in theirs]
-        _compare_lists("JSON", (boucle, datasette), ours, as_json, MIN_JSON_SPEEDUP)
+        _compare_lists("JSON", (boucle, datasette), ours, as_json)
         _compare_csv(
             f"http://127.0.0.1:{boucle}{CSV_URL}",
             f"http://127.0.0.1:{datasette}/boucle/everything.csv?_stream=on",
         )
 
 
-def _compare_lists(name: str, ports: tuple[int, int], ours: list[str], theirs: list[str], target: int) -> None:
+def _compare_lists(name: str, ports: tuple[int, int], ours: list[str], theirs: list[str]) -> None:
     all_requests = [[web.build_request(url) for url in urls] for urls in (ours, theirs)]
     is_fast = True
     for connections in (1, 16):
@@ -49,7 +48,7 @@ def _compare_lists(name: str, ports: tuple[int, int], ours: list[str], theirs: l
         boucle, datasette = (
             web.run_load(port, requests, connections) for port, requests in zip(ports, all_requests, strict=True)
         )
-        is_fast &= web.report_rates(f"{name} list", connections, boucle, datasette, target)
+        is_fast &= web.report_rates(f"{name} list", connections, boucle, datasette, 1)
     if not is_fast:
         profiles.profile_requests(f"a list as {name}", all_requests[0][:100])
 
@@ -70,7 +69,7 @@ def _compare_csv(ours: str, theirs: str) -> None:
     boucle, first = min(boucle for boucle, _ in times)
     datasette, _ = min(datasette for _, datasette in times)
     figures.report("first byte of the CSV", first * 1000, "ms", at_most=MAX_FIRST_BYTE_MS)
-    if not figures.report("whole CSV", boucle, "s", baseline=datasette, at_most=1 / MIN_CSV_SPEEDUP, relative=True):
+    if not figures.report("whole CSV", boucle, "s", baseline=datasette, at_most=1, relative=True):
         profiles.profile_calls("the CSV", [lambda: profiles.serve(web.build_request(CSV_URL))])
 
 

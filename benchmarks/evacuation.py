@@ -57,7 +57,7 @@ def main() -> None:
     base = f"/room/{crisis.pk}/"
     order = _time(_draft_order(client, crisis))
     figures.report(f"order listing {crisis.situation.held_cases.count():,} entries", order, "ms", at_most=MAX_ORDER_MS)
-    doors = _form_teams(crisis)
+    doors = form_teams(crisis, crisis.situation.activated_by)
     median = statistics.median(_time(partial(client.get, f"{base}people/")) for _run in range(9))
     figures.report("list of people", median, "ms", at_most=MAX_LIST_MS)
     searches = [partial(client.post, f"{base}people/", {"query": each}) for each in QUERIES * 3]
@@ -117,18 +117,18 @@ def _time(request: Callable[[], Any]) -> float:
     return (time.perf_counter() - started) * 1000
 
 
-def _form_teams(crisis: Any) -> list[str]:
+def form_teams(crisis: Any, user: Any) -> list[str]:
     """Share the streets between the teams, and return the URLs of some doors, each team's in turn."""
     from boucle.during.cases import queries
     from boucle.during.crisis.team.actions import teams
 
-    streets, user = [each["street"] for each in queries.list_streets(crisis.situation)], crisis.situation.activated_by
+    streets = [each["street"] for each in queries.list_streets(crisis.situation)]
     urls = []
-    for number in range(TEAMS):
+    for number in range(min(TEAMS, len(streets))):
         team = teams.assign_streets(room=crisis, user=user, name=f"Équipe {number}", streets=streets[number::TEAMS])
-        doors = queries.select_doors(crisis.situation, team.streets)[:10]
+        doors = queries.select_doors(crisis.situation, team.streets).filter(queries.IS_ADDRESS)[:20]
         urls.append([f"/doors/{team.pk}/{team.link_key}/{door.pk}/" for door in doors])
-    return [url for turn in zip(*urls, strict=True) for url in turn]
+    return [url for turn in zip(*urls, strict=False) for url in turn]
 
 
 if __name__ == "__main__":

@@ -3,23 +3,26 @@
 python -m benchmarks.imports [100000]
 
 Each file gets its own process and database, since peak memory never decreases. Times are CPU seconds, so other load
-matters little.
+matters little. A further import then runs while residents ask the real server for help.
 """
 
+import asyncio
 import csv
 import gc
 import io
 import itertools
 import json
+import multiprocessing
 import os
 import resource
 import subprocess
 import sys
 import time
 from collections.abc import Iterator, Sequence
+from concurrent.futures import ProcessPoolExecutor
 from typing import Any, BinaryIO, NamedTuple
 
-from benchmarks import figures, ground, raw
+from benchmarks import figures, ground, night, raw, web
 from config import cli
 
 FORMATS = ("csv", "xlsx")
@@ -30,6 +33,8 @@ REPEATS = 20
 MIN_RATIO = 1 / 60  # of the raw insert rate: each row is also parsed, validated, routed and notified
 TARGET_RATE = 1000  # rows a second, reading included
 MAX_READ_SECONDS = 60.0  # for 100,000 rows
+MAX_FORM_SECONDS = 1
+FORMS, FORM_PAUSE_SECONDS = 60, 0.3
 HEADER = [
     "Nom",
     "Description",
@@ -49,6 +54,7 @@ class Measurement(NamedTuple):
     memory: float  # MiB added after the first part
     baseline: float  # seconds per batch with raw inserts
     batch: int
+    slowest_form: float  # seconds
 
 
 def main() -> None:
@@ -65,6 +71,7 @@ def main() -> None:
             "last tenth, against the first", last, "/s", baseline=first, at_least=MIN_FINAL_RATE, relative=True
         )
         figures.report("memory growth", measured.memory, "MiB", at_most=MAX_MEMORY_MIB)
+        figures.report("slowest form sent meanwhile", measured.slowest_form, "s", at_most=MAX_FORM_SECONDS)
 
 
 def _measure_in_subprocess(file_format: str, number: int) -> Measurement:
@@ -94,7 +101,41 @@ def measure(file_format: str, number: int) -> Measurement:
             held = held or _get_peak_memory_mib()
             started = time.process_time()
     grown = _get_peak_memory_mib() - held
-    return Measurement(read, parts, grown, _measure_raw_insert(territory), batches.BATCH_SIZE)
+    return Measurement(read, parts, grown, _measure_raw_insert(territory), batches.BATCH_SIZE, _time_forms(territory))
+
+
+def _time_forms(territory: Any) -> float:
+    """Return the seconds of the slowest request for help, while this process imports as `boucle import` does."""
+    from boucle.commons.opendata.actions import batches
+    from boucle.foundation.territories import actions
+    from boucle.foundation.territories.models import Territory
+
+    town = actions.open_territory(territory=Territory.objects.get(slug="bron"))
+    run = _start_import(io.BytesIO(_build_file("csv", 50_000, first=10**8)), territory, "meanwhile")
+    os.environ["BOUCLE_BEHIND_PROXY"] = "1"
+    with web.run_site() as port, ProcessPoolExecutor(1, multiprocessing.get_context("spawn")) as residents:
+        residents.submit(_send_forms, port, town.slug, range(1)).result()  # warms the server up
+        slowest = residents.submit(_send_forms, port, town.slug, range(1, FORMS + 1))
+        while not slowest.done():
+            if not batches.process_batch(run_id=run.pk):
+                raise SystemExit("The import ended before the forms.")
+        return slowest.result()
+
+
+def _send_forms(port: int, slug: str, turns: range) -> float:
+    town = night.Night(port, slug, 0, 0, [], (0, 0), False, ["3 rue Haute"], [], [])
+
+    async def send(turn: int) -> None:
+        await asyncio.sleep(turn * FORM_PAUSE_SECONDS)
+        await town.send_form(turn * len(night.FORM_PATHS) + night.FORM_PATHS.index(night.REQUEST))
+
+    async def send_all() -> None:
+        await asyncio.gather(*map(send, turns))
+
+    asyncio.run(send_all())
+    if town.errors:
+        raise SystemExit(f"Forms were refused: {dict(town.errors)}")
+    return max(town.seconds["form"] + town.seconds["emergency"])
 
 
 def _measure_raw_insert(territory: Any) -> float:

@@ -1,4 +1,4 @@
-"""What browsers send during `after_alert`: readers, residents' forms and staff."""
+"""What browsers send during `after_alert`: readers, residents' forms, teams and staff."""
 
 import asyncio
 import gzip
@@ -12,12 +12,19 @@ from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import urlencode
 
-from benchmarks import ground
+from benchmarks import ground, zones
 
 ARRIVAL_SECONDS = 30
 STAFF_PAUSE_SECONDS = 5
 READ_PAUSE_SECONDS = (20, 28)  # the server closes a connection that is idle for 30 s
 CHECK_SHARE = 0.04  # of a reader's pages: one address check in ten minutes
+ANSWER, REPORT, REQUEST = "evacuation/", "report/", "neighbours/ask/"
+FORM_PATHS = (ANSWER, REPORT, ANSWER, REQUEST, ANSWER, REPORT)
+TRANSPORT_SHARE = 0.2  # of evacuation answers
+FIRST_NAMES = "Marie Jean Fatima Pierre Léa Karim Anne Paul Inès Luc Sophie Hugo Nadia Marc Julie Yves".split()
+MARK_SECONDS = 2  # between two doors, for all the teams
+MIN_RETRY_SECONDS, MAX_RETRY_SECONDS = 2, 15  # as in outbox.js
+DRAIN_SECONDS = 300
 EMERGENCY_EVERY = 50  # forms
 WATCHED_EVERY, WATCH_PAUSE_SECONDS = 150, 0.5  # one emergency in that many forms is awaited on a staff screen
 POLL_SECONDS, RELOAD_SECONDS = 0.5, (1, 1.5)  # as in live.js
@@ -40,11 +47,14 @@ class Night:
     centre: tuple[float, float]
     runs_scripts: bool
     addresses: list[str]
+    evacuated: list[str]  # those under the order
+    doors: list[str]  # the URLs that teams mark
     rng: random.Random = field(default_factory=lambda: random.Random(ground.SEED))
     seconds: dict[str, list[float]] = field(default_factory=lambda: defaultdict(list))
     errors: Counter[str] = field(default_factory=Counter)
     samples: dict[str, list[bytes]] = field(default_factory=lambda: defaultdict(list))  # requests, to profile
-    acknowledged: set[str] = field(default_factory=set)  # form keys
+    acknowledged: set[str] = field(default_factory=set)  # the forms' phone numbers
+    abandoned: int = 0  # forms that were still refused long after the end
     memory: float = 0  # at its peak, in MiB
     cpu: dict[str, float] = field(default_factory=dict)  # seconds, by process
     backlog: dict[str, int] = field(default_factory=dict)  # of the worker, at the end
@@ -100,30 +110,64 @@ class Night:
         stream[1].close()
 
     async def send_form(self, number: int) -> None:
-        url = f"/t/{self.slug}/" + ("neighbours/ask/" if number % 3 == 0 else "report/")
+        """Of six forms, three are evacuation answers, two are reports and one asks for help."""
+        url = f"/t/{self.slug}/{FORM_PATHS[number % len(FORM_PATHS)]}"
         visitor = {"X-Forwarded-For": f"10.{number // 256 % 256}.{number % 256}.1", "Cookie": f"csrftoken={CSRF_TOKEN}"}
         stream = await self.connect()
         if page := await self.request("blank form", stream, url, None, **visitor):
             await asyncio.sleep(4)
-            who = "emergency" if number % EMERGENCY_EVERY == 1 else "form"
-            form = dict(HIDDEN_FIELD.findall(page)) | {
-                "text": " ".join(self.rng.sample(ground.PHRASES, 2)),
-                "address": self.rng.choice(self.addresses),
-                "phone": f"06399{number:05}",
-                "what": "danger" if who == "emergency" else "information",
-            }
-            if number % 3 == 0 and who == "form":
-                form |= {"what": "need", "theme": "manger"}
-            if self.runs_scripts:
-                form["lat"], form["lon"] = (each + self.rng.uniform(-1, 1) * SPREAD_DEGREES for each in self.centre)
-                visitor["Outbox-Key"] = str(uuid.uuid4())
-            if is_watched := number % WATCHED_EVERY == 1:
-                form["text"] = f"Porte w{number}w bloquée. {form['text']}"
+            form = dict(HIDDEN_FIELD.findall(page)) | self.build_answers(number)
+            who = "emergency" if form["what"] == "danger" else "form"
             sent_at = time.monotonic()
-            if await self.request(who, stream, url, form, **visitor) is not None:
+            if await self.submit(who, stream, url, form, **visitor):
                 self.acknowledged.add(form["phone"])
-                if is_watched:
-                    await self.wait_on_screen(stream, f"w{number}w", sent_at)
+                if number % WATCHED_EVERY == 1:
+                    await self.wait_on_screen(await self.connect(), f"w{number}w", sent_at)
+        stream[1].close()
+
+    def build_answers(self, number: int) -> dict[str, Any]:
+        path = FORM_PATHS[number % len(FORM_PATHS)]
+        answers: dict[str, Any] = {"phone": f"06120{number:05}"}
+        if path == ANSWER:
+            surname = "".join(self.rng.choices(zones.SYLLABLES, k=4)).title()
+            answers["caller"] = "own"
+            answers |= {"name": f"{self.rng.choice(FIRST_NAMES)} {surname}", "size": self.rng.randint(1, 5)}
+            what = "transport" if self.rng.random() < TRANSPORT_SHARE else "safe"
+            return answers | {"what": what, "address": self.rng.choice(self.evacuated)}
+        answers |= {"text": " ".join(self.rng.sample(ground.PHRASES, 2)), "address": self.rng.choice(self.addresses)}
+        if self.runs_scripts:
+            answers["lat"], answers["lon"] = (each + self.rng.uniform(-1, 1) * SPREAD_DEGREES for each in self.centre)
+        if number % WATCHED_EVERY == 1:
+            answers["text"] = f"Porte w{number}w bloquée. {answers['text']}"
+        if number % EMERGENCY_EVERY == 1:
+            return answers | {"what": "danger"}
+        return answers | ({"what": "need", "theme": "manger"} if path == REQUEST else {"what": "information"})
+
+    async def submit(self, who: str, stream: Stream, url: str, form: dict[str, Any], **headers: str) -> bool:
+        """Send a form again while it is refused, as the outbox does. Each refusal counts as an error."""
+        if not self.runs_scripts:
+            return await self.request(who, stream, url, form, **headers) is not None
+        headers["Outbox-Key"] = str(uuid.uuid4())
+        pause = MIN_RETRY_SECONDS
+        while await self.request(who, stream, url, form, **headers) is None:
+            stream[1].close()
+            if time.monotonic() > self.end + DRAIN_SECONDS:
+                self.abandoned += 1
+                return False
+            await asyncio.sleep(pause * self.rng.uniform(0.5, 1))
+            pause = min(2 * pause, MAX_RETRY_SECONDS)
+            stream = await self.connect()
+        stream[1].close()
+        return True
+
+    async def mark_door(self, number: int, url: str) -> None:
+        """A team marks a door, and its phone then reloads its street."""
+        if time.monotonic() + number * MARK_SECONDS > self.end:
+            return
+        await asyncio.sleep(number * MARK_SECONDS)
+        await self.submit("door", await self.connect(), url, {"status": "left"})
+        stream = await self.connect()
+        await self.request("team page", stream, f"{url.rsplit('/', 2)[0]}/")
         stream[1].close()
 
     async def wait_on_screen(self, stream: Stream, word: str, sent_at: float) -> None:
@@ -138,6 +182,7 @@ class Night:
                 break
             await asyncio.sleep(WATCH_PAUSE_SECONDS)
         self.seconds["emergency on screen"].append(time.monotonic() - sent_at)
+        stream[1].close()
 
     async def poll(self) -> None:
         from boucle.during.crisis.models import Room

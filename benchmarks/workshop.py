@@ -18,6 +18,8 @@ PEOPLE_PER_TABLE = 10
 CARD_INTERVAL = 5.0  # seconds between one person's cards
 POLL_INTERVAL = 0.5  # seconds, as the server requests
 MAX_P99_MS = 1000  # for a card to reach a page
+MAX_WAIT_SECONDS = 60  # for a queued card
+LAST_POLLS_SECONDS = 3
 CSRF_TOKEN = "b" * 32
 LAST_ID = re.compile(rb"id: (\d+)\ndata: [^\n]*\n\n$")
 CARD = re.compile(rb'id: (\d+)\ndata: [^\n]*"text": ?"card (\d+)"')
@@ -114,13 +116,16 @@ def _write_and_watch(port: int, room: Room, people: int) -> tuple[dict[int, floa
     after, seen = [0] * people, [dict[int, float]() for _ in range(people)]
     written: dict[int, float] = {}
     write_times: list[float] = []
-    while (now := time.perf_counter()) < end + 3:
+    answered_at = started
+    busy: set[int] = set()  # a phone sends one card at a time
+    while (now := time.perf_counter()) < answered_at + (MAX_WAIT_SECONDS if cards or busy else LAST_POLLS_SECONDS):
         while due and due[0][0] <= now:
             _, _, number = due.popleft()
             pages[number].send_request(web.build_request(f"{room.live}?after={after[number]}"))
-        while cards and cards[0][0] <= now:
+        while cards and cards[0][0] <= now and cards[0][1] not in busy:
             timestamp, number = cards.popleft()
-            written[len(written)] = time.perf_counter()
+            busy.add(number)
+            written[len(written)] = timestamp
             writers[number].send_request(_build_card_request(room, number, len(written) - 1))
             if timestamp + CARD_INTERVAL < end:
                 cards.append((timestamp + CARD_INTERVAL, number))
@@ -133,6 +138,8 @@ def _write_and_watch(port: int, room: Room, people: int) -> tuple[dict[int, floa
                 if connection.status != 204:
                     raise SystemExit(f"A card was refused with {connection.status}.")
                 write_times.append(now - connection.sent_at)
+                busy.remove(number)
+                answered_at = now
                 continue
             due.append((now + POLL_INTERVAL, "page", number))
             last = LAST_ID.search(connection.buffer)
