@@ -61,7 +61,7 @@ def list_startable(user: User) -> list[Situation]:
     started = Recovery.objects.filter(territory=OuterRef("pk"), situation=OuterRef(OuterRef("pk")))
     communes = _select_coordinated_communes(user).filter(~Exists(started), outward__outside=OuterRef("territory"))
     latest = crises.select_related("territory").annotate(has_communes=Exists(communes)).distinct()[:MAX_OFFERED]
-    return [each for each in latest if each.has_communes and not each.merged_into_id]
+    return [each for each in latest if vars(each)["has_communes"] and not each.merged_into_id]
 
 
 def list_steps(commune: Territory) -> list[Return]:
