@@ -139,9 +139,10 @@ class Night:
             answers["lat"], answers["lon"] = (each + self.rng.uniform(-1, 1) * SPREAD_DEGREES for each in self.centre)
         if number % WATCHED_EVERY == 1:
             answers["text"] = f"Porte w{number}w bloquée. {answers['text']}"
+        answers |= {"what": "need", "theme": "manger"} if path == REQUEST else {"what": "information"}
         if number % EMERGENCY_EVERY == 1:
-            return answers | {"what": "danger"}
-        return answers | ({"what": "need", "theme": "manger"} if path == REQUEST else {"what": "information"})
+            answers["what"] = "danger"
+        return answers
 
     async def submit(self, who: str, stream: Stream, url: str, form: dict[str, Any], **headers: str) -> bool:
         """Send a form again while it is refused, as the outbox does. Each refusal counts as an error."""
