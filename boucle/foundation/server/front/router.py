@@ -37,16 +37,16 @@ class Router:
     def __init__(self, application: Application, cache: PageCache, threads: int) -> None:
         self.cache = cache
         self.scheduler = scheduler = Scheduler()
-        self.emergencies = Pool("emergencies", application, scheduler, 1, share=16)
+        self.emergencies = Pool("emergencies", application, scheduler, 1, share=24)
         self.checks = Pool("checks", application, scheduler, 2, share=8)
-        self.staff = Pool("staff", application, scheduler, threads, share=6)
+        self.staff = Pool("staff", application, scheduler, threads, share=8)
         # Open pages reload themselves. That is how an emergency reaches a screen, and they share their renderings.
         self.reloads = Pool("reloads", application, scheduler, 2, share=12)
-        self.forms = Pool("forms", application, scheduler, threads, share=16)
+        self.forms = Pool("forms", application, scheduler, threads, share=24)
         self.pages = Pool("pages", application, scheduler, threads, share=8)
         self.pages.credit_seconds = COLD_PAGES_SECONDS
         # A whole neighbourhood checks its addresses at once. It must delay neither a page nor a call for help.
-        self.addresses = Pool("addresses", application, scheduler, 1, share=8)
+        self.addresses = Pool("addresses", application, scheduler, 1, share=10)
         self.polls = Pool("polls", application, Scheduler(), 1)  # one short query each
         self.checking: dict[CacheKey, asyncio.Task[None]] = {}
         self.loading: dict[CacheKey, asyncio.Future[None]] = {}
