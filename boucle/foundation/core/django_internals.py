@@ -65,7 +65,7 @@ def merge_translation_catalogs() -> None:
             catalog._plurals.insert(0, translations.plural)
         catalog._catalogs[0].update(translations._catalog)
 
-    TranslationCatalog.update = update  # type: ignore[method-assign, assignment]
+    TranslationCatalog.update = update  # type: ignore[method-assign, assignment]  # Django has no hook for this
 
 
 def get_cache_table(cache: Any) -> str:
