@@ -9,13 +9,15 @@ from django.db.backends.signals import connection_created
 from boucle.foundation.core import django_internals
 from boucle.foundation.core.write_lock import retry_begin_immediate
 
+# Not in `ready`: the default language is loaded before that.
+django_internals.merge_translation_catalogs()
+
 
 class CoreConfig(AppConfig):
     name = "boucle.foundation.core"
     label = "core"
 
     def ready(self) -> None:
-        django_internals.merge_translation_catalogs()
         connection_created.connect(_prepare_sqlite)
         connection_created.connect(_prepare_postgresql)
 

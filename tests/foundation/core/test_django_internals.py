@@ -2,6 +2,8 @@
 
 import inspect
 import runpy
+import subprocess
+import sys
 
 import pytest
 from django import forms
@@ -131,3 +133,12 @@ def test_merged_catalogues_translate_as_djangos_own(monkeypatch):
     assert {key: merged[key] for key in keys} == {key: apart[key] for key in keys}
     plurals = [(key[0], count) for key in keys if isinstance(key, tuple) for count in (0, 1, 2, 1_000_000)]
     assert [merged.plural(*each) for each in plurals] == [apart.plural(*each) for each in plurals]
+
+
+def test_catalogue_loaded_while_the_site_starts_is_merged_too():
+    script = (
+        "import django; django.setup()\n"
+        "from django.utils.translation import trans_real\n"
+        "print(len(trans_real.translation('fr')._catalog._catalogs))"
+    )
+    assert int(subprocess.check_output([sys.executable, "-c", script])) < 10
