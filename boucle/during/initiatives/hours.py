@@ -75,10 +75,7 @@ def build_schedule_badge(schedule: Schedule, when: datetime) -> OpenBadge | None
         )
     if not schedule.hours:
         return None
-    status = _build_state_badge(
-        initiatives_hours.get_state(schedule.hours, timezone.localtime(when).replace(tzinfo=None), schedule.country),
-        local,
-    )
+    status = _build_state_badge(initiatives_hours.get_state(schedule.hours, local, schedule.country), local)
     return _add_school_holiday_caveat(status) if semantics.extract_school_holiday_hours(schedule.hours) else status
 
 

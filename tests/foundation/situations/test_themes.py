@@ -9,7 +9,9 @@ from django.utils import translation
 from pytest_django import DjangoAssertNumQueries
 
 from boucle.foundation.situations import actions, queries
+from boucle.foundation.situations.actions.themes import save_theme
 from boucle.foundation.situations.models import Theme
+from tests.factories import initiatives
 
 pytestmark = pytest.mark.django_db
 
@@ -99,3 +101,14 @@ def test_the_command_reports_what_it_did() -> None:
     with translation.override("en"):
         call_command("themes", "load", stdout=out)
     assert f"Themes: {Theme.objects.count()} new, 0 updated." in out.getvalue()
+
+
+def test_kept_tree_costs_no_query_and_follows_an_edit(django_assert_num_queries):
+    actions.load_themes()
+    town = initiatives.metropole()
+    queries.get_theme_tree(town)
+    with django_assert_num_queries(0):
+        queries.get_theme_tree(town)
+    save_theme(theme=Theme(name_fr="Marionnettes"))
+    town.refresh_from_db()
+    assert "marionnettes" in [branch.theme.slug for branch in queries.get_theme_tree(town)]

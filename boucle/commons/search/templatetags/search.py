@@ -1,4 +1,4 @@
-"""Template tag that lists the contributions related to the one on the page."""
+"""Template tags for related contributions, and for the options of a list's filters."""
 
 from collections.abc import Iterable
 from html import escape

@@ -111,7 +111,10 @@ class InitiativeForm(PlaceForm, HoursForm):
         theme = self.fields["theme"]
         assert isinstance(theme, ThemeField)
         choices, theme.known = _build_theme_choices(
-            situation, current=str(self.initial.get("theme") or ""), submitted=str(self["theme"].value() or "")
+            territory,
+            situation,
+            current=str(self.initial.get("theme") or ""),
+            submitted=str(self["theme"].value() or ""),
         )
         theme.choices = [("", "—"), *choices]
         theme.error_messages.update(
@@ -170,7 +173,7 @@ class InitiativeForm(PlaceForm, HoursForm):
 
 
 def _build_theme_choices(
-    situation: Situation | None, *, current: str, submitted: str
+    territory: Territory, situation: Situation | None, *, current: str, submitted: str
 ) -> tuple[list[tuple[str, str]], frozenset[str]]:
     """Return the theme choices to display, and the larger set of slugs to accept.
 
@@ -180,7 +183,7 @@ def _build_theme_choices(
     chosen = situations_queries.get_chosen_theme_ids(situation) if situation else set()
     shown: list[tuple[str, str]] = []
     known: set[str] = set()
-    for path in _iter_theme_paths(situations_queries.get_theme_tree(), ()):
+    for path in _iter_theme_paths(situations_queries.get_theme_tree(territory), ()):
         theme = path[-1]
         if chosen and theme.slug != current and not chosen & {above.pk for above in path}:
             continue

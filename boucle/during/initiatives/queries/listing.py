@@ -132,7 +132,8 @@ def get_sort_label(search_filter: filters.Filter) -> str:
 
 
 def list_theme_choices(search_filter: filters.Filter, situation: Situation | None) -> list[Choice]:
-    offered = dict(situations_queries.build_theme_choices(situations_queries.list_offered_themes(situation)))
+    branches = situations_queries.list_offered_themes(situation, search_filter.territory)
+    offered = dict(situations_queries.build_theme_choices(branches))
     if search_filter.theme:
         offered.setdefault(search_filter.theme.slug, search_filter.theme.name)
     return list_choices(search_filter.theme.slug if search_filter.theme else "", _("All themes"), offered.items())

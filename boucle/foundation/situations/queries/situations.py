@@ -91,8 +91,8 @@ def list_due_for_reminder(on: date | None = None) -> QuerySet[Situation]:
     return list_due_for_review(on).exclude(condition).order_by("id")
 
 
-def list_offered_themes(situation: Situation | None = None) -> list[Branch]:
-    tree = get_theme_tree()
+def list_offered_themes(situation: Situation | None = None, territory: Territory | None = None) -> list[Branch]:
+    tree = get_theme_tree(territory)
     if situation is None:
         return tree
     chosen = get_chosen_theme_ids(situation)

@@ -7,6 +7,8 @@ from dataclasses import dataclass
 
 from boucle.foundation.core import fast_select
 from boucle.foundation.situations.models import Theme
+from boucle.foundation.territories.models import Territory
+from boucle.foundation.territories.queries import revision_cache
 
 
 @dataclass(frozen=True)
@@ -18,8 +20,13 @@ class Branch:
         return [self.theme, *(theme for child in self.children for theme in child.list_themes())]
 
 
-def get_theme_tree() -> list[Branch]:
-    """Return the root branches. Their `Theme` instances are shared between requests and must not be modified."""
+def get_theme_tree(territory: Territory | None = None) -> list[Branch]:
+    """Return the root branches. Their `Theme` instances are shared between requests and must not be modified.
+
+    With a territory, they are read once for each of its revisions, which editing a theme raises.
+    """
+    if territory:
+        return list(revision_cache.get_or_compute(territory, "themes", get_theme_tree))
     return list(_build_tree(_fetch_theme_rows()))
 
 

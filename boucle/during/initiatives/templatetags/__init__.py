@@ -1,0 +1,1 @@
+"""Search template tags."""
