@@ -8,6 +8,11 @@ from boucle.during.crisis import urls as crisis_urls
 from boucle.during.crisis.closure import urls as closure_urls
 
 urlpatterns = [
+    # Routes are tried in order, so those of a rush come first.
+    # The debrief needs lessons, which the crisis room cannot import. Its routes stay in the crisis namespace.
+    path("", include(([*crisis_urls.urlpatterns, *debrief_urls.urlpatterns], crisis_urls.app_name))),
+    path("", include("boucle.during.mutual_aid.urls")),
+    path("", include("boucle.during.initiatives.urls")),
     path("", include("boucle.foundation.server.urls")),
     path("account/", include("boucle.foundation.accounts.urls")),
     path("territories/", include("boucle.foundation.territories.urls")),
@@ -25,10 +30,6 @@ urlpatterns = [
     path("", include("boucle.before.town.urls")),
     path("", include("boucle.before.plans.urls")),
     path("", include("boucle.before.dominos.urls")),
-    path("", include("boucle.during.initiatives.urls")),
-    path("", include("boucle.during.mutual_aid.urls")),
-    # Likewise, the debrief needs lessons, which the crisis room cannot import.
-    path("", include(([*crisis_urls.urlpatterns, *debrief_urls.urlpatterns], crisis_urls.app_name))),
     path("", include("boucle.after.recovery.urls")),
     path("", include("boucle.after.lessons.urls")),
     path("", include("boucle.after.library.urls")),

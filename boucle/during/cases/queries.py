@@ -375,3 +375,10 @@ def list_with_phone(situation: Situation, numbers: list[str]) -> list[Case]:
 def match_followed() -> Q:
     """Match the cases that outlive their crisis and their message, because a shelter or a recovery continues them."""
     return Q(Q(pk__in=[]), *(match() for match in registry.STILL_FOLLOWED), _connector=Q.OR)
+
+
+@fast_select.cache_sql
+def list_crises(*, holder: int, case: int) -> QuerySet[Situation]:
+    """As `select_crises`, oldest first."""
+    listing = Listing.objects.filter(case=case).values("situation")
+    return Situation.objects.filter(Q(pk=holder) | Q(pk__in=listing)).order_by("pk")

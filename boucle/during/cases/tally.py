@@ -86,7 +86,8 @@ class Tally:
         if state == CaseState.SAFE:
             return 0
         moved = self.in_doubt if state == CaseState.NO_NEWS else 0
-        return min(self.count_repeated(*_list_statuses(state)) + moved, max(self.repeated, moved))
+        own = self.count_repeated(*_list_statuses(state))
+        return min(own + moved, max(self.repeated, moved)) if own else moved
 
     def count_repeated(self, *statuses: str) -> int:
         uncompared = sum(self.uncompared_people[status] for status in statuses)

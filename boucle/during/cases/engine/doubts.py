@@ -41,7 +41,10 @@ def count_repeated(group: Sequence[Entry], statuses: Collection[str]) -> int:
     def count_all(entry: Entry) -> int:
         return sum(entry.people.values())
 
-    others = {status for entry in group for status in entry.people}.difference(statuses, WITHOUT_NEWS)
+    present = {status for entry in group for status in entry.people}
+    if present.isdisjoint(statuses):
+        return 0
+    others = present.difference(statuses, WITHOUT_NEWS)
     sure = 0 if others else count_once(group, count_within)
     return min(sum(map(count_within, group)) - sure, sum(map(count_all, group)) - count_once(group, count_all))
 

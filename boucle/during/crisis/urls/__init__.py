@@ -48,10 +48,10 @@ patterns = [  # staff routes
     *subscribers.patterns,
 ]
 urlpatterns = [
-    *patterns,
     *alerts.public_patterns,
     *signals.public_patterns,
     *news.public_patterns,
+    *patterns,
     *subscribers.territory_patterns,
     neighbour_sites.inbox,
 ]

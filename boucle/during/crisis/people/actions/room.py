@@ -38,7 +38,7 @@ def log_grave_change(*, case: Case, former_status: str, report: Report, is_alarm
     text %= {"number": case.pk, "status": CaseStatus(case.status).label, "source": report.source.label}
     if is_alarming:
         text += " " + _("Set automatically, because this note may describe a danger.")
-    for situation in queries.select_crises(case).order_by("pk"):
+    for situation in queries.list_crises(holder=case.situation_id, case=case.pk):
         draft = entries.EntryDraft(text, sender=report.team or str(report.user or ""), is_follow_up=True)
         entries.create_entry(room=actions.get_or_create_room(situation), draft=draft)
 
