@@ -30,13 +30,20 @@ def test_a_number_is_changed_once_for_three_roles_and_a_successor_takes_one_role
     assert list_numbers(village, INES) == ["06 39 98 00 22"] * 3
     assert Contact.objects.filter(name=INES).count() == 1
 
-    village.edit("directory", second, contact_name="Luc Roy", contact_phone="06 39 98 00 05", contact_email="")
+    village.edit(
+        "directory",
+        second,
+        name_change="successor",
+        contact_name="Luc Roy",
+        contact_phone="06 39 98 00 05",
+        contact_email="",
+    )
     assert (list_numbers(village, INES), list_numbers(village, "Luc Roy")) == (
         ["06 39 98 00 22"] * 2,
         ["06 39 98 00 05"],
     )
 
-    village.edit("directory", village.role("Maire"), contact_name="luc roy")
+    village.edit("directory", village.role("Maire"), name_change="successor", contact_name="luc roy")
     assert village.role("Maire").contact == village.holder("Luc Roy").contact
 
 
@@ -169,9 +176,11 @@ def test_a_successor_inherits_neither_the_details_nor_the_check_of_the_predecess
     role = Person.objects.filter(contact__name=INES).first()
     village.client.post(village.url("holder", village.holder(INES).pk), {"confirm": "1"})
     role.refresh_from_db()
-    page = village.edit("directory", role, contact_name="Luc Roy", contact_phone="06 39 98 00 05")
+    page = village.edit(
+        "directory", role, name_change="successor", contact_name="Luc Roy", contact_phone="06 39 98 00 05"
+    )
     assert list(page.context["form"].errors) == ["contact_email"] and "keeps_details" in page.text
-    village.edit("directory", role, contact_name="Paul Gache")
+    village.edit("directory", role, name_change="successor", contact_name="Paul Gache")
     role.refresh_from_db()
     assert (role.contact, role.checked_on) == (village.holder("Paul Gache").contact, None)
 

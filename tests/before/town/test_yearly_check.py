@@ -25,7 +25,13 @@ def build_link(holder):
 
 
 def test_after_six_years_the_alert_chart_has_its_numbers_and_the_former_mayor_is_gone(village) -> None:
-    village.edit("directory", village.role("Maire"), contact_name="Luc Roy", contact_phone="06 39 98 00 05")
+    village.edit(
+        "directory",
+        village.role("Maire"),
+        name_change="successor",
+        contact_name="Luc Roy",
+        contact_phone="06 39 98 00 05",
+    )
     with later(390):
         purge_contacts()
         assert Contact.objects.filter(name="Odile Ferrand").exists()
@@ -93,7 +99,7 @@ def test_a_holder_corrects_their_own_details_and_the_secretary_calls_the_others(
 def test_a_link_expires_and_dies_with_a_correction_or_the_role(village) -> None:
     visitor = Client()
     odile, ines, paul = (build_link(village.holder(name)) for name in ("Odile Ferrand", "Inès Morel", "Paul Gache"))
-    village.edit("directory", village.role("Maire"), contact_name="Luc Roy", contact_phone="")
+    village.edit("directory", village.role("Maire"), name_change="successor", contact_name="Luc Roy", contact_phone="")
     village.submit(village.url("holder", village.holder("Inès Morel").pk), phone="06 39 98 00 22")
     assert [visitor.get(link).status_code for link in (odile, ines, paul)] == [404, 404, 200]
     with later(31):

@@ -1,5 +1,6 @@
 """Ask holders to confirm their details, record their answers, and remind coordinators when a check is due."""
 
+from collections.abc import Iterable
 from datetime import timedelta
 from typing import Any
 
@@ -15,9 +16,9 @@ from boucle.before.town.checks import queries
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Holder, Person, Register, Reserve
 from boucle.before.town.records import types
-from boucle.before.town.records.actions import contacts, locking, verification
+from boucle.before.town.records.actions import contacts, locking, successors, verification
 from boucle.foundation.accounts import rules as accounts_rules
-from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.models import Scope, User
 from boucle.foundation.accounts.queries import list_nearest_coordinators
 from boucle.foundation.core import clock, sms
 from boucle.foundation.lifecycle.actions import ContactDetails
@@ -51,6 +52,8 @@ def ask_holders(*, town: Territory, user: User) -> tuple[int, int]:
 def _send_link(holder: Holder, town: Territory) -> bool:
     """The message is useless without its link, or if nothing can carry it."""
     question = _("%(town)s: is your number in the emergency plan still right?") % {"town": town.name}
+    if holder.contact.name:  # colleagues may share a mailbox or a duty phone
+        question += f" ({holder.contact.name})"
     email = None if mail_server.is_unconfigured() else Email(subject=_("Are your contact details still right?"))
     if not (email and holder.contact.email) and not sms_queries.can_send_links():
         return False
@@ -84,6 +87,19 @@ def confirm_holder(
     Holder.objects.filter(pk=holder.pk).update(checked_on=clock.today(), asked_on=None, has_left=False)
     for model in (Person, Reserve):
         verification.mark_verified(list(model.objects.filter(contact=holder.contact)), user)
+    _report_completion(holder.town)
+
+
+@transaction.atomic
+def replace_holder(
+    *, holder: Holder, user: User, details: ContactDetails, seen: str, ended_scopes: Iterable[Scope]
+) -> None:
+    """Give all of a holder's roles to a successor. Raises StaleEntryError as `confirm_holder` does."""
+    locking.lock_town(holder.town)
+    holder = Holder.objects.select_related("contact", "town").get(pk=holder.pk)
+    locking.check_version(queries.format_details(holder), seen)
+    successors.hand_over_roles(holder=holder, user=user, successor=details)
+    successors.end_access(scopes=ended_scopes, user=user)
     _report_completion(holder.town)
 
 

@@ -8,11 +8,13 @@ from django.utils.translation import gettext_lazy
 
 from boucle.before.town.checks import queries
 from boucle.before.town.models import Holder
+from boucle.before.town.records.succession import NameChangeMixin
+from boucle.foundation.accounts.models import User
 from boucle.foundation.core.fields import EmailField, LineField, PhoneField
 from boucle.foundation.lifecycle.actions import ContactDetails
 
 
-class HolderForm(forms.Form):
+class HolderForm(NameChangeMixin, forms.Form):
     name = LineField(label=gettext_lazy("First name and surname"), max_length=80, required=False)
     phone = PhoneField(
         label=gettext_lazy("Phone"),
@@ -24,7 +26,10 @@ class HolderForm(forms.Form):
     email = EmailField(label=gettext_lazy("Email address"), max_length=254, required=False)
     seen = forms.CharField(widget=forms.HiddenInput, required=False)
 
-    def __init__(self, data: Any, *, holder: Holder) -> None:
+    def __init__(self, data: Any, *, holder: Holder, editor: User | None = None) -> None:
+        """`editor` is None for the holder, who cannot name a successor."""
+        self.holder = holder
+        self.editor = editor
         contact = holder.contact
         self.phone_country = holder.town.country
         initial = {"name": contact.name, "phone": contact.phone, "email": contact.email}
@@ -32,6 +37,8 @@ class HolderForm(forms.Form):
         self.fields["name"].required = bool(contact.name)
 
     def clean(self) -> None:
+        if self.editor and not self.errors:
+            self.ask_about_name(self.holder.town, self.holder.contact)
         if not self.errors and not (self.cleaned_data["phone"] or self.cleaned_data["email"]):
             self.add_error("phone", _("Enter a phone number or an email address."))
 

@@ -93,7 +93,7 @@ def edit_holder(request: MemberRequest, slug: str, number: int) -> HttpResponseB
     if "confirm" in request.POST:
         actions.confirm_holder(holder=holder, user=request.user)
         return redirect("town:check", slug)
-    form = HolderForm(form_actions.get_post_data(request), holder=holder)
+    form = HolderForm(form_actions.get_post_data(request), holder=holder, editor=request.user)
     if _save(form, holder, request.user):
         messages.success(request, _("Your changes are saved."))
         return redirect("town:check", slug)
@@ -107,8 +107,13 @@ def edit_holder(request: MemberRequest, slug: str, number: int) -> HttpResponseB
 def _save(form: HolderForm, holder: Holder, user: User | None) -> bool:
     if not form.is_valid():
         return False
+    details = form.get_details()
+    seen = form.cleaned_data["seen"]
     try:
-        actions.confirm_holder(holder=holder, user=user, details=form.get_details(), seen=form.cleaned_data["seen"])
+        if user and form.is_correction is False:
+            actions.replace_holder(holder=holder, user=user, details=details, seen=seen, ended_scopes=form.ended_scopes)
+        else:
+            actions.confirm_holder(holder=holder, user=user, details=details, seen=seen)
     except StaleEntryError:
         form.mark_conflict()
         return False

@@ -11,9 +11,9 @@ from django.utils.translation import gettext_lazy, pgettext
 
 from boucle.before.town.enums import Content
 from boucle.before.town.models import Entry
-from boucle.before.town.records import queries, types
-from boucle.before.town.records.actions.contacts import is_same_person
+from boucle.before.town.records import queries, succession, types
 from boucle.before.town.records.sets import EntrySet
+from boucle.before.town.records.succession import NameChangeMixin
 from boucle.foundation.accounts.models import User
 from boucle.foundation.core import text
 from boucle.foundation.core.columns import fit
@@ -28,7 +28,7 @@ ADDRESS_FIELDS = ("address", "place")
 CONTACT_FIELDS = ("contact_name", "contact_phone", "contact_email")
 
 
-class EntryForm(AddressMixin, forms.ModelForm):  # type: ignore[type-arg]  # no type argument at run time
+class EntryForm(AddressMixin, NameChangeMixin, forms.ModelForm):  # type: ignore[type-arg]  # no type argument at run time
     """Base form for an entry. Its labels come from the entry type.
 
     `required_errors` overrides the error message of empty required fields.
@@ -128,26 +128,8 @@ class EntryForm(AddressMixin, forms.ModelForm):  # type: ignore[type-arg]  # no 
             former_pin = self.instance.location.pin if is_point_old else None
             data["point"] = self.read_address(name, self.entry_set.town).position or former_pin
         if self.is_typed and not self.errors and self.type.has_contact:
-            self.question_inherited_details()
+            self.ask_about_name(self.entry_set.town, self.instance.contact, "contact_")
         return data
-
-    def question_inherited_details(self) -> None:
-        """A successor must not get the predecessor's number or mailbox because the form showed it."""
-        old = self.instance.contact
-        name = self.cleaned_data["contact_name"]
-        if old is None or not old.name or is_same_person(old.name, name):
-            return
-        fields = {"contact_phone": old.phone, "contact_email": old.email}
-        inherited = [field for field, value in fields.items() if value and field not in self.changed_data]
-        if queries.find_contact_by_name(self.entry_set.town, name, old.pk):
-            self.cleaned_data |= dict.fromkeys(inherited, "")
-        elif inherited and "keeps_details" not in self.data:
-            label = _("Keep them: I corrected the name, or they go with the role")
-            self.fields["keeps_details"] = forms.BooleanField(label=label, required=False)
-            for field in inherited:
-                self.add_error(
-                    field, _("This was %(name)s’s. Change it, empty it, or tick the box below.") % {"name": old.name}
-                )
 
     def entry_fields(self) -> list[forms.BoundField]:
         return [self[name] for name in self.type.labels if name in self.fields] + (
@@ -155,7 +137,7 @@ class EntryForm(AddressMixin, forms.ModelForm):  # type: ignore[type-arg]  # no 
         )
 
     def contact_fields(self) -> list[forms.BoundField]:
-        return [self[name] for name in ("member", *CONTACT_FIELDS, "keeps_details") if name in self.fields]
+        return [self[name] for name in ("member", *CONTACT_FIELDS, *succession.FIELDS) if name in self.fields]
 
     def get_entry_values(self) -> dict[str, Any]:
         data = self.cleaned_data

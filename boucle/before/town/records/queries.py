@@ -12,7 +12,9 @@ from boucle.before.town.enums import FindingKind
 from boucle.before.town.findings.engine import find_service
 from boucle.before.town.models import HELD_MODELS, Entry, Held, Holder, Person
 from boucle.before.town.records.types import EntryType
-from boucle.foundation.core import phones
+from boucle.foundation.accounts import rules as accounts_rules
+from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.core import identity, phones
 from boucle.foundation.lifecycle.models import Contact
 from boucle.foundation.territories.models import Territory
 
@@ -56,6 +58,16 @@ def find_contact_by_name(town: Territory, name: str, except_id: int | None) -> C
     holders = select_current_holders(town).filter(contact__name__iexact=name).exclude(contact=except_id or 0)
     found = list(holders.select_related("contact")[:2]) if name else []
     return found[0].contact if len(found) == 1 else None
+
+
+def list_removable_scopes(town: Territory, contact: Contact, by: User) -> list[Scope]:
+    """Return the rights in this town of the account that seems to be this contact's, if `by` may end them."""
+    scopes = list(Scope.objects.filter(territory=town, user__is_active=True).select_related("user"))
+    members = list(dict.fromkeys(scope.user for scope in scopes))
+    accounts = [identity.Identity(each.name, each.phone, each.email, town.country) for each in members]
+    own = identity.Identity(contact.name, contact.phone, contact.email, town.country)
+    matched = {members[index] for index in identity.pair([own], accounts).values()} - {by}
+    return [scope for scope in scopes if scope.user in matched and accounts_rules.can_remove_scope(by, scope)]
 
 
 def select_current_holders(town: Territory) -> QuerySet[Holder]:

@@ -3,6 +3,7 @@
 from typing import Any
 
 from django.contrib import messages
+from django.db import transaction
 from django.http import HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
@@ -10,7 +11,7 @@ from django.utils.translation import gettext as _
 from boucle.before.town import registry
 from boucle.before.town.models import Entry, Held
 from boucle.before.town.records import queries
-from boucle.before.town.records.actions import editing
+from boucle.before.town.records.actions import editing, successors
 from boucle.before.town.records.actions.locking import StaleEntryError
 from boucle.before.town.records.base_form import EntryForm, build_entry_form
 from boucle.before.town.records.sets import EntrySet
@@ -58,6 +59,7 @@ def edit_entry(
     if isinstance(entry, Held) and entry.contact:  # the form shows personal data
         lifecycle_actions.log_contact_access(contacts=[entry.contact], reader=request.user)
     form = build_entry_form(entry_set, form_actions.get_post_data(request), instance=entry)
+    form.editor = request.user
     if (initial := form.build_preview()) is not None:
         return _render_form(request, build_entry_form(entry_set, instance=entry, initial=initial), entry)
     if form.is_valid() and _update_from_form(request, form, entry):
@@ -66,6 +68,7 @@ def edit_entry(
     return _render_form(request, form, entry, lede)
 
 
+@transaction.atomic
 def _update_from_form(request: MemberRequest, form: EntryForm, entry: Entry) -> bool:
     """Turn the action's errors into form errors. After an edit conflict, the form can be resubmitted."""
     try:
@@ -75,6 +78,7 @@ def _update_from_form(request: MemberRequest, form: EntryForm, entry: Entry) -> 
             user=request.user,
             fields=form.get_entry_values(),
             contact=form.get_contact_details(),
+            is_correction=form.is_correction,
             seen=form.cleaned_data["seen"],
         )
     except NotAllowedError as error:
@@ -82,6 +86,7 @@ def _update_from_form(request: MemberRequest, form: EntryForm, entry: Entry) -> 
         if isinstance(error, StaleEntryError):
             form.mark_conflict(type(entry)._default_manager.get(pk=entry.pk).version)
         return False
+    successors.end_access(scopes=form.ended_scopes, user=request.user)
     return True
 
 

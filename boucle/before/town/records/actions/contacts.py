@@ -57,21 +57,27 @@ def release(contact_ids: Iterable[int | None]) -> list[int]:
     return former
 
 
-def is_same_person(old_name: str, new_name: str) -> bool:
-    """Return whether a new name only completes or shortens the old one. Any other name is a successor's."""
-    return bool(old_name) == bool(new_name) and person_names.may_be_same(old_name, new_name)
+def _has_same_name(contact: Contact, name: str) -> bool:
+    if contact.name == name:
+        return True
+    if not (contact.name and name):
+        return False
+    return person_names.Name(contact.name).compare(person_names.Name(name)) == person_names.Likeness.SAME
 
 
-def set_contact(entry: Held, details: ContactDetails, user: User | None) -> bool:
+def set_contact(entry: Held, details: ContactDetails, user: User | None, is_correction: bool | None) -> bool:
     """Correct the entry's holder in all their roles, or give it to somebody else. Return whether anything changed.
 
     The caller saves the entry, then releases its former contact. Empty details leave the entry vacant.
+    `is_correction` is None if nobody was asked: another name then changes this entry alone.
     """
     old = entry.contact
     if not details:
         entry.contact = None
         return old is not None
-    if old is not None and is_same_person(old.name, details.name):
+    if old is not None and is_correction is None:
+        is_correction = _has_same_name(old, details.name)
+    if old is not None and is_correction:
         return correct_contact(old, details, user, edited=entry)
     entry.contact = ContactBook(entry.town).find_or_create(details)
     return entry.contact != old

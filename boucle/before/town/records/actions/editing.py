@@ -116,6 +116,7 @@ def update_entry(
     user: User,
     fields: Mapping[str, Any],
     contact: ContactDetails | None = None,
+    is_correction: bool | None = None,
     seen: int | None = None,
 ) -> Entry:
     """Update an entry, if anything changed.
@@ -132,10 +133,16 @@ def update_entry(
         setattr(entry, name, value)
     after = queries.format_values(entry, entry_set.type)
     changed = {name: [before[name], after[name]] for name in before if before[name] != after[name]}
-    if isinstance(entry, Held) and contact is not None and contacts.set_contact(entry, contact, user):
+    if isinstance(entry, Held) and contact is not None and contacts.set_contact(entry, contact, user, is_correction):
         changed["contact"] = []
     if not changed:
         return entry
+    _save_changes(entry_set, entry, changed, old_contact_id)
+    _report(entry_set, [entry], EntryVerb.CHANGED, user, changed)
+    return entry
+
+
+def _save_changes(entry_set: EntrySet, entry: Entry, changed: Mapping[str, Any], old_contact_id: int | None) -> None:
     if isinstance(entry, Person | Reserve) and entry.contact_id != old_contact_id:
         entry.checked_on = entry.contact.holder.checked_on if entry.contact else None  # it vouched for somebody else
     entry.version += 1
@@ -147,8 +154,6 @@ def update_entry(
         contacts.index_phones([entry])
     if "rank" in changed:
         ordering.renumber_ranks(entry_set, entry)
-    _report(entry_set, [entry], EntryVerb.CHANGED, user, changed)
-    return entry
 
 
 @transaction.atomic
