@@ -10,6 +10,8 @@ from boucle.foundation.accounts.models import Scope
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle import registry
 from boucle.foundation.messages.models import OutgoingEmail
+from boucle.foundation.territories.actions import set_group_access
+from boucle.foundation.territories.enums import GroupAccess
 from tests.factories import accounts, contributions, lessons
 
 pytestmark = pytest.mark.django_db
@@ -29,15 +31,15 @@ def test_a_decision_without_an_action_triggers_weekly_reminders_after_a_month() 
         assert reminders.send_reminders() == 1
 
 
-def test_a_lesson_still_stalled_is_escalated_to_the_parent_territory() -> None:
+def test_a_lesson_never_reaches_a_group_that_sees_only_figures() -> None:
     row = lessons.lesson(Stage.DECIDED)
-    around = accounts.coordinator(contributions.metropole())
-    with clock.freeze(clock.now() + timedelta(days=31)):
+    accounts.coordinator(contributions.metropole())
+    set_group_access(commune=row.contribution.territory, access=GroupAccess.FIGURES)
+    with clock.freeze(clock.now() + timedelta(days=410)):
         (one,) = reminders.list_stalled_lessons()
         assert reminders.list_recipients(one) == [lessons.manager(row)]
-    with clock.freeze(clock.now() + timedelta(days=61)):
-        (one,) = reminders.list_stalled_lessons()
-        assert set(reminders.list_recipients(one)) == {lessons.manager(row), around}
+        Scope.objects.filter(territory=row.contribution.territory).delete()
+        assert reminders.list_recipients(one) == []
 
 
 def test_without_a_local_coordinator_the_nearest_parent_is_notified_at_once() -> None:
@@ -49,7 +51,8 @@ def test_without_a_local_coordinator_the_nearest_parent_is_notified_at_once() ->
         assert reminders.list_recipients(one) == [around]
 
 
-def test_closed_rejected_or_recently_updated_lessons_trigger_no_reminder() -> None:
+def test_done_closed_or_rejected_lessons_trigger_no_reminder() -> None:
+    lessons.lesson(Stage.DONE)
     lessons.lesson(Stage.VERIFIED)
     lessons.lesson(Stage.REFUSED)
     with clock.freeze(clock.now() + timedelta(days=400)):

@@ -65,7 +65,7 @@ def test_a_lesson_becomes_a_task_of_the_next_crisis_and_of_its_roles_pack(plan):
     for _twice in range(2):
         page = send(title=CAMPING, role="information", delay="30", accept="1")
     assert CAMPING in read_main(page).text and "30" in read_main(page).text
-    assert Change.objects.get().lesson.stage == Stage.UNDER_WAY
+    assert Change.objects.get().lesson.stage == Stage.DONE
     assert not first.tasks.filter(title=CAMPING).exists()
 
     following = start(plan)

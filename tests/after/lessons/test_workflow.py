@@ -274,3 +274,10 @@ def test_the_database_rejects_a_duplicate_section_change() -> None:
     made.pk = None
     with pytest.raises(IntegrityError), transaction.atomic():
         made.save(force_insert=True)
+
+
+def test_a_new_task_puts_a_done_lesson_back_under_way() -> None:
+    row = lessons.lesson(Stage.DONE)
+    assert changes.mark_done(lesson=row, user=lessons.manager(row)).stage == Stage.DONE
+    lessons.act(row)
+    assert lessons.fresh(row).stage == Stage.UNDER_WAY

@@ -15,27 +15,24 @@ from django.utils import translation
 from boucle.after.lessons.enums import Stage
 from boucle.after.lessons.models import Lesson
 from boucle.after.lessons.queries import lookups
-from boucle.foundation.accounts.enums import Post
-from boucle.foundation.accounts.models import Scope, User
+from boucle.foundation.accounts.models import User
+from boucle.foundation.accounts.queries import list_nearest_coordinators
 from boucle.foundation.core import clock
 from boucle.foundation.lifecycle.enums import State
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.messages.enums import Template
 from boucle.foundation.messages.models import OutgoingEmail
 
-MAX_DAYS_IN_STAGE = {Stage.OBSERVED: 30, Stage.ANALYSED: 60, Stage.DECIDED: 30, Stage.UNDER_WAY: 120, Stage.DONE: 90}
+# A lesson that is done waits for the next exercise, which may be years away.
+MAX_DAYS_IN_STAGE = {Stage.OBSERVED: 30, Stage.ANALYSED: 60, Stage.DECIDED: 30, Stage.UNDER_WAY: 120}
 
 
 @dataclass(frozen=True)
 class StalledLesson:
-    """A lesson that has been in its current stage for `days` days.
-
-    `escalation_level` is how many times the stage's time limit has elapsed: 2 after 70 days with a 30-day limit.
-    """
+    """A lesson that has been in its current stage for `days` days."""
 
     lesson: Lesson
     days: int
-    escalation_level: int
 
 
 def list_stalled_lessons() -> Iterator[StalledLesson]:
@@ -49,24 +46,12 @@ def list_stalled_lessons() -> Iterator[StalledLesson]:
         days = (now - lesson.moved_at).days
         limit = MAX_DAYS_IN_STAGE[Stage(lesson.stage)]
         if days >= limit:
-            yield StalledLesson(lesson, days, days // limit)
+            yield StalledLesson(lesson, days)
 
 
 def list_recipients(stalled: StalledLesson) -> list[User]:
-    """Return the coordinators to remind about a stalled lesson.
-
-    Escalation level 1 reaches the coordinators nearest to the lesson's territory. Each further level adds the
-    coordinators of the next wider territory.
-    """
-    place = stalled.lesson.contribution.territory_id
-    scopes = Scope.objects.filter(post=Post.COORDINATOR, territory__inward__inside=place, user__is_active=True)
-    users_by_distance: dict[int, dict[int, User]] = {}
-    for scope in (
-        scopes.annotate(distance=Max("territory__inward__distance")).select_related("user").order_by("distance", "pk")
-    ):
-        users_by_distance.setdefault(scope.distance, {})[scope.user_id] = scope.user
-    nearest = [users_by_distance[distance] for distance in sorted(users_by_distance)][: stalled.escalation_level]
-    return list({key: user for users in nearest for key, user in users.items()}.values())
+    """A group is reminded only for a commune that has no coordinator present, and lets the group act for it."""
+    return list_nearest_coordinators(stalled.lesson.contribution.territory_id)
 
 
 MAX_LESSONS_PER_EMAIL = 20

@@ -1,5 +1,6 @@
 """Record the changes made because of a lesson, mark the lesson as done, and record whether the changes work."""
 
+from contextlib import suppress
 from datetime import date
 from typing import Any
 
@@ -56,7 +57,7 @@ def record_change(
 
 @transaction.atomic
 def record_accepted_proposal(*, note: Note, revisions: tuple[int, int] | None, **signal: Any) -> None:
-    """Record the change that a lesson's proposal made. Accepting the proposal also decides an undecided lesson.
+    """Record the change that a lesson's proposal made. This decides the lesson, and completes one without open tasks.
 
     The right to edit the section is enough: the lesson's managers gave their consent by proposing.
     """
@@ -85,6 +86,9 @@ def record_accepted_proposal(*, note: Note, revisions: tuple[int, int] | None, *
     else:
         fields = {"target": Target.SECTION, **_clean_section_fields(section.contribution, revisions)}
     _get_or_create_change(lesson, user, {**fields, "on": today})
+    with suppress(NotAllowedError):  # it still has work to do, or is past that stage
+        stages.check_can_mark_done(lesson)
+        stages.move_lesson(lesson, Stage.DONE, user)
 
 
 @site_language()
@@ -135,6 +139,8 @@ def _clean_section_fields(section: Contribution | None, revisions: tuple[int, in
 def mark_done(*, lesson: Lesson, user: User) -> Lesson:
     """Move the lesson to "done", once all its tasks have ended and a change is recorded."""
     locked = stages.lock_lesson(lesson, user)
+    if locked.stage == Stage.DONE:
+        return locked
     stages.check_can_mark_done(locked)
     return stages.move_lesson(locked, Stage.DONE, user)
 

@@ -18,6 +18,7 @@ from boucle.foundation.lifecycle.enums import Purpose
 from boucle.foundation.lifecycle.rules import NotAllowedError
 from boucle.foundation.messages import actions as messages_actions
 from boucle.foundation.tasks import actions as tasks_actions
+from boucle.foundation.tasks.enums import OPEN_STATUSES
 from boucle.foundation.tasks.models import Task
 
 MAX_TEXT_LENGTH, MAX_BODY_LENGTH = 2000, 120
@@ -107,7 +108,7 @@ def add_task(
     created = tasks_actions.create_task(territory=origin.territory, draft=draft, by=user)
     if owner is None and not created.entrusted.exists():
         _assign_and_email_contacts(created, email)
-    if locked.stage == Stage.DECIDED:
+    if locked.stage != Stage.UNDER_WAY and created.status in OPEN_STATUSES:
         stages.move_lesson(locked, Stage.UNDER_WAY, user)
     stages.invalidate_pages(locked)
     return created

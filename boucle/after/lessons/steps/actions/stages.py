@@ -93,7 +93,7 @@ def check_stage(lesson: Lesson, stages: Collection[Stage]) -> None:
 def check_can_add_task(lesson: Lesson) -> None:
     if lesson.stage in (Stage.OBSERVED, Stage.ANALYSED):
         raise NotAllowedError(_("Submit it for a decision first: an action follows from a decision."))
-    check_stage(lesson, (Stage.DECIDED, Stage.UNDER_WAY))
+    check_stage(lesson, (Stage.DECIDED, Stage.UNDER_WAY, Stage.DONE))
 
 
 def check_correction_reason(lesson: Lesson, why: str) -> None:
