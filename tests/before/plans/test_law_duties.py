@@ -13,6 +13,7 @@ from boucle.before.plans.enums import MilestoneType
 from boucle.before.plans.law import coverage, deadlines
 from boucle.before.plans.law.engine import Verdict
 from boucle.foundation.core import clock
+from boucle.foundation.situations.enums import Nature
 from tests.factories import accounts, plan_active, plan_law, plans
 
 pytestmark = pytest.mark.django_db
@@ -45,9 +46,16 @@ def test_a_sentence_fulfils_no_duty_and_a_coordinators_past_date_does(client, co
     assert list_done(plan) == points[:1]
 
 
-def test_an_exercise_proposes_its_date_and_counts_once_confirmed(client):
+def test_ending_an_exercise_records_it():
     plan = plan_law.plan_with_checklist()
-    activation = plan_active.ended(plan_active.activation(plan_active.scenario(plan)))
+    plan_active.ended(plan_active.activation(plan_active.scenario(plan)))
+    assert list_done(plan) == ["living-exercised"]
+    assert any(each.reading.done_on for each in deadlines.list_legal_deadlines(plan))
+
+
+def test_a_real_activation_proposes_its_date_and_counts_once_confirmed(client):
+    plan = plan_law.plan_with_checklist()
+    activation = plan_active.ended(plan_active.activation(plan_active.scenario(plan), nature=Nature.REAL))
     assert list_done(plan) == [] and not any(each.reading.done_on for each in deadlines.list_legal_deadlines(plan))
     client.force_login(plans.manager(plan))
     url = reverse("plans:law_duty", args=[plan.slug, "pgui", "living-exercised"])

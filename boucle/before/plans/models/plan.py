@@ -66,7 +66,7 @@ class Milestone(models.Model):
     type = models.CharField(max_length=9, choices=MilestoneType.choices)
     on = models.DateField()
     note = models.CharField(max_length=300, blank=True)
-    # False if the end of an activation recorded it: only a person can say that an exercise was a real test.
+    # False if the end of a real activation recorded it: only a person can say that it tested the plan.
     is_confirmed = models.BooleanField(default=True, db_default=True)
     written_at = models.DateTimeField()
     written_by = models.ForeignKey(USER, models.SET_NULL, null=True, related_name="+")

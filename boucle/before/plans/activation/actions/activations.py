@@ -188,7 +188,8 @@ def end_activation(
     """End an activation, unless it has already ended, and tell the crisis team to stand down.
 
     The open tasks whose ids are in `dropped` are dropped, and the others stay open. Raises NotAllowedError if tasks are
-    dropped without a reason. Ending an exercise or a real activation adds a milestone, still to be confirmed.
+    dropped without a reason. Ending an exercise records it. A real activation, perhaps a false alarm, counts as one
+    once somebody confirms it.
     """
     activation_rules.check_run(activation, user)
     locked = lock_activation(activation)
@@ -210,7 +211,7 @@ def end_activation(
             type=MilestoneType.EXERCISED,
             on=day,
             note=locked.situation.name,
-            is_confirmed=False,
+            is_confirmed=locked.situation.nature == Nature.EXERCISE,
         )
     return locked
 
