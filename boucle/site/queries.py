@@ -116,7 +116,8 @@ def list_risks(territory: Territory) -> Sequence[Risk]:
         territories_queries.match_containing(territory.pk, "town"), territory=None
     )
     public = Risk.objects.filter(is_here & presets.IS_PUBLIC).annotate(reference=F("section__contribution__reference"))
-    return [risks[0] for risks in hazards.group_risks(public.order_by("position", "id")[:MAX_RISK_ROWS])][:MAX_RISKS]
+    groups = hazards.group_risks(public.order_by("position", "id")[:MAX_RISK_ROWS])
+    return [risks[0] for rank, risks in enumerate(groups) if rank < MAX_RISKS or hazards.is_official(risks)]
 
 
 class PublicContent(NamedTuple):

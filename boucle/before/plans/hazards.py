@@ -174,8 +174,12 @@ def get_advice(hazard: str) -> Advice:
 
 
 def group_risks(risks: Iterable[R]) -> list[list[R]]:
-    """Group the risks that share their advice, such as a flood and the register's sub-types of it."""
+    """Group the risks that share their advice, such as a flood and its sub-types. Official ones come first."""
     groups: dict[str, list[R]] = {}
     for risk in risks:
         groups.setdefault(risk.label if risk.hazard == Hazard.OTHER else risk.hazard, []).append(risk)
-    return list(groups.values())
+    return sorted(groups.values(), key=lambda group: not is_official(group))
+
+
+def is_official(group: Iterable[Risk]) -> bool:
+    return any(risk.code for risk in group)

@@ -8,10 +8,13 @@ from PIL import Image
 
 from boucle.before.plans import actions, blanks
 from boucle.before.plans.models import Plan
+from boucle.before.plans.printing import content, leaflet, parts
 from boucle.before.plans.sections import actions as sections_actions
 from boucle.before.plans.sections.command_posts import find_command_posts
-from boucle.before.town.models import Refuge
+from boucle.before.town.models import Refuge, Risk
+from boucle.foundation.core import clock
 from boucle.foundation.server.models import StoredSetting
+from boucle.site.queries import list_risks
 from tests import scenes
 from tests.before.plans.interview_helpers import draft_plan
 from tests.factories import plan_pages
@@ -97,3 +100,23 @@ def test_the_print_page_leads_to_the_one_leaflet_and_warns_of_local_qr_codes(pcs
     assert "DICRIM" in page and "leaflet.pdf" not in page and "QR codes ne" in page
     settings.ORIGIN = "https://boucle.example"
     assert "QR codes ne" not in client.get(url).text
+
+
+def test_a_printed_list_repeats_neither_the_commune_nor_its_rows_names(pcs):
+    Risk.objects.exclude(hazard__in=["flood", "quake"]).delete()
+    pcs.sections.update(reviewed_on=clock.today())
+    whole = content.load_plan_content(pcs, is_staff=True)
+    part = parts.build_section_part(content.find_section(whole, pcs.sections.get(content="risks")))
+    assert [row[:-1] for row in part.blocks[-1].rows] == [("Inondation",), ("Séisme",)]
+    assert part.facts == ""
+
+
+def test_official_risks_come_first_and_the_home_page_drops_none(pcs):
+    assert leaflet.build_leaflet(content.load_plan_content(pcs, is_staff=True)).panels[0].title == "Séisme"
+    sections_actions.open_plan_with_sections(
+        plan=pcs, user=pcs.created_by, sections=[pcs.sections.get(content="risks")]
+    )
+    shown = list_risks(pcs.territory)
+    assert (shown[0].label, len(shown)) == ("Séisme", 8)
+    Risk.objects.update(code="1")
+    assert len(list_risks(pcs.territory)) == Risk.objects.count() > 8

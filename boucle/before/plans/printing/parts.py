@@ -16,10 +16,11 @@ from boucle.before.plans.law.coverage import ChecklistCoverage
 from boucle.before.plans.models import Card, Measure, Message
 from boucle.before.plans.printing.content import NumberedSection
 from boucle.before.plans.templatetags.plans_active import after_start
-from boucle.before.town.models import Entry
+from boucle.before.town.models import Entry, Risk
 from boucle.before.town.models import Person as DirectoryEntry
 from boucle.before.town.records.queries import format_value
 from boucle.foundation.core import formatting
+from boucle.foundation.core.text import fold
 from boucle.foundation.documents import blocks
 from boucle.foundation.documents.blocks import Block, Markdown, Part
 
@@ -56,8 +57,6 @@ def _list_metadata(numbered: NumberedSection) -> Iterator[str]:
         yield _("Owner: %(name)s") % {"name": numbered.section.holder}
     if contribution.review_on and not numbered.is_draft:
         yield _("To review before %(day)s") % {"day": formatting.format_date(contribution.review_on)}
-    if contribution.number > 1 or not numbered.is_draft:
-        yield _("Revision %(number)s") % {"number": contribution.number}
 
 
 def _list_blocks(numbered: NumberedSection) -> Iterator[Block]:
@@ -109,7 +108,7 @@ def list_entry_blocks(entry_list: EntryList) -> Iterator[Block]:
 
 def _build_entries_table(entry_list: EntryList, rows: Sequence[EntryRow], caption: str) -> blocks.Table:
     labels = [str(label) for label, _number in entry_list.headers]
-    used_columns = [index for index in range(len(labels)) if any(row.cells[index].value for row in rows)]
+    used_columns = [index for index in range(len(labels)) if any(_is_informative(row, index) for row in rows)]
     has_contact = any(row.contact for row in rows)
     head = (
         pgettext("entry", "Name"),
@@ -126,6 +125,15 @@ def _build_entries_table(entry_list: EntryList, rows: Sequence[EntryRow], captio
     )
     numbers = (False, *(entry_list.headers[index][1] for index in used_columns), *((False,) if has_contact else ()))
     return blocks.Table(capfirst(caption), head, body, numbers)
+
+
+def _is_informative(row: EntryRow, column: int) -> bool:
+    """A cell that repeats its row's name, or the commune whose record it is, tells the reader nothing."""
+    entry = row.entry
+    known = {"", fold(str(entry))}
+    if isinstance(entry, Risk) and entry.territory_id == entry.town_id:
+        known.add(fold(format_value(entry, "territory")))
+    return fold(row.cells[column].value) not in known
 
 
 def _format_contact(row: EntryRow) -> str:
