@@ -13,7 +13,7 @@ import sys
 from benchmarks import figures
 
 HEADLINE = [
-    "after_alert 60",
+    "after_alert 120 24",
     "sms",
     "bad_week",
     "evacuation",

@@ -107,9 +107,8 @@ def test_a_real_activation_counts_and_a_joint_exercise_counts_for_those_who_came
     pics = plans.plan(site.group.place, user=site.group.lead, shared_with=[site.bron.place, site.limonest.place])
     exercise = plan_active.activation(plan_active.scenario(pics), nature=Nature.EXERCISE)
     call_out.record_answer(recipient=exercise.recipients.get(user=site.limonest.lead), is_coming=True)
+    assert get_row(site, site.limonest).exercised_on is None
     activations.end_activation(activation=exercise, user=site.group.lead)
-    assert get_row(site, site.limonest).exercised_on is None  # nobody has confirmed that it was a real test
-    plan_law.fact(pics, MilestoneType.EXERCISED, clock.today())
     assert get_row(site, site.limonest).exercised_on == clock.today()
     assert get_row(site, site.bron).exercised_on == clock.today() - timedelta(days=60)
 
