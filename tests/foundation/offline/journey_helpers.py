@@ -25,7 +25,11 @@ def wait_for_banner(page: Page, text: str) -> None:
 
 
 def wait_until_saved(page: Page, *paths: str) -> None:
-    saved = "paths => Promise.all(paths.map(path => caches.match(path))).then(all => all.every(Boolean))"
+    # `evaluate` has no timeout, so a lookup that never answers would hang the whole run.
+    saved = """paths => Promise.race([
+        Promise.all(paths.map(path => caches.match(path))).then(all => all.every(Boolean)),
+        new Promise(resolve => setTimeout(resolve, 2000, false)),
+    ])"""
     wait_for(page, lambda: page.evaluate(saved, paths))
 
 
