@@ -1,1 +1,1 @@
-"""Search template tags."""
+"""Template tags of the help directory."""
